@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FunctionSpec } from "../functions/manifest.ts";
 
-/** One method and path of the website, and the file that answers it. */
+/** One method and path of the website, and the file that handles it. */
 export type Route = {
   readonly key: string;
   readonly method: string;
@@ -11,14 +11,14 @@ export type Route = {
 };
 
 /**
- * The routes of a Lambda. A mail scanner that gets 404 for HEAD calls a link dead, so HEAD is served
- * wherever a mail may lead. Forms are one route for all methods, since a stack holds 500 resources; whoever reads
- * the request refuses those that are none of the three.
+ * Expands a function's manifest routes to HTTP API routes. Pages that an email may link to also get
+ * HEAD, because mail scanners treat a 404 for HEAD as a dead link. Forms use one ANY route to stay
+ * under 500 resources per stack; the request parser rejects methods other than GET, HEAD and POST.
  */
-export const routesOf = ({ routes = {} }: FunctionSpec): readonly Route[] =>
-  Object.entries(routes).flatMap(([written, file]) => {
-    const [methods = "", path = ""] = written.split(" ");
-    return servedBy(methods, path).map((method) => ({
+export const expandRoutes = ({ routes = {} }: FunctionSpec): readonly Route[] =>
+  Object.entries(routes).flatMap(([routeSpec, file]) => {
+    const [methods = "", path = ""] = routeSpec.split(" ");
+    return routeMethods(methods, path).map((method) => ({
       key: `${method} ${path}`,
       method,
       path,
@@ -26,53 +26,61 @@ export const routesOf = ({ routes = {} }: FunctionSpec): readonly Route[] =>
     }));
   });
 
-const servedBy = (methods: string, path: string): readonly string[] => {
+const routeMethods = (methods: string, path: string): readonly string[] => {
   if (methods === "GET|POST") return ["ANY"];
-  return methods === "GET" && !onlyFromPages.test(path) ? ["GET", "HEAD"] : [methods];
+  return methods === "GET" && !notLinkedFromEmail.test(path) ? ["GET", "HEAD"] : [methods];
 };
 
 /** Dossier files, sheets, the submission letter and the old sign-in callback: no email links to them. */
-const onlyFromPages = /\{file\}$|\.xlsx$|\/submission-letter(\.pdf)?$|^\/sign-in\/callback$/;
+const notLinkedFromEmail = /\{file\}$|\.xlsx$|\/submission-letter(\.pdf)?$|^\/sign-in\/callback$/;
 
 /**
- * The file that a Lambda is bundled from: its own, or one written into a folder that takes an event out of
- * its queue, or that joins the pages. The gateway has found the route and read the path already; its
- * `routeKey` says which page it is.
+ * Returns the file to bundle a function from. For a queue consumer or a set of pages, it first
+ * generates a wrapper in `folder` that unwraps the SQS record or dispatches on `routeKey`.
  */
-export const entryOf = (root: string, folder: string, name: string, spec: FunctionSpec): string => {
+export const prepareEntryFile = (
+  root: string,
+  folder: string,
+  name: string,
+  spec: FunctionSpec,
+): string => {
   if (spec.entry !== undefined) {
-    const own = join(root, spec.entry);
-    return typeof spec.on === "object" && "event" in spec.on ? hearing(own, folder, name) : own;
+    const entry = join(root, spec.entry);
+    return typeof spec.on === "object" && "event" in spec.on
+      ? writeQueueWrapper(entry, folder, name)
+      : entry;
   }
-  const routes = routesOf(spec);
+  const routes = expandRoutes(spec);
   const files = [...new Set(routes.map(({ file }) => file))];
   const pages = routes.map(({ key, file }) => `${JSON.stringify(key)}: page${files.indexOf(file)}`);
-  const written = join(folder, `${name}.js`);
+  const wrapperPath = join(folder, `${name}.js`);
   writeFileSync(
-    written,
+    wrapperPath,
     [
-      ...files.map((file, at) => {
+      ...files.map((file, index) => {
         const from = JSON.stringify(join(root, file));
-        return `import { handler as page${at} } from ${from};`;
+        return `import { handler as page${index} } from ${from};`;
       }),
       `const pages = { ${pages.join(", ")} };`,
       "export const handler = (event, context) => pages[event.routeKey](event, context);",
     ].join("\n"),
   );
-  return written;
+  return wrapperPath;
 };
 
-/** What the queue of a function brings it: one event at a time, as a text. */
-export const queued = (event: object): object => ({ Records: [{ body: JSON.stringify(event) }] });
+/** Wraps an event as the single-record SQS batch that a queue consumer receives. */
+export const toSqsEvent = (event: object): object => ({
+  Records: [{ body: JSON.stringify(event) }],
+});
 
-const hearing = (own: string, folder: string, name: string): string => {
-  const written = join(folder, `${name}.js`);
+const writeQueueWrapper = (entry: string, folder: string, name: string): string => {
+  const wrapperPath = join(folder, `${name}.js`);
   writeFileSync(
-    written,
+    wrapperPath,
     [
-      `import { handler as hear } from ${JSON.stringify(own)};`,
+      `import { handler as hear } from ${JSON.stringify(entry)};`,
       "export const handler = ({ Records: [{ body }] }, context) => hear(JSON.parse(body), context);",
     ].join("\n"),
   );
-  return written;
+  return wrapperPath;
 };

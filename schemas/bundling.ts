@@ -15,8 +15,8 @@ const fallbackCredentialProviders = [
 /** The SDK's ES modules can be tree-shaken, which halves the size and load time of a function. */
 const mainFields = ["module", "main"];
 
-/** The esbuild options that turn a function into one file, on both hosts. */
-export const bundling = {
+/** The esbuild options that bundle a function into one file, for both AWS and the embedded host. */
+export const bundlingOptions = {
   bundle: true,
   platform: "node",
   target: "node24",

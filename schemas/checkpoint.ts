@@ -1,35 +1,39 @@
 import * as z from "zod";
 import { Digest, Instant } from "./primitives.ts";
 
-/** Where a chain of records ends: how long it is, and the digest of its last part. */
-export const Head = z.object({
+/** The head of a hash chain: its length and the digest of its last entry. */
+export const ChainHead = z.object({
   /**
-   * A nomination's events, a session's list and its counted rounds, a decision's file, the log of roles,
-   * ballots in a box; `record`: everything that a session or a decision says once it has ended.
+   * What the chain covers: a nomination's events, a session's nominee list or counted rounds, a
+   * decision's file, the seat log, or the ballots in a box. `record` is the whole of a finished
+   * session or decision.
    */
   kind: z.enum(["nomination", "list", "session", "decision", "record", "seats", "box"]),
   id: z.string(),
-  /** What people call it, where a record that is gone could not say. */
+  /** A display name, for reporting a record that has been deleted. */
   name: z.string().optional(),
   count: z.int().positive(),
   head: Digest,
 });
-export type Head = z.infer<typeof Head>;
+export type ChainHead = z.infer<typeof ChainHead>;
 
-/** The ends of all chains that moved since the checkpoint before, whose digest it names. */
+/**
+ * An audit checkpoint: the heads of all chains that changed since the previous checkpoint, and that
+ * checkpoint's digest.
+ */
 export const Checkpoint = z.object({
   number: z.int().positive(),
   at: Instant,
   previous: Digest,
-  heads: z.array(Head).min(1),
+  heads: z.array(ChainHead).min(1),
 });
 export type Checkpoint = z.infer<typeof Checkpoint>;
 
-/** A checkpoint as it is kept. */
+/** An audit checkpoint with its signature, as stored. */
 export const SignedCheckpoint = z.object({ checkpoint: Checkpoint, signature: z.base64() });
 
-/** A checkpoint as it was found under its number; nothing when it lacks the system's signature. */
-export type KeptCheckpoint = {
+/** A checkpoint loaded by its number. `checkpoint` is undefined if its signature is not valid. */
+export type LoadedCheckpoint = {
   readonly number: number;
   readonly checkpoint: Checkpoint | undefined;
 };

@@ -1,7 +1,7 @@
 import * as z from "zod";
 
 /** The format of stored data that this release writes. */
-export const currentFormat = 3;
+export const currentDataFormat = 3;
 
 /**
  * Every migration, oldest first. Append only: stored markers refer to these names. `to` is the format that a
@@ -58,12 +58,15 @@ export const pendingMigrations = ({
 }: Pick<FormatMarker, "completed" | "format">): readonly Migration[] =>
   migrations.filter(({ name, to }) => to > format && !completed.includes(name));
 
-/** The refusal of data that a later release wrote. `subject` names the folder, backup or table. */
+/**
+ * Builds the error message for data that a later release wrote. `subject` names the folder, backup
+ * or table.
+ */
 export const newerFormatMessage = (
   subject: string,
   { format, writtenBy }: Pick<FormatMarker, "format" | "writtenBy">,
 ): string =>
-  `${subject} was written by a newer version (suy-ton ${writtenBy}, data format ${format}; this one reads up to format ${currentFormat}) and was not changed: install suy-ton ${writtenBy} or later`;
+  `${subject} was written by a newer version (suy-ton ${writtenBy}, data format ${format}; this one reads up to format ${currentDataFormat}) and was not changed: install suy-ton ${writtenBy} or later`;
 
 export const MigrateDataInput = z.object({
   /** Package version to record in the marker. */

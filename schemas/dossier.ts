@@ -1,24 +1,27 @@
 import * as z from "zod";
 import { Digest, Id, Instant } from "./primitives.ts";
 import { SlotSchema } from "./nomination.ts";
-import { SealedScores } from "./scores.ts";
+import { SubmittedScores } from "./scores.ts";
 
-/** The kinds of file a dossier takes. */
+/** The file types that a dossier accepts. */
 export const FileType = z.enum(["pdf", "docx", "jpeg", "png", "heic"]);
 export type FileType = z.infer<typeof FileType>;
 
-/** Largest file, in bytes; the upload policy and the check both hold to it. */
-export const largestFile = 20 * 1024 * 1024;
+/** The size limit of a dossier file, enforced by both the upload policy and the file check. */
+export const maxDossierFileBytes = 20 * 1024 * 1024;
 
-/** Most files in the evidence slot. */
-export const mostEvidence = 10;
+/** The maximum number of files in the evidence slot. */
+export const maxEvidenceFiles = 10;
 
-/** Most files (photographed pages, PDFs) that make up one document in any other slot. */
+/**
+ * The maximum number of files (photographed pages, PDFs) that make up one document outside the
+ * evidence slot.
+ */
 export const maxFilesPerDocument = 20;
 
 /**
- * Most files in one dossier or list. A list's files are copied to each nomination in one DynamoDB
- * transaction, which takes 100 items: one per file and one per event.
+ * The maximum number of files in one dossier or list. A list's files are copied to each nomination
+ * in one DynamoDB transaction, which allows 100 items: one per file and one per event.
  */
 export const maxFilesPerDossier = 40;
 
@@ -36,25 +39,28 @@ const UploadBatch = z.object({
   index: z.int().nonnegative(),
 });
 
-const received = {
+const commonFileFields = {
   id: Id,
   nominationId: Id,
   slot: SlotSchema,
-  /** As the sender called it, cleaned; for showing only, never a path. */
+  /** The uploader's file name, sanitised. For display only, never a path. */
   name: z.string().min(1).max(120),
   size: z.int().nonnegative(),
   receivedAt: Instant,
   batch: UploadBatch.optional(),
 };
 
-/** Who answers for a paper that the system made of what was typed, and since when. */
-export const Confirmed = z.object({ by: z.string(), email: z.email(), at: Instant });
-export type Confirmed = z.infer<typeof Confirmed>;
+/** Who confirmed a generated document, and when. */
+export const DocumentConfirmation = z.object({ by: z.string(), email: z.email(), at: Instant });
+export type DocumentConfirmation = z.infer<typeof DocumentConfirmation>;
 
-/** One uploaded file after its check. Accepted bytes are pinned by key, version and digest. */
+/**
+ * An uploaded dossier file, accepted or refused by the file check. Accepted content is pinned by S3
+ * key, version and digest.
+ */
 export const DossierFile = z.discriminatedUnion("state", [
   z.object({
-    ...received,
+    ...commonFileFields,
     state: z.literal("accepted"),
     type: FileType,
     mediaType: z.string(),
@@ -65,13 +71,16 @@ export const DossierFile = z.discriminatedUnion("state", [
     /** Sort key within the slot. Files stored without one come first, oldest first. */
     position: z.int().positive().optional(),
     thumbnail: Thumbnail.optional(),
-    /** Made of the text of the nomination; it leaves the dossier when that changes. */
-    confirmed: Confirmed.optional(),
+    /**
+     * Set on a document generated from the nomination's text. It is removed from the dossier when
+     * that text changes.
+     */
+    confirmed: DocumentConfirmation.optional(),
     /** Replaced or removed by the officer; kept because earlier dossier versions show it. */
     removed: z.boolean().default(false),
   }),
   z.object({
-    ...received,
+    ...commonFileFields,
     state: z.literal("refused"),
     reason: z.string(),
     details: z.array(z.string()),
@@ -81,7 +90,10 @@ export const DossierFile = z.discriminatedUnion("state", [
 export type DossierFile = z.infer<typeof DossierFile>;
 export type AcceptedFile = Extract<DossierFile, { state: "accepted" }>;
 
-/** What was submitted at one time: text and files, sealed by one hash. Links are bound to the hash. */
+/**
+ * An immutable snapshot of a submitted dossier's text and files, covered by one hash. Review links
+ * are bound to that hash.
+ */
 export const DossierVersion = z.object({
   nominationId: Id,
   number: z.int().positive(),
@@ -89,10 +101,13 @@ export const DossierVersion = z.object({
   nomineeName: z.string(),
   achievements: z.string(),
   earlierAwards: z.string(),
-  /** Who wrote it for the cooperative, and who confirmed each part; nothing where the cooperative did itself. */
+  /**
+   * Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote
+   * it.
+   */
   written: z.object({ by: z.string(), confirmedBy: z.string() }).optional(),
-  /** What the unit gave itself by its cluster's scale. */
-  scores: SealedScores.optional(),
+  /** The unit's self-assessment against its cluster's scale. */
+  scores: SubmittedScores.optional(),
   /** In reading order. */
   fileIds: z.array(Id),
   /** Set when the hash also covers the order of `fileIds`; absent in formats 1 and 2. */

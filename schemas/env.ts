@@ -1,10 +1,10 @@
 import * as z from "zod";
 
-const name = z.string().min(1);
+const nonEmpty = z.string().min(1);
 
 /**
- * A telephone number as people read it, and after it what they should know: `024 1234 5678 (giờ hành
- * chính)`. It begins with the digits, so that a telephone can dial it.
+ * A phone number with an optional note: `024 1234 5678 (giờ hành chính)`. It must start with the
+ * digits so that it can become a `tel:` link.
  */
 export const HelpLine = z
   .string()
@@ -14,47 +14,47 @@ export const HelpLine = z
   );
 
 /**
- * Every setting a function may read. A function is given only the keys that its manifest entry
- * lists; reading another is a compile error, and at run time there is nothing to read.
+ * Every environment variable that a function may read. Each function receives only the keys that
+ * its manifest entry lists.
  */
 export const Env = z.object({
-  /** The table of the work: registry, nominations, sessions, decisions, links, mail. */
-  TABLE_NAME: name,
-  /** The table of ballot boxes: voter markers and sealed ballots, nothing else. */
-  BALLOT_TABLE_NAME: name,
-  /** Bucket of uploads: `incoming/` as received, `dossiers/` as checked. */
-  DOSSIER_BUCKET: name,
-  /** Bucket of issued documents, under object lock where the store has it. */
-  DECISION_BUCKET: name,
-  NOMINATION_MACHINE_ARN: name,
-  SESSION_MACHINE_ARN: name,
-  DECISION_MACHINE_ARN: name,
+  /** The work table: registry, nominations, sessions, decisions, links and email. */
+  TABLE_NAME: nonEmpty,
+  /** The ballot table, which holds only ballot boxes, voter markers and encrypted ballots. */
+  BALLOT_TABLE_NAME: nonEmpty,
+  /** The upload bucket: `incoming/` before the file check, `dossiers/` after it. */
+  DOSSIER_BUCKET: nonEmpty,
+  /** The bucket of issued documents, with Object Lock where available. */
+  DECISION_BUCKET: nonEmpty,
+  NOMINATION_MACHINE_ARN: nonEmpty,
+  SESSION_MACHINE_ARN: nonEmpty,
+  DECISION_MACHINE_ARN: nonEmpty,
   /** The fixed sender, `Name <address>`. */
-  MAIL_FROM: name,
-  /** Where people phone for help; every mail and page says it. */
+  MAIL_FROM: nonEmpty,
+  /** The help phone number, shown on every email and page. */
   HELP_LINE: HelpLine,
-  /** Where people reach the pages, without a final slash; `https` here makes cookies secure. */
+  /** The site's base URL, without a trailing slash. `https` makes cookies secure. */
   PUBLIC_URL: z.url(),
   /** Origin that the browser uploads to and downloads from, for the content security policy. */
   STORE_ORIGIN: z.url(),
   /** Symmetric key that wraps the private half of each session's ballot key. */
-  BALLOT_KEY_ID: name,
-  /** Asymmetric key (ECC P-256) that stamps ballots as they are cast. */
-  STAMP_KEY_ID: name,
-  /** Asymmetric key (ECC P-256) that stamps what lets people in: links and sign-ins. */
-  ACCESS_KEY_ID: name,
+  BALLOT_KEY_ID: nonEmpty,
+  /** Asymmetric key (ECC P-256) that signs ballots as they are cast. */
+  STAMP_KEY_ID: nonEmpty,
+  /** Asymmetric key (ECC P-256) that signs emailed links and web sessions. */
+  ACCESS_KEY_ID: nonEmpty,
   /** Asymmetric key (ECC P-256) that signs checkpoints. */
-  CHECKPOINT_KEY_ID: name,
+  CHECKPOINT_KEY_ID: nonEmpty,
   /** Asymmetric RSA key of the organisation's signature. */
-  SIGNING_KEY_ID: name,
-  /** `mock` prints MẪU on seal and signature and says so on every page that shows them. */
+  SIGNING_KEY_ID: nonEmpty,
+  /** `mock` prints MẪU (sample) on the seal and signature, and pages that show them say so. */
   SEAL_MODE: z.enum(["mock", "configured"]),
-  /** A time authority (RFC 3161) that stamps signatures; empty where there is none. */
+  /** The RFC 3161 timestamp authority for signatures. Empty if there is none. */
   TSA_URL: z.union([z.literal(""), z.url({ protocol: /^https?$/u })]),
-  /** Where a demonstration lets one choose whom to be; empty everywhere else. */
+  /** The path of the demo's user picker. Empty outside a demo. */
   DEMO_PEOPLE: z.union([z.literal(""), z.string().startsWith("/")]),
 });
 export type Env = z.infer<typeof Env>;
 
-/** The name of one setting. */
+/** The name of an environment variable. */
 export type EnvKey = keyof Env;

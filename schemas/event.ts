@@ -1,7 +1,10 @@
 import * as z from "zod";
 import { Digest, Id, Instant, Slug } from "./primitives.ts";
 
-/** Who did it: a person in a seat, the system itself, or a body whose members stay unnamed. */
+/**
+ * Who caused an audit event: a person in a seat, the system, or a voting body whose members are not
+ * named.
+ */
 export const Actor = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("person"), personId: Slug, role: z.string(), organisationId: Slug }),
   z.object({ kind: z.literal("system") }),
@@ -9,18 +12,18 @@ export const Actor = z.discriminatedUnion("kind", [
 ]);
 export type Actor = z.infer<typeof Actor>;
 
-/** What can happen to a nomination. */
+/** The kinds of event in a nomination's audit trail. */
 export const EventKind = z.enum([
   "drafted",
   "described",
-  /** The unit gave itself points by its cluster's scale. */
+  /** The unit scored itself against its cluster's scale. */
   "scored",
-  /** Another alliance of the cluster checked them. */
+  /** Another alliance of the cluster checked those scores. */
   "scores-checked",
-  /** What somebody wrote for a cooperative, as its officer finds it. */
+  /** The cooperative's officer confirmed or disputed a dossier written on its behalf. */
   "facts-confirmed",
   "facts-disputed",
-  /** The head of the unit was asked for a word on its papers, and gave it. */
+  /** The head of the unit was asked to confirm its documents, and confirmed them. */
   "report-asked",
   "report-confirmed",
   "file-accepted",
@@ -35,18 +38,18 @@ export const EventKind = z.enum([
   "rejected",
   "not-chosen",
   "voted",
-  /** A session voted on it, or was to, and decided nothing: it waits for another one. */
+  /** A session ended without a result for the nomination, which waits for another session. */
   "undecided",
   "resubmitted",
   "withdrawn",
   "lapsed",
-  /** Somebody who appraises asked the unit something, and it answered, while the clock ran. */
+  /** A reviewer asked the unit a question, and the unit answered. The deadline does not pause. */
   "question-asked",
   "question-answered",
-  /** An office outside the alliance was asked what it knows of the nominee, and said so. */
+  /** An outside office was consulted about the nominee, and answered. */
   "office-asked",
   "office-answered",
-  /** Somebody objected while it was published, and the desk answered. */
+  /** A member of the public objected to the published nomination, and the desk answered. */
   "objected",
   "objection-answered",
   "reminded",
@@ -63,7 +66,9 @@ export const EventKind = z.enum([
 ]);
 export type EventKind = z.infer<typeof EventKind>;
 
-/** One thing that happened. `hash` covers the previous hash and everything else here. */
+/**
+ * One entry in a nomination's audit chain. `hash` covers the previous hash and all other fields.
+ */
 export const NominationEvent = z.object({
   nominationId: Id,
   number: z.int().positive(),
@@ -72,12 +77,12 @@ export const NominationEvent = z.object({
   actor: Actor,
   /** Short facts for the timeline: stage, slot, reason, file name, decision number. */
   facts: z.record(z.string(), z.string()),
-  /** Digests of the records that its change has written, by name; absent in older ones. */
+  /** Digests of the records written with this event, by name. Older events lack it. */
   left: z.record(z.string(), Digest).optional(),
   previous: Digest,
   hash: Digest,
 });
 export type NominationEvent = z.infer<typeof NominationEvent>;
 
-/** An event before it has a place in the chain. */
+/** A nomination event before it is numbered and hashed into the audit chain. */
 export type NewEvent = Pick<NominationEvent, "kind" | "at" | "actor" | "facts" | "left">;

@@ -1,23 +1,23 @@
 import * as z from "zod";
 import { Instant, LocalDate, Slug } from "./primitives.ts";
 
-/** What has to be cleared up before a nomination may go on. */
+/** The kind of proceeding for which a nomination is frozen. */
 export const FreezeKind = z.enum(["complaint", "inspection", "investigation"]);
 export type FreezeKind = z.infer<typeof FreezeKind>;
 
-/** How what was open came out, when a nomination goes on. */
+/** The result of the proceeding, recorded when a nomination is unfrozen. */
 export const FreezeOutcome = z.enum(["nothing-found", "remedied", "dropped", "mistake"]);
 export type FreezeOutcome = z.infer<typeof FreezeOutcome>;
 
 /**
- * That a nomination is not gone on with. That it is so, and since when, is for everybody who may read
- * the nomination; kind, paper and note are for the desk alone.
+ * A hold on a nomination. Anyone who may read the nomination sees that it is frozen and since when;
+ * only the desk sees `kind`, `paper` and `note`.
  */
 export const Freeze = z.object({
   kind: FreezeKind,
-  /** The paper that it rests on, as it was typed. */
+  /** The document that justifies the freeze, as entered. */
   paper: z.string().min(1),
-  /** Number and date of that paper, where the line cites one. */
+  /** The number and date of that document, if `paper` cites them. */
   number: z.string().optional(),
   date: LocalDate.optional(),
   note: z.string().min(1),

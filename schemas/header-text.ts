@@ -1,14 +1,14 @@
-/** A line as a mail's header takes them: in encoded words of at most 75 characters (RFC 2047). */
-export const headerText = (text: string): string => {
-  const words = [""];
-  for (const letter of text.replaceAll(/\s+/gu, " ")) {
-    const longer = `${words.at(-1) ?? ""}${letter}`;
-    if (Buffer.byteLength(longer) > 45) words.push(letter);
-    else words[words.length - 1] = longer;
+/** Encodes text for an email header as RFC 2047 encoded words of at most 75 characters. */
+export const encodeMailHeader = (text: string): string => {
+  const chunks = [""];
+  for (const character of text.replaceAll(/\s+/gu, " ")) {
+    const extended = `${chunks.at(-1) ?? ""}${character}`;
+    if (Buffer.byteLength(extended) > 45) chunks.push(character);
+    else chunks[chunks.length - 1] = extended;
   }
-  return words.map((word) => `=?utf-8?B?${Buffer.from(word).toString("base64")}?=`).join(" ");
+  return chunks.map((chunk) => `=?utf-8?B?${Buffer.from(chunk).toString("base64")}?=`).join(" ");
 };
 
-/** Somebody's address with the name, for a header. */
-export const mailbox = (name: string, address: string): string =>
-  name === "" ? address : `${headerText(name)} <${address}>`;
+/** Formats a name and email address for a header: `Name <address>`. */
+export const formatMailAddress = (name: string, address: string): string =>
+  name === "" ? address : `${encodeMailHeader(name)} <${address}>`;

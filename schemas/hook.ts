@@ -1,28 +1,31 @@
 import * as z from "zod";
 import { EventKind, NominationEvent } from "./event.ts";
-import { Ending, StageNameSchema } from "./nomination.ts";
+import { NominationEnding, StageNameSchema } from "./nomination.ts";
 import { Id, Instant, Slug } from "./primitives.ts";
 
-/** A system of another office that is told when a nomination moves on. */
-export const Hook = z.object({
+/** A webhook subscription that notifies an external system when a nomination progresses. */
+export const Webhook = z.object({
   id: Id,
   url: z.url(),
-  /** Both sides have it; it signs what is sent. */
+  /** The shared secret that signs each delivery. */
   secret: z.string().regex(/^whsec_[A-Za-z0-9+/]{43}=$/),
   by: z.object({ personId: Slug, name: z.string() }),
   since: Instant,
-  /** The place in the list of changes up to which it was told. */
+  /** The cursor of the last change delivered. */
   told: z.string(),
   toldAt: Instant.optional(),
-  /** It did not take what is next; that is sent again until it does. */
+  /** Set while the next delivery fails. It is retried until it succeeds. */
   failing: z.object({ since: Instant, why: z.string() }).optional(),
   ended: z.literal(true).optional(),
   version: z.int().nonnegative(),
 });
-export type Hook = z.infer<typeof Hook>;
+export type Webhook = z.infer<typeof Webhook>;
 
-/** What others hear of: where a nomination stands, and nothing of who judged it or how. */
-export const ToldKind = EventKind.extract([
+/**
+ * The event kinds sent to webhooks. They show a nomination's status, but not who reviewed it or
+ * how.
+ */
+export const WebhookEventKind = EventKind.extract([
   "submitted",
   "stage-opened",
   "returned",
@@ -33,29 +36,29 @@ export const ToldKind = EventKind.extract([
   "revoked",
 ]);
 
-/** A change in the list of all of them, with its place there. */
-export const ListedChange = NominationEvent.pick({
+/** An entry in the change feed that webhooks deliver. `placeSK` is its cursor. */
+export const ChangeFeedEntry = NominationEvent.pick({
   nominationId: true,
   number: true,
   at: true,
   facts: true,
-}).extend({ kind: ToldKind, placeSK: z.string() });
-export type ListedChange = z.infer<typeof ListedChange>;
+}).extend({ kind: WebhookEventKind, placeSK: z.string() });
+export type ChangeFeedEntry = z.infer<typeof ChangeFeedEntry>;
 
-/** What is sent, in the shape of https://www.standardwebhooks.com. */
-export const HookCall = z.object({
-  type: z.templateLiteral(["nomination.", ToldKind]).or(z.literal("test")),
+/** The body of a webhook delivery, in the format of https://www.standardwebhooks.com. */
+export const WebhookPayload = z.object({
+  type: z.templateLiteral(["nomination.", WebhookEventKind]).or(z.literal("test")),
   timestamp: Instant,
   data: z.object({
     nomination: Id.optional(),
     award: z.string().optional(),
     season: Slug.optional(),
     organisation: Slug.optional(),
-    /** The stage that opened or that returned it. */
+    /** The stage that opened, or that returned the dossier. */
     stage: StageNameSchema.optional(),
-    ending: Ending.optional(),
-    /** The number of the decision, as `/verify` takes it. */
+    ending: NominationEnding.optional(),
+    /** The decision number, in the format that `/verify` accepts. */
     decision: z.string().optional(),
   }),
 });
-export type HookCall = z.infer<typeof HookCall>;
+export type WebhookPayload = z.infer<typeof WebhookPayload>;

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { FileType, Thumbnail } from "./dossier.ts";
 import { Digest } from "./primitives.ts";
 
-/** The media type under which each kind is stored and shown. */
+/** The media type with which each file type is stored and served. */
 export const mediaTypes = {
   pdf: "application/pdf",
   docx: "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
@@ -11,39 +11,41 @@ export const mediaTypes = {
   heic: "image/heic",
 } as const satisfies Record<FileType, string>;
 
-/** Why a file cannot enter a dossier; a page turns the code into what the person should do. */
-export const RefusalReason = z.enum([
+/** Why an uploaded file was refused. Pages translate the code into instructions for the user. */
+export const FileRefusalReason = z.enum([
   "empty",
   "too-large",
-  /** Content that is none of the accepted kinds; the details say what it looks like, when known. */
+  /** The content is none of the accepted types. `details` names the detected type, if any. */
   "unknown-type",
-  /** Declared as one of the accepted kinds and recognised as something else, named in the details. */
+  /** The declared type differs from the detected one, which `details` names. */
   "type-mismatch",
-  /** Word 97–2003 (.doc): to be saved again as .docx or PDF. */
+  /** Word 97–2003 (.doc), which must be saved as .docx or PDF. */
   "legacy-word",
   "damaged",
   "encrypted",
   "active-content",
   "macros",
-  /** A Word file that fetches something from elsewhere when it is opened. */
+  /** A Word file that loads external content when opened. */
   "external-link",
   "too-many-pages",
   "too-many-pixels",
   "decompression-bomb",
   "unsafe-path",
-  /** Also readable as a file of another kind, or followed by foreign bytes. */
+  /** Also valid as another file type, or followed by extra bytes. */
   "polyglot",
   "doctype",
   "timed-out",
-  /** The scan for malware found something; such a file is never opened. */
+  /** The malware scan found a threat. The file is never opened. */
   "malware",
-  /** The scan for malware could not look into it, as with a password. */
+  /** The malware scan could not read the file, for example because of a password. */
   "not-scanned",
 ]);
-export type RefusalReason = z.infer<typeof RefusalReason>;
+export type FileRefusalReason = z.infer<typeof FileRefusalReason>;
 
-/** What looking into an uploaded file found; `details` are machine words such as `JavaScript`. */
-export const Inspection = z.discriminatedUnion("outcome", [
+/**
+ * The result of checking an uploaded file. `details` are technical keywords such as `JavaScript`.
+ */
+export const FileInspection = z.discriminatedUnion("outcome", [
   z.object({
     outcome: z.literal("accepted"),
     type: FileType,
@@ -52,13 +54,13 @@ export const Inspection = z.discriminatedUnion("outcome", [
     size: z.int().positive(),
     /** Known for PDF only: a Word file has pages only once it is laid out. */
     pages: z.int().positive().nullable(),
-    /** For photos from which one can be made cheaply. */
+    /** Set for photos if one is cheap to generate. */
     thumbnail: Thumbnail.optional(),
   }),
   z.object({
     outcome: z.literal("refused"),
-    reason: RefusalReason,
+    reason: FileRefusalReason,
     details: z.array(z.string()).optional(),
   }),
 ]);
-export type Inspection = z.infer<typeof Inspection>;
+export type FileInspection = z.infer<typeof FileInspection>;

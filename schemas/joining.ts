@@ -1,7 +1,10 @@
 import * as z from "zod";
 import { Instant, Slug } from "./primitives.ts";
 
-/** What somebody types who asks that a cooperative be put on record; what was left out is empty. */
+/**
+ * The form input of a request to add a cooperative to the registry. Omitted fields are empty
+ * strings.
+ */
 export const JoinRequest = z.object({
   unit: z.string(),
   registrationNumber: z.string(),
@@ -13,18 +16,24 @@ export const JoinRequest = z.object({
 });
 export type JoinRequest = z.infer<typeof JoinRequest>;
 
-/** How a cooperative that asked by itself came on record. Until somebody confirms it, it counts nowhere. */
-export const Joining = z.object({
-  /** Who asks, and becomes its officer. */
+/**
+ * A cooperative's stored request to join the registry, with its answer. The cooperative is not
+ * listed or counted until it is confirmed.
+ */
+export const JoinRecord = z.object({
+  /** The requester, who becomes the cooperative's officer. */
   personId: Slug,
   position: z.string(),
   phone: z.string().optional(),
-  /** Its name as it was asked for. */
+  /** The cooperative's name as requested. */
   unit: z.string(),
-  /** The unit on record that was meant, as it seemed then: what is read of it need not wait. */
+  /**
+   * The registered unit that seemed to be a duplicate at request time, stored so that it can be
+   * read in parallel.
+   */
   twin: Slug.optional(),
   at: Instant,
-  /** Until when somebody should have answered. */
+  /** The deadline for an answer. */
   due: Instant,
   answer: z
     .object({
@@ -32,13 +41,16 @@ export const Joining = z.object({
       by: z.object({ personId: Slug, name: z.string() }),
       at: Instant,
       reason: z.string().optional(),
-      /** It was on record before, under this id: whoever asked is an officer there. */
+      /**
+       * The cooperative was already registered under this id, and the requester becomes an officer
+       * there.
+       */
       knownAs: Slug.optional(),
-      /** What was drafted meanwhile has followed. */
+      /** The answer has been applied to the nominations drafted in the meantime. */
       settled: z.boolean(),
     })
     .optional(),
-  /** Guards every write of the request and of its answer. */
+  /** The optimistic lock for the request and its answer. */
   version: z.int().positive(),
 });
-export type Joining = z.infer<typeof Joining>;
+export type JoinRecord = z.infer<typeof JoinRecord>;

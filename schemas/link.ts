@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Digest, Instant, Slug } from "./primitives.ts";
 import { RoleName } from "./registry.ts";
 
-/** What a link lets its holder do. */
+/** The action that an emailed link authorises. */
 export const LinkPurpose = z.enum([
   "review",
   "ballot",
@@ -19,8 +19,8 @@ export const LinkPurpose = z.enum([
 ]);
 export type LinkPurpose = z.infer<typeof LinkPurpose>;
 
-/** Why a link no longer works; shown to whoever still follows it. */
-export const VoidReason = z.enum([
+/** Why an emailed link was revoked. Shown to a recipient who still opens it. */
+export const LinkVoidReason = z.enum([
   "resent",
   "reassigned",
   "address-changed",
@@ -32,21 +32,27 @@ export const VoidReason = z.enum([
   "cancelled",
   "mandate-ended",
 ]);
-export type VoidReason = z.infer<typeof VoidReason>;
+export type LinkVoidReason = z.infer<typeof LinkVoidReason>;
 
-/** A link as the store keeps it: by the SHA-256 of its 256 random bits, bound to one act. */
+/**
+ * A stored emailed link that authorises one action. Its key is the SHA-256 of its 256-bit random
+ * token.
+ */
 export const Link = z.object({
   hash: Digest,
   purpose: LinkPurpose,
   /**
-   * The nomination, session, decision, change of a seat or cooperative it is about; of a review the person for whom
-   * reviews wait.
+   * The id of the nomination, session, decision, seat change or cooperative. For a review link, the
+   * id of the reviewer.
    */
   subjectId: Slug,
-  /** The visit of a nomination's stage, or the round of a session; 1 for a decision; the version of a request or a draft. */
+  /**
+   * The stage sequence number, the session's round, or the version of a request or draft. Always 1
+   * for a decision.
+   */
   occasion: z.int().positive(),
   personId: Slug,
-  /** The member for whom a deputy votes; seat and organisation are that member's. */
+  /** The member for whom a deputy votes. `role` and `organisationId` are that member's. */
   deputyFor: Slug.optional(),
   role: RoleName,
   organisationId: Slug,
@@ -56,12 +62,12 @@ export const Link = z.object({
   soleReview: z.string().optional(),
   issuedAt: Instant,
   expires: Instant,
-  void: VoidReason.optional(),
-  /** By which it is known that this system made it; missing in one that somebody wrote into the table. */
+  void: LinkVoidReason.optional(),
+  /** The system's signature. A link written directly into the table lacks it. */
   stamp: z.string().optional(),
 });
 export type Link = z.infer<typeof Link>;
 
-/** A link that is still to be made. */
+/** The input for issuing an emailed link. */
 export const NewLink = Link.omit({ hash: true, issuedAt: true, void: true, stamp: true });
 export type NewLink = z.infer<typeof NewLink>;

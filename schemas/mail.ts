@@ -2,7 +2,7 @@ import * as z from "zod";
 import { NewLink } from "./link.ts";
 import { Instant, Slug } from "./primitives.ts";
 
-/** What kinds of mail there are. Records outlive their kind: some are not sent any more. */
+/** Every kind of email. Some are no longer sent but remain in stored records. */
 export const MailKind = z.enum([
   "daily",
   "review-asked",
@@ -66,33 +66,39 @@ export const MailKind = z.enum([
 ]);
 export type MailKind = z.infer<typeof MailKind>;
 
-/** Stands in a mail's words where the token of its link goes, or a code, put in when the mail leaves. */
-export const linkPlace = "{link}";
+/**
+ * The placeholder in an email body that is replaced with the link token or one-time code when the
+ * email is sent.
+ */
+export const linkTokenPlaceholder = "{link}";
 
-/** A mail ready to go. `id` is the same for the same mail, so that a repeat is recognised. */
+/** An email ready to send. `id` is deterministic and serves as the idempotency key. */
 export const Mail = z.object({
   id: z.string().regex(/^[a-z0-9-]{8,120}$/),
   kind: MailKind,
   to: z.object({ personId: Slug, name: z.string(), email: z.email() }),
   subject: z.string().min(1).max(200),
-  /** Its own words, as text and as HTML; the mailer puts sender and help line around them. */
+  /** The body as text and HTML. The mailer adds the header and the help line. */
   text: z.string(),
   html: z.string(),
   /**
-   * The nomination, session or decision whose people see whether this mail arrived; of a daily mail its reader, for
-   * all that waits there.
+   * The ids of the nominations, sessions or decisions whose pages show this email's delivery
+   * status. For a daily digest, the recipient's id.
    */
   about: z.array(Slug),
-  /** What the link in it lets its reader do. */
+  /** The link to issue when the email is sent. */
   link: NewLink.optional(),
-  /** It only tells something: it waits for the mail of the day, and leaves with that. Such a mail has no link. */
+  /** The email is only informational and has no link, so it is held for the daily digest. */
   mayWait: z.literal(true).optional(),
-  /** It waits until then, and leaves only if what it asks for is still to be done. */
+  /** The email is held until this time, and then sent only if its action is still outstanding. */
   notBefore: Instant.optional(),
 });
 export type Mail = z.infer<typeof Mail>;
 
-/** What is kept of a mail: its words only until it has gone, and never the token of its link. */
+/**
+ * The stored delivery record of an email. It holds the body only until it is sent, and never the
+ * link token.
+ */
 export const MailRecord = z.object({
   id: z.string(),
   kind: MailKind,
@@ -102,14 +108,14 @@ export const MailRecord = z.object({
   about: z.array(Slug),
   at: Instant,
   /**
-   * `joined`: its words left with the mail of a day. `dropped`: it was held up until there was nothing left to ask
-   * for, and never left.
+   * `joined`: sent as part of a daily digest. `dropped`: never sent, because its action was no
+   * longer needed.
    */
   state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
   waiting: Mail.optional(),
-  /** It came back, and a later one has reached the same person. */
+  /** The email bounced, but a later one reached the same person. */
   madeGood: z.literal(true).optional(),
-  /** When it left; missing in old records. */
+  /** Older records lack this. */
   sentAt: Instant.optional(),
 });
 export type MailRecord = z.infer<typeof MailRecord>;

@@ -15,24 +15,24 @@ import {
 } from "./primitives.ts";
 import { Seat } from "./registry.ts";
 import { ScoreSheet } from "./scores.ts";
-import { TypedReport } from "./typed-report.ts";
-import { Writing } from "./writing.ts";
+import { AchievementReportInput } from "./typed-report.ts";
+import { AssistedWriting } from "./writing.ts";
 
-const keys = <Key extends string>(record: Readonly<Record<Key, unknown>>) =>
+const keyOfSchema = <Key extends string>(record: Readonly<Record<Key, unknown>>) =>
   z
     .custom<Key>((value) => typeof value === "string" && Object.hasOwn(record, value))
-    // What JSON Schema says of it, which cannot look into a function.
+    // JSON Schema cannot be derived from a custom check, so it is given here.
     .meta({ type: "string", enum: Object.keys(record) });
 
-export const AwardCodeSchema = keys<AwardCode>(awards);
-export const SlotSchema = keys<Slot>(slots);
-export const StageNameSchema = keys<StageName>(stages);
+export const AwardCodeSchema = keyOfSchema<AwardCode>(awards);
+export const SlotSchema = keyOfSchema<Slot>(slots);
+export const StageNameSchema = keyOfSchema<StageName>(stages);
 export const NomineeKindSchema = z.enum([
   "collective",
   "individual",
 ]) satisfies z.ZodType<NomineeKind>;
 
-/** Who is proposed. For an individual, `position` says what they are in the organisation. */
+/** The unit or individual proposed for an award. `position` is an individual's job title. */
 export const Nominee = z.object({
   kind: NomineeKindSchema,
   name: z.string().min(1).max(200),
@@ -41,7 +41,7 @@ export const Nominee = z.object({
 });
 export type Nominee = z.infer<typeof Nominee>;
 
-/** What the officer types into the form of the nomination; every part may still be empty. */
+/** The officer's input on the nomination form. Any field may still be empty. */
 export const NominationDetails = z.object({
   nomineeName: StoredLine.pipe(z.string().max(200)),
   position: StoredLine.pipe(z.string().max(200)),
@@ -50,12 +50,15 @@ export const NominationDetails = z.object({
 });
 export type NominationDetails = z.infer<typeof NominationDetails>;
 
-/** The head of a unit, who confirms its papers by a mailed link and needs no account; and who asked for it. */
+/**
+ * The head of a unit, who confirms its documents through an emailed link and needs no account.
+ * `askedBy` requested the confirmation.
+ */
 export const UnitHead = z.object({
   name: z.string().min(1).max(120),
   email: Email,
   askedBy: z.string(),
-  /** Has confirmed: whoever changes the text after that has to ask again. */
+  /** The head has confirmed. Changing the text afterwards requires a new confirmation. */
   answered: z.literal(true).optional(),
 });
 export type UnitHead = z.infer<typeof UnitHead>;
@@ -67,14 +70,14 @@ export const PlannedStage = z.object({
 });
 export type PlannedStage = z.infer<typeof PlannedStage>;
 
-/** What is asked of the cooperative when a dossier comes back; without a slot it is about the text. */
+/** A correction requested when a dossier is returned. Without `slot` it concerns the text. */
 export const ReturnReason = z.object({
   slot: SlotSchema.optional(),
   reason: z.string().min(1).max(2000),
 });
 export type ReturnReason = z.infer<typeof ReturnReason>;
 
-/** What ends a stage. This is also what a workflow's token is answered with. */
+/** The result of a stage, also sent to the workflow as the task token's output. */
 export const StageOutcome = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("advanced") }),
   z.object({ outcome: z.literal("returned"), reasons: z.array(ReturnReason).min(1) }),
@@ -85,16 +88,26 @@ export const StageOutcome = z.discriminatedUnion("outcome", [
 ]);
 export type StageOutcome = z.infer<typeof StageOutcome>;
 
-/** What a decision does to an earlier one: mends a slip, says something else, or takes awards back. */
+/**
+ * What an amending decision does to an earlier one: correct a clerical error, change its content,
+ * or revoke awards.
+ */
 export const AmendingAct = z.enum(["correct", "change", "revoke"]);
 export type AmendingAct = z.infer<typeof AmendingAct>;
 
-export const Ending = z.enum(["decided", "rejected", "not-chosen", "withdrawn", "lapsed"]);
-export type Ending = z.infer<typeof Ending>;
+/** The final outcome of a closed nomination. */
+export const NominationEnding = z.enum([
+  "decided",
+  "rejected",
+  "not-chosen",
+  "withdrawn",
+  "lapsed",
+]);
+export type NominationEnding = z.infer<typeof NominationEnding>;
 
 /**
- * One nominee proposed for one award in one season. `version` guards every write; `eventCount` and
- * `chainHead` are the end of its hash-chained event list.
+ * One nominee proposed for one award in one season. `version` is the optimistic lock; `eventCount`
+ * and `chainHead` are the head of its audit chain.
  */
 export const Nomination = z.object({
   id: Id,
@@ -107,23 +120,29 @@ export const Nomination = z.object({
   allianceId: Slug,
   province: z.string().min(1),
   clusterId: Slug.optional(),
-  /** Made of the answers in `report`, where there are any. */
+  /** Built from the answers in `report`, if there is one. */
   achievements: z.string(),
   earlierAwards: z.string(),
-  report: TypedReport.optional(),
-  /** The list by which it came; after it was sent in, only if it went with the list. */
+  report: AchievementReportInput.optional(),
+  /**
+   * The nomination list that created it. Retained after submission only if it was submitted with
+   * that list.
+   */
   listId: Id.optional(),
-  /** Who answers for the unit, as its officer has named them. */
+  /** The head of the unit, as named by its officer. */
   head: UnitHead.optional(),
-  /** Only of a dossier that somebody wrote for the cooperative. */
-  writing: Writing.optional(),
+  /** Set only if the dossier was written on the cooperative's behalf. */
+  writing: AssistedWriting.optional(),
   state: z.enum(["draft", "in-stage", "returned", "closed"]),
-  ending: Ending.optional(),
+  ending: NominationEnding.optional(),
   endingReason: z.string().optional(),
   route: z.array(PlannedStage),
-  /** Index into the route of the stage it stands in (or returned from). */
+  /** The index in `route` of the current stage, or of the stage that returned it. */
   current: z.int().nonnegative(),
-  /** How many times a stage or a revision was opened; names the stage record. */
+  /**
+   * The stage sequence number: how many stages and revisions have been opened. It identifies the
+   * stage record.
+   */
   visit: z.int().nonnegative(),
   holder: Seat.optional(),
   since: Instant,
@@ -132,28 +151,30 @@ export const Nomination = z.object({
   /** Number of the submitted dossier version; 0 while a first draft. */
   dossierVersion: z.int().nonnegative(),
   dossierHash: Digest.optional(),
-  /** What it was when it was first sent in, for reports. */
+  /** The nominee's classification at first submission, for reports. */
   standing: z.object({ firstTime: z.boolean(), cooperative: z.boolean() }).optional(),
-  /** Only where its cluster has a scale. */
+  /** Set only if its cluster has a scoring scale. */
   scoreSheet: ScoreSheet.optional(),
-  /** What the unit had given itself when it was appraised, where its cluster has a scale. */
+  /** The unit's self-assessed score at the time of appraisal, if its cluster has a scale. */
   ownScore: z.int().min(0).max(100).optional(),
   /** The score given at appraisal, 0–100; breaks a tie in the flag quota. */
   appraisedScore: z.int().min(0).max(100).optional(),
-  /** How many offices that were asked about it have something against it. */
+  /** The number of consulted offices that raised a concern. */
   against: z.int().positive().optional(),
-  /** Set while a complaint or an inspection is open; it stays on a nomination that ended meanwhile. */
+  /**
+   * Set while a complaint or inspection is open. It remains if the nomination ends in the meantime.
+   */
   frozen: Freeze.optional(),
-  /** From when until when anybody may read who is nominated, and object. */
+  /** The period in which the public may see the nominee and object. */
   published: z.object({ from: Instant, until: Instant }).optional(),
-  /** Since when an objection waits for its answer. */
+  /** Since when an objection has been awaiting an answer. */
   objected: Instant.optional(),
   sessionId: Id.optional(),
   decisionId: Id.optional(),
   decisionNumber: z.string().optional(),
-  /** What the last decision after that did to its award. */
+  /** The latest amendment of its award. */
   amended: z.object({ act: AmendingAct, number: z.string(), date: LocalDate }).optional(),
-  /** How many workflows were started for it, where one gave up. */
+  /** How many times its workflow was started. Set if an execution failed. */
   runs: z.int().positive().optional(),
   createdAt: Instant,
   updatedAt: Instant,
@@ -163,21 +184,24 @@ export const Nomination = z.object({
 });
 export type Nomination = z.infer<typeof Nomination>;
 
-const ofDossier = {
+const dossierFields = {
   achievements: true,
   earlierAwards: true,
   report: true,
   scoreSheet: true,
 } as const;
-/** A nomination as lists have it: maybe without the texts and points of its dossier, which are most of it. */
-export const ListedNomination = Nomination.partial(ofDossier);
-/** The others. */
-export const listedAttributes = (): readonly string[] =>
-  Object.keys(Nomination.omit(ofDossier).shape);
+/**
+ * A nomination as list queries return it. The dossier's texts and scores, which are most of its
+ * size, may be missing.
+ */
+export const ListedNomination = Nomination.partial(dossierFields);
+/** Returns the attribute names that list queries read for a `ListedNomination`. */
+export const listedNominationAttributes = (): readonly string[] =>
+  Object.keys(Nomination.omit(dossierFields).shape);
 export type ListedNomination = z.infer<typeof ListedNomination>;
 
-/** What anybody may read of a nomination while it is published. */
-export const Published = Nomination.pick({
+/** The fields of a nomination that the public may read during its objection period. */
+export const PublishedNomination = Nomination.pick({
   id: true,
   seasonId: true,
   award: true,
@@ -185,20 +209,26 @@ export const Published = Nomination.pick({
   province: true,
   state: true,
 }).extend({ published: z.object({ from: Instant, until: Instant }) });
-export type Published = z.infer<typeof Published>;
+export type PublishedNomination = z.infer<typeof PublishedNomination>;
 
-/** Whom an organisation nominates for what, and what became of it. */
-export const Begun = Nomination.pick({
+/**
+ * The fields that show whom an organisation has nominated for which award, drafts included, and the
+ * outcome.
+ */
+export const NominationSummary = Nomination.pick({
   seasonId: true,
   award: true,
   nominee: true,
   state: true,
   ending: true,
 });
-export type Begun = z.infer<typeof Begun>;
+export type NominationSummary = z.infer<typeof NominationSummary>;
 
-/** What reports count of a nomination that was sent in. Without an ending it is still on its way. */
-export const Nominated = Nomination.pick({
+/**
+ * The fields of a submitted nomination that reports count. Without `ending` it is still in
+ * progress.
+ */
+export const ReportedNomination = Nomination.pick({
   id: true,
   seasonId: true,
   award: true,
@@ -210,4 +240,4 @@ export const Nominated = Nomination.pick({
   ownScore: true,
   appraisedScore: true,
 });
-export type Nominated = z.infer<typeof Nominated>;
+export type ReportedNomination = z.infer<typeof ReportedNomination>;

@@ -1,22 +1,22 @@
 import * as z from "zod";
 import { Email, Id, Instant } from "./primitives.ts";
 
-/** What somebody has against a nomination, before the own address is proven. */
-export const Objecting = z.object({
+/** An objection to a nomination, before the objector's email address is verified. */
+export const ObjectionInput = z.object({
   nominationId: Id,
   name: z.string().min(1).max(120),
   text: z.string().min(1).max(4000),
 });
-export type Objecting = z.infer<typeof Objecting>;
+export type ObjectionInput = z.infer<typeof ObjectionInput>;
 
 /**
- * An objection. It lies apart from the story of its nomination, which many read and which nothing leaves: who
- * objected is for the desk alone, and its text enters the story with the answer.
+ * A verified objection. It is stored outside the nomination's audit trail, which is widely readable
+ * and append-only. Only the desk sees who objected; the text enters the trail with the answer.
  */
-export const Objection = Objecting.extend({
+export const Objection = ObjectionInput.extend({
   number: z.int().positive(),
   email: Email,
-  /** Whom it is about, as it was called then. */
+  /** The nominee's name at the time. */
   nominee: z.string(),
   at: Instant,
   answeredAt: Instant.optional(),

@@ -19,7 +19,7 @@ const symbolFontSigns: Readonly<Record<string, string>> = {
 /** The bullets of Word's bullet library, in Symbol and Wingdings. */
 const wordBullets = /[\uf06c\uf06e\uf071\uf075\uf076\uf09f\uf0a7\uf0a8\uf0b7\uf0d8\uf0e8\uf0fc]/gu;
 
-/** Any other marker of a list item. Ticked and empty boxes differ in meaning, so they stay. */
+/** Any other list marker. Ticked and empty boxes differ in meaning, so they are left alone. */
 const listMarker = /^([^\S\n]*)[\uf021-\uf0ff‣⁃∙■▪▫▶▸►◆◇○●◦❖➔➢➤](?=\s)/gmu;
 
 /** Replaces Word's bullets and symbols with characters that pages and PDFs can show. */

@@ -2,24 +2,24 @@ import * as z from "zod";
 import { AwardCodeSchema, NominationDetails } from "./nomination.ts";
 import { Id, Instant, Slug } from "./primitives.ts";
 
-/** One person of a list, as the row of this number says. */
+/** One nominee of an uploaded list, with the number of their spreadsheet row. */
 export const ListedPerson = NominationDetails.extend({ row: z.int().positive() });
 export type ListedPerson = z.infer<typeof ListedPerson>;
 
-/** People who came as one spreadsheet to be nominated for the same award in the same season. */
+/** A bulk nomination: people uploaded in one spreadsheet for the same award and season. */
 export const PeopleList = z.object({
   id: Id,
-  /** The organisation that nominates them; its officers see the list. */
+  /** The nominating organisation. Its officers can see the list. */
   ownerId: Slug,
   seasonId: Slug,
   award: AwardCodeSchema,
   at: Instant,
   people: z.int().positive(),
-  /** Names that more than one person has; perhaps it is one person. */
+  /** Names that occur more than once and may be duplicates. */
   namesakes: z.array(z.string()),
-  /** What shall become of all of them: nothing yet, a draft each, or a dossier that was sent in. */
+  /** The target state for every row: only validated, a draft each, or a submitted dossier each. */
   state: z.enum(["checked", "drafted", "submitted"]),
-  /** Of how many of them that has become, in the order of the rows. */
+  /** How many rows, in order, have reached that state. */
   done: z.int().nonnegative(),
   version: z.int().nonnegative(),
 });

@@ -1,3 +1,3 @@
-/** Whether an `Accept` header is that of a program that asks for JSON, and not for a page. */
+/** Whether an `Accept` header requests JSON and not HTML. */
 export const prefersJson = (accept = ""): boolean =>
   /\bapplication\/(problem\+)?json\b/.test(accept) && !accept.includes("text/html");

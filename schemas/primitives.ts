@@ -1,22 +1,26 @@
 import * as z from "zod";
 import { normalizeSeparators, replaceWordSymbols } from "./pasted-text.ts";
 
-/** A moment, ISO 8601 in UTC to the millisecond. */
+/** An ISO 8601 timestamp in UTC with milliseconds. */
 export const Instant = z.iso.datetime({ precision: 3 });
 export type Instant = z.infer<typeof Instant>;
 
-/** A calendar day in Vietnam, `2022-10-16`. */
+/** A calendar date in Vietnam: `2022-10-16`. */
 export const LocalDate = z.iso.date();
 export type LocalDate = z.infer<typeof LocalDate>;
 
-/** A readable identifier that a data file may choose: lower case letters, digits, hyphens. */
+/**
+ * A readable identifier of lower-case letters, digits and hyphens, which a data file may choose.
+ */
 export const Slug = z
   .string()
   .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/)
   .max(80);
 export type Slug = z.infer<typeof Slug>;
 
-/** An identifier that the system made: a letter for its kind and random characters. */
+/**
+ * A system-generated identifier: a letter for the record type, a hyphen and 16 random characters.
+ */
 export const Id = z.string().regex(/^[a-z]-[0-9a-z]{16}$/);
 export type Id = z.infer<typeof Id>;
 
@@ -25,23 +29,23 @@ export const Digest = z.string().regex(/^[0-9a-f]{64}$/);
 export type Digest = z.infer<typeof Digest>;
 
 /**
- * Without characters that nobody sees, turn the writing round, or make two names of one; those that
- * join letters or pictures stay where there is something to join.
+ * Removes invisible and bidirectional characters, which could make equal names differ. Joiners and
+ * emoji selectors remain unless the text has no visible character.
  */
-const seen = (text: string): string => {
-  const kept = text.replace(/(?![\u200c\u200d\ufe0f])\p{Default_Ignorable_Code_Point}/gu, "");
-  return /[^\u200c\u200d\ufe0f\s\p{Cc}]/u.test(kept) ? kept : "";
+const stripInvisible = (text: string): string => {
+  const stripped = text.replace(/(?![\u200c\u200d\ufe0f])\p{Default_Ignorable_Code_Point}/gu, "");
+  return /[^\u200c\u200d\ufe0f\s\p{Cc}]/u.test(stripped) ? stripped : "";
 };
 
 const toLine = (text: string): string =>
-  seen(text)
+  stripInvisible(text)
     .normalize("NFC")
     .replace(/\p{Cc}+/gu, " ")
     .replace(/\s+/gu, " ")
     .trim();
 
 const toProse = (text: string): string =>
-  seen(text)
+  stripInvisible(text)
     .normalize("NFC")
     .replace(/\r\n?/gu, "\n")
     .replace(/[^\P{Cc}\n]/gu, "")
@@ -54,24 +58,30 @@ export const StoredLine = z.string().transform(toLine);
 /** `Prose` for stored and signed records. Must not change: their hashes cover the parsed text. */
 export const StoredProse = z.string().transform(toProse);
 
-const cleanPasted = (text: string): string => replaceWordSymbols(seen(normalizeSeparators(text)));
+const cleanPasted = (text: string): string =>
+  replaceWordSymbols(stripInvisible(normalizeSeparators(text)));
 
-/** One line a person typed: trimmed, in one normal form, without control or unseen characters. */
+/**
+ * Single-line user input: trimmed, normalised to NFC, and without control or invisible characters.
+ */
 export const Line = z.string().transform((text) => toLine(cleanPasted(text)));
 export type Line = z.infer<typeof Line>;
 
-/** A mail address that a person typed. */
+/** An email address from user input. */
 export const Email = z.email().max(200);
 export type Email = z.infer<typeof Email>;
 
-/** Several lines a person typed: line breaks kept, other separators as spaces, no unseen characters. */
+/**
+ * Multi-line user input. Line breaks are preserved, other separators become spaces, and invisible
+ * characters are removed.
+ */
 export const Prose = z.string().transform((text) => toProse(cleanPasted(text)));
 export type Prose = z.infer<typeof Prose>;
 
-/** Something said in both languages of the pages. */
+/** A text in both Vietnamese and English. */
 export const Bilingual = z.object({ vi: z.string().min(1), en: z.string().min(1) });
 export type Bilingual = z.infer<typeof Bilingual>;
 
-/** The language of a page. Vietnamese unless the person chose otherwise. */
+/** The language of a page. Vietnamese is the default. */
 export const Language = z.enum(["vi", "en"]);
 export type Language = z.infer<typeof Language>;

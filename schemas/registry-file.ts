@@ -10,7 +10,10 @@ import {
   Season,
 } from "./registry.ts";
 
-/** A season as a data file may bring it: one with an award that there is not would never offer it. */
+/**
+ * A season in a data file. Unknown award codes are rejected, because the season could never offer
+ * them.
+ */
 const NewSeason = Season.extend({
   awards: z
     .array(
@@ -21,10 +24,10 @@ const NewSeason = Season.extend({
     .min(1),
 });
 
-/** How the store keeps what a file brings. A file is loaded again when this has moved on. */
-export const registryLayout = 10;
+/** The version of the registry's storage layout. Raising it makes a data file load again. */
+export const registryLayoutVersion = 10;
 
-/** Everything a data file may load; loading it twice changes nothing. */
+/** The contents of a registry data file. Loading it is idempotent. */
 export const RegistryFile = z.object({
   organisations: z.array(Organisation).default([]),
   people: z.array(Person).default([]),

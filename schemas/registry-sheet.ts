@@ -4,42 +4,48 @@ import { Id, Instant, Slug } from "./primitives.ts";
 import { Organisation, Person, PersonRole } from "./registry.ts";
 
 /** An active organisation with its officers. */
-export type Unit = { readonly organisation: Organisation; readonly officers: readonly Person[] };
+export type UnitWithOfficers = {
+  readonly organisation: Organisation;
+  readonly officers: readonly Person[];
+};
 
-/** What a list of cooperatives that came as a spreadsheet changes, in numbers. */
-export const SheetCounts = z.object({
+/** The number of changes that importing a spreadsheet of cooperatives makes. */
+export const RegistryImportCounts = z.object({
   added: z.int(),
   corrected: z.int(),
   ended: z.int(),
   unchanged: z.int(),
-  /** People who become officers by it. */
+  /** The number of people who become officers. */
   officers: z.int(),
 });
-export type SheetCounts = z.infer<typeof SheetCounts>;
+export type RegistryImportCounts = z.infer<typeof RegistryImportCounts>;
 
-/** What is written together of one cooperative. */
-export const SheetChange = z.object({
+/** The records of one cooperative that a spreadsheet import writes together. */
+export const RegistryImportChange = z.object({
   organisations: z.array(Organisation),
   people: z.array(Person),
   roles: z.array(PersonRole),
   mails: z.array(Mail),
 });
-export type SheetChange = z.infer<typeof SheetChange>;
+export type RegistryImportChange = z.infer<typeof RegistryImportChange>;
 
-/** A list that was checked and changes nothing yet, or that counts and is written, perhaps not to its end. */
-export const RegistrySheet = z.object({
+/**
+ * A spreadsheet import of cooperatives. `checked`: validated but not applied. `counted`: committed,
+ * though its writes may be incomplete.
+ */
+export const RegistryImport = z.object({
   id: Id,
-  /** Who sent it; nobody else sees it. */
+  /** The uploader, who alone can see the import. */
   by: Slug,
   at: Instant,
   provinces: z.array(z.string()),
-  /** How many events the log of the registry had before the list was held against the registry. */
+  /** The length of the registry log before the sheet was compared with the registry. */
   seen: z.int(),
-  counts: SheetCounts,
-  /** Names of units that end by it, some of them. */
+  counts: RegistryImportCounts,
+  /** The names of some of the units that the import ends. */
   ending: z.array(z.string()),
-  /** Whether new officers are told by mail. */
+  /** Whether new officers are notified by email. */
   tells: z.boolean(),
   state: z.enum(["checked", "counted"]),
 });
-export type RegistrySheet = z.infer<typeof RegistrySheet>;
+export type RegistryImport = z.infer<typeof RegistryImport>;

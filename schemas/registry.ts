@@ -1,9 +1,9 @@
 import * as z from "zod";
-import { signingForms, type SigningForm } from "./catalogue/signing-forms.ts";
-import { Joining } from "./joining.ts";
+import { signingCapacities, type SigningCapacity } from "./catalogue/signing-forms.ts";
+import { JoinRecord } from "./joining.ts";
 import { LocalDate, Slug } from "./primitives.ts";
 
-/** Days during which something is in force; without `until` it still is. Both days included. */
+/** A validity period, inclusive at both ends. Without `until` it is open-ended. */
 const Validity = z.object({ from: LocalDate, until: LocalDate.optional() });
 type Validity = z.infer<typeof Validity>;
 
@@ -18,32 +18,35 @@ export const OrganisationKind = z.enum([
 export type OrganisationKind = z.infer<typeof OrganisationKind>;
 
 /**
- * A body as it was called during its validity. Names are reused after mergers, so identity is the
- * id, and past awards are found from a successor through `predecessors`.
+ * An organisation under the name that it had during its validity. Names are reused after mergers,
+ * so the id is its identity, and a successor finds past awards through `predecessors`.
  */
 export const Organisation = Validity.extend({
   id: Slug,
   kind: OrganisationKind,
   name: z.string().min(1),
-  /** Under these it was on record before; its earlier awards still are. */
+  /** Its former names, under which its earlier awards are still recorded. */
   calledBefore: z.array(z.string()).optional(),
   province: z.string().min(1),
   place: z.string().optional(),
-  /** As on its certificate of registration. */
+  /** As on its registration certificate. */
   registrationNumber: z.string().optional(),
-  /** Only where it asked by itself to be on record. */
-  joining: Joining.optional(),
+  /** Set only if it was added through a join request. */
+  joining: JoinRecord.optional(),
   predecessors: z.array(Slug).default([]),
-  /** Of a unit that has ended: the one that has it among its predecessors. */
+  /** For a unit that has ended: the successor that lists it in `predecessors`. */
   mergedInto: Slug.optional(),
-  /** Of an alliance that merged: everything that it had is with the one in its place. */
+  /** For a merged alliance: all its records have been transferred to its successor. */
   followed: z.boolean().optional(),
-  /** Invented for the demonstration; shown as such. */
+  /** Fictional demo data, labelled as such on pages. */
   sample: z.boolean().default(false),
 });
 export type Organisation = z.infer<typeof Organisation>;
 
-/** What an organisation is found by in its province; `name` is in small letters without marks, “htx” for short. */
+/**
+ * An organisation's entry in its province's search index. `name` is normalised by
+ * `normaliseUnitName`.
+ */
 export const UnitName = Validity.extend({
   id: Slug,
   name: z.string(),
@@ -51,7 +54,7 @@ export const UnitName = Validity.extend({
 });
 export type UnitName = z.infer<typeof UnitName>;
 
-/** A natural person. Only the address is used to recognise whoever signs in. */
+/** A natural person. The email address alone identifies them at sign-in. */
 export const Person = z.object({ id: Slug, name: z.string().min(1), email: z.email() });
 export type Person = z.infer<typeof Person>;
 
@@ -67,22 +70,25 @@ export const RoleName = z.enum([
 ]);
 export type RoleName = z.infer<typeof RoleName>;
 
-/** A role at an organisation. Work belongs to it, and passes with it from person to person. */
+/** A role at an organisation. Work is assigned to the seat and passes to its next holder. */
 export const Seat = z.object({ role: RoleName, organisationId: Slug });
 export type Seat = z.infer<typeof Seat>;
 
-/** By what right the holder of the chairman's seat signs; see the catalogue of forms. */
-export const SigningFormSchema = z.custom<SigningForm>(
-  (value) => typeof value === "string" && Object.hasOwn(signingForms, value),
+/** The capacity in which the holder of the chairman's seat signs. See `signingCapacities`. */
+export const SigningCapacitySchema = z.custom<SigningCapacity>(
+  (value) => typeof value === "string" && Object.hasOwn(signingCapacities, value),
 );
 
-/** Who sits in a seat, and for how long. A chairman's seat may be held for another. */
+/**
+ * The assignment of a person to a seat for a period. `signsAs` is set for a person who signs in the
+ * chairman's place.
+ */
 export const PersonRole = Validity.extend({
   role: RoleName,
   organisationId: Slug,
   personId: Slug,
-  signsAs: SigningFormSchema.optional(),
-  /** Who brought this person into the seat, where that was done on the pages. */
+  signsAs: SigningCapacitySchema.optional(),
+  /** The people who appointed this person, if that was done in the application. */
   givenBy: z.array(Slug).optional(),
 });
 export type PersonRole = z.infer<typeof PersonRole>;
@@ -98,14 +104,14 @@ export const Cluster = z.object({
 });
 export type Cluster = z.infer<typeof Cluster>;
 
-/** An emulation campaign; a nomination under one that has expired is refused. */
+/** An emulation campaign. Nominations under an expired one are rejected. */
 export const Campaign = Validity.extend({ id: Slug, name: z.string().min(1) });
 export type Campaign = z.infer<typeof Campaign>;
 
 export const SeasonKind = z.enum(["annual", "thematic", "ad-hoc"]);
 export type SeasonKind = z.infer<typeof SeasonKind>;
 
-/** One round of nominations with its deadlines (days in Vietnam, included). */
+/** One round of nominations with its opening and closing dates, both inclusive. */
 export const Season = z.object({
   id: Slug,
   name: z.string().min(1),
@@ -115,14 +121,17 @@ export const Season = z.object({
   opens: LocalDate,
   closes: LocalDate,
   awards: z.array(z.string()).min(1),
-  /** Flags that one cluster may put forward. */
+  /** The quota of emulation flags per cluster. */
   flagsPerCluster: z.int().positive().default(3),
-  /** Working days for which its nominees are published before the council votes; without any, they are not. */
+  /**
+   * The working days for which nominees are published before the council votes. If absent, they are
+   * not published.
+   */
   daysPublished: z.int().min(1).max(30).optional(),
 });
 export type Season = z.infer<typeof Season>;
 
-/** An award already granted, kept under the name of its time. */
+/** An award already granted, recorded under the nominee's name at the time. */
 export const PastAward = z.object({
   organisationId: Slug,
   award: z.string(),
@@ -131,9 +140,9 @@ export const PastAward = z.object({
   citation: z.string().optional(),
   /** The nominee's name as a later decision corrected it. */
   correctedTo: z.string().optional(),
-  /** The decision that took the award back, as it is cited; it counts no more. */
+  /** The citation of the decision that revoked the award. A revoked award no longer counts. */
   revokedBy: z.string().optional(),
-  /** Written by a decision that was issued here: no data file changes it. */
+  /** Written by a decision issued in this system, so data files cannot change it. */
   decidedHere: z.boolean().optional(),
 });
 export type PastAward = z.infer<typeof PastAward>;

@@ -3,31 +3,36 @@ import { AwardCodeSchema, StageNameSchema } from "./nomination.ts";
 import { Id, Instant, Slug } from "./primitives.ts";
 
 /*
- * What reports count, added up when it is written: a report reads a few sums, however much they are
- * the sum of.
+ * Aggregates that are updated on write, so that a report reads a few rows regardless of data
+ * volume.
  */
 
-/** How many nominations for one award a season had, by the alliance that stands for them. */
+/** Nomination counts for one season, award and provincial alliance. */
 export const NominationSum = z.object({
   seasonId: Slug,
   award: AwardCodeSchema,
   allianceId: Slug,
   nominated: z.int(),
-  /** Those that came to an end. */
+  /** Nominations that are closed. */
   ended: z.int(),
   firstTime: z.int(),
   cooperative: z.int(),
   chosen: z.int(),
   chosenFirstTime: z.int(),
   chosenCooperative: z.int(),
-  /** Those that both their unit and an appraiser have scored, and the points of each. */
+  /**
+   * Nominations scored by both their unit and an appraiser. The next two fields total those scores.
+   */
   scored: z.int().default(0),
   ownPoints: z.int().default(0),
   appraisedPoints: z.int().default(0),
 });
 export type NominationSum = z.infer<typeof NominationSum>;
 
-/** How many awards of a kind a year brought to a province, or to an alliance itself; to neither without both. */
+/**
+ * The number of one award granted in a year, by province or by alliance. With neither field it
+ * covers awards that belong to neither.
+ */
 export const AwardSum = z.object({
   year: z.int(),
   award: z.string(),
@@ -37,7 +42,7 @@ export const AwardSum = z.object({
 });
 export type AwardSum = z.infer<typeof AwardSum>;
 
-/** A nominee by both orders. Equal ones share the better place. */
+/** A nominee's rank by score and by votes. Tied nominees share the better rank. */
 export const RankedNominee = z.object({
   nominationId: Id,
   name: z.string(),
@@ -48,35 +53,36 @@ export const RankedNominee = z.object({
 });
 export type RankedNominee = z.infer<typeof RankedNominee>;
 
-/** One list of one award, ordered once by votes and once by the appraised score. */
-export const Comparison = z.object({
+/** One award's nominees in a session, ranked both by votes and by appraised score. */
+export const RankComparison = z.object({
   sessionId: Id,
   title: z.string(),
   bodyName: z.string(),
   closedAt: Instant,
   award: AwardCodeSchema,
-  /** Those whose places lie furthest apart first. */
+  /** Sorted by the gap between the two ranks, largest first. */
   nominees: z.array(RankedNominee),
   /**
-   * Pairs of nominees whose scores differ: how many there are, in how many the one with the lower
-   * score had more votes, and in how many both had as many.
+   * Pairs of nominees with different scores: `all` pairs, those where the lower score got more
+   * votes (`opposite`), and those with equal votes (`level`).
    */
   pairs: z.object({ all: z.int(), opposite: z.int(), level: z.int() }),
 });
-export type Comparison = z.infer<typeof Comparison>;
+export type RankComparison = z.infer<typeof RankComparison>;
 
-/** What the votes of an announced session say beside the scores. */
-export const ComparedSession = z.object({
+/** The comparisons of votes with scores for one announced session. */
+export const SessionRankComparisons = z.object({
   seasonId: Slug,
-  comparisons: z.array(Comparison),
+  comparisons: z.array(RankComparison),
 });
-export type ComparedSession = z.infer<typeof ComparedSession>;
+export type SessionRankComparisons = z.infer<typeof SessionRankComparisons>;
 
 const count = z.int().default(0);
 
 /**
- * How many awards the decisions of half a year (`2021-H1`) granted, by season and province; without one, to units of
- * the national alliance. Each counts once as a collective's or a person's, and once by its unit.
+ * Awards granted by the decisions of a half-year (`2021-H1`), by season and province. No province
+ * means units of the national alliance. Each award counts once by kind of nominee and once by kind
+ * of organisation.
  */
 export const GrantSum = z.object({
   half: z.string(),
@@ -94,20 +100,20 @@ export const GrantSum = z.object({
 });
 export type GrantSum = z.infer<typeof GrantSum>;
 
-/** What became of the dossiers that a stage dealt with in half a year, and how long that took. */
+/** The outcomes and durations of the dossiers that one stage handled in a half-year. */
 export const StageSum = z.object({
   half: z.string(),
-  /** `revision` is the unit's own answer to a return. */
+  /** `revision` is the unit's response to a return. */
   stage: z.union([StageNameSchema, z.literal("revision")]),
   allianceId: Slug,
   advanced: count,
   returned: count,
   rejected: count,
   "not-chosen": count,
-  /** Working days of all of them together, and how many came after their day. */
+  /** The total working days taken, and the number of dossiers answered late. */
   days: count,
   late: count,
-  /** Returns in which something was asked for, by what it was. */
+  /** Returns, counted by the slot or text that had to be corrected. */
   "submission-letter": count,
   "achievement-report": count,
   minutes: count,

@@ -2,30 +2,36 @@ import * as z from "zod";
 import { scoreRules } from "./catalogue/score-rules.ts";
 import { Slug } from "./primitives.ts";
 
-const said = z.string().min(1).max(300);
+const shortText = z.string().min(1).max(300);
 
-/** One thing by which the members of a cluster are compared: what is counted, whence, and what it may bring. */
+/**
+ * One criterion of a cluster's scoring scale: what is measured, its data source and its maximum
+ * points.
+ */
 export const Criterion = z.object({
-  /** Stays the same as long as the name does. */
+  /** Stable for as long as the name is unchanged. */
   id: Slug,
-  name: said,
-  unit: said,
-  /** What is to be reached, in the cluster's own words. */
-  target: said.optional(),
+  name: shortText,
+  unit: shortText,
+  /** The target, as the cluster words it. */
+  target: shortText.optional(),
   /** Where the figure comes from. */
-  source: said,
-  /** The most points. */
-  most: z.int().min(1).max(scoreRules.whole),
+  source: shortText,
+  /** The maximum points. */
+  most: z.int().min(1).max(scoreRules.totalPoints),
 });
 export type Criterion = z.infer<typeof Criterion>;
 
-/** The criteria of a cluster in one year; together they bring at most `scoreRules.whole` points. */
-export const Scale = z.object({
+/**
+ * A cluster's scoring criteria for one year. Their maximum points add up to
+ * `scoreRules.totalPoints`.
+ */
+export const ScoringScale = z.object({
   clusterId: Slug,
   year: z.int().min(2000).max(2100),
-  criteria: z.array(Criterion).min(1).max(scoreRules.mostCriteria),
-  /** Points were given by it: from then on it stays as it is. */
+  criteria: z.array(Criterion).min(1).max(scoreRules.maxCriteria),
+  /** The scale has been used for scoring and can no longer change. */
   used: z.boolean().default(false),
   version: z.int().nonnegative(),
 });
-export type Scale = z.infer<typeof Scale>;
+export type ScoringScale = z.infer<typeof ScoringScale>;

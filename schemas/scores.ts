@@ -2,40 +2,46 @@ import * as z from "zod";
 import { Instant, Slug } from "./primitives.ts";
 import { Criterion } from "./scale.ts";
 
-/** Points that somebody gives for a criterion, with the reason where they are far from those of others. */
-export const GivenPoints = z.object({
+/**
+ * The points that a checker or appraiser gives for a criterion, with a reason if they differ widely
+ * from earlier ones.
+ */
+export const AwardedPoints = z.object({
   points: z.int().nonnegative(),
   reason: z.string().max(1000).optional(),
 });
-export type GivenPoints = z.infer<typeof GivenPoints>;
+export type AwardedPoints = z.infer<typeof AwardedPoints>;
 
-/** What a unit says of itself; without points as long as it is unfinished. */
-export const OwnPoints = z.object({
+/** A unit's self-assessment for one criterion. `points` is absent while it is incomplete. */
+export const SelfAssessment = z.object({
   points: z.int().nonnegative().optional(),
   reached: z.string().max(300),
   evidence: z.string().max(1000),
 });
-export type OwnPoints = z.infer<typeof OwnPoints>;
+export type SelfAssessment = z.infer<typeof SelfAssessment>;
 
-/** One criterion, as it stood in the scale, with what the unit, another alliance and the appraiser give. */
+/**
+ * One criterion, copied from the scale, with the points from the unit, the checking alliance and
+ * the appraiser.
+ */
 export const ScoreLine = z.object({
   criterion: Criterion,
-  self: OwnPoints,
-  checked: GivenPoints.optional(),
-  appraised: GivenPoints.optional(),
+  self: SelfAssessment,
+  checked: AwardedPoints.optional(),
+  appraised: AwardedPoints.optional(),
 });
 export type ScoreLine = z.infer<typeof ScoreLine>;
 
-/** A nomination scored by its cluster's scale. */
+/** A nomination's scores against its cluster's scale. */
 export const ScoreSheet = z.object({
   /** When the unit last changed its own points. */
   at: Instant,
   lines: z.array(ScoreLine).min(1),
-  /** Which other alliance was asked to check them, and until when it may. */
+  /** The alliance that was asked to check the points, and its deadline. */
   check: z.object({ allianceId: Slug, due: Instant }).optional(),
 });
 export type ScoreSheet = z.infer<typeof ScoreSheet>;
 
-/** The part of it that is sealed with a dossier. */
-export const SealedScores = z.array(ScoreLine.pick({ criterion: true, self: true }));
-export type SealedScores = z.infer<typeof SealedScores>;
+/** The part of a score sheet that a submitted dossier's hash covers. */
+export const SubmittedScores = z.array(ScoreLine.pick({ criterion: true, self: true }));
+export type SubmittedScores = z.infer<typeof SubmittedScores>;

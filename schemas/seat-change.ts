@@ -1,34 +1,37 @@
 import * as z from "zod";
 import { Actor } from "./event.ts";
 import { Digest, Id, Instant, LocalDate, Slug } from "./primitives.ts";
-import { Organisation, Seat, SigningFormSchema } from "./registry.ts";
+import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
 import { VoteRegulation } from "./vote-regulation.ts";
 
-/** A change of who holds a deciding seat. It waits for a second person, and until then changes nothing. */
+/**
+ * A proposed change to a deciding seat, a merger or a vote regulation. It takes effect only when a
+ * second person approves it.
+ */
 export const SeatProposal = z.object({
   id: Id,
   seat: Seat,
-  /** Who would leave the seat; nobody when it is one more. */
+  /** The outgoing holder. Absent if a holder is being added. */
   from: Slug.optional(),
-  /** Who would get it, perhaps somebody whom the registry does not know yet. */
+  /** The incoming holder, who may not be in the registry yet. */
   to: z.object({ personId: Slug, name: z.string().min(1), email: z.email() }),
-  signsAs: SigningFormSchema.optional(),
-  /** The seat stays, and its holder, who has lost them, is freed of all passkeys. */
+  signsAs: SigningCapacitySchema.optional(),
+  /** Instead of a handover: removes all passkeys of a holder who has lost them. */
   removes: z.literal("passkeys").optional(),
-  /** The seat stays, and what the registry says of its holder is corrected, from this to `to`. */
+  /** Instead of a handover: corrects the holder's name and email from these values to `to`. */
   corrects: z.object({ name: z.string(), email: z.email() }).optional(),
-  /** The seat's holder leaves it after this day, and nobody follows. */
+  /** The holder leaves the seat after this date, without a successor. */
   ends: LocalDate.optional(),
-  /** No seat changes hands: an alliance shall take the place of others, which are called so. */
+  /** Instead of a handover: merges the alliances named in `before` into `heir`. */
   merges: z
     .object({
       heir: Organisation,
       before: z.array(z.string()),
-      /** It was agreed to before, and shall be taken back. */
+      /** Reverses a merger that was already approved. */
       undone: z.literal(true).optional(),
     })
     .optional(),
-  /** No seat changes hands: a regulation shall change the rules of votes. */
+  /** Instead of a handover: a regulation that changes the vote rules. */
   regulates: VoteRegulation.optional(),
   reason: z.string().min(1),
   by: z.object({ personId: Slug, name: z.string(), email: z.email() }),
@@ -46,9 +49,8 @@ export const SeatProposal = z.object({
 export type SeatProposal = z.infer<typeof SeatProposal>;
 
 /**
- * What can happen to seats, and to what the registry knows of organisations and seasons. `begun` and
- * `loaded` name every deciding seat as it is held from then on: when the log began, and after a registry
- * file was loaded.
+ * The kinds of event in the log of seats, organisations and seasons. `begun` (the log's start) and
+ * `loaded` (a registry file) record the holders of all deciding seats.
  */
 const SeatEventKind = z.enum([
   "begun",
@@ -57,25 +59,28 @@ const SeatEventKind = z.enum([
   "refused",
   "passed",
   "passkeys-removed",
-  /** Somebody left a role that nobody took over. */
+  /** A person left a role without a successor. */
   "ended",
-  /** Somebody got a role that nobody left. */
+  /** A person was appointed to a role without replacing anyone. */
   "appointed",
   "added",
   "corrected",
-  /** A list of cooperatives came as a spreadsheet, and all of it counts from then on. */
+  /** A spreadsheet import of cooperatives was committed. */
   "listed",
-  /** Alliances become one on a day. */
+  /** Alliances merge on a given date. */
   "merged",
-  /** A merger was taken back before its day. */
+  /** A merger was reversed before its date. */
   "unmerged",
-  /** A regulation that was entered by hand changes the rules of votes from its day on, or does not any more. */
+  /** A vote regulation was entered or withdrawn. */
   "regulated",
   "withdrawn",
 ]);
 type SeatEventKind = z.infer<typeof SeatEventKind>;
 
-/** One thing that happened to a seat. `hash` covers the previous hash and everything else here. */
+/**
+ * One entry in the hash-chained log of seat and registry changes. `hash` covers the previous hash
+ * and all other fields.
+ */
 export const SeatEvent = z.object({
   number: z.int().positive(),
   kind: SeatEventKind,
@@ -87,14 +92,17 @@ export const SeatEvent = z.object({
 });
 export type SeatEvent = z.infer<typeof SeatEvent>;
 
-/** An event before it has a place in the log. */
+/** A seat event before it is numbered and hashed into the log. */
 export type NewSeatEvent = Pick<SeatEvent, "kind" | "at" | "actor" | "facts">;
 
-/** The end of the log of seats: how many events it has, and the hash of the last. */
-export const SeatLogEnd = z.object({
+/** The head of the seat log: its number of events (`version`) and the hash of the last one. */
+export const SeatLogHead = z.object({
   version: z.int().nonnegative(),
   chainHead: Digest,
-  /** The list that was the last event, and is written to its end before anything else is logged. */
+  /**
+   * The spreadsheet import of the last event. It must be fully written before anything else is
+   * logged.
+   */
   sheet: Id.optional(),
 });
-export type SeatLogEnd = z.infer<typeof SeatLogEnd>;
+export type SeatLogHead = z.infer<typeof SeatLogHead>;

@@ -1,62 +1,68 @@
 import * as z from "zod";
 import { Id, Instant, Slug } from "./primitives.ts";
 
-const act = { by: Slug, at: Instant };
+const actorAndTime = { by: Slug, at: Instant };
 
-/** Nominees who might have been voted on and were left for a later session, and why. */
-export const KeptBack = z.object({
+/** Eligible nominees who were deferred to a later session, and the reason. */
+export const DeferredNominees = z.object({
   reason: z.string().min(1),
   nominees: z.array(z.object({ nominationId: Id, name: z.string() })).min(1),
 });
-export type KeptBack = z.infer<typeof KeptBack>;
+export type DeferredNominees = z.infer<typeof DeferredNominees>;
 
-/** That a round was given more time; voters are told of each once. */
-export const Extension = z.object({
-  ...act,
+/** An extension of a round's closing time. Voters are notified once per extension. */
+export const RoundExtension = z.object({
+  ...actorAndTime,
   round: z.int().positive(),
   from: Instant,
   to: Instant,
-  /** Whom no invitation had reached in time, by name: then nobody did it, and `by` is `system`. */
+  /**
+   * For an automatic extension, where `by` is `system`: the voters whose invitation had not
+   * arrived.
+   */
   unreached: z.array(z.string().min(1)).min(1).optional(),
 });
-export type Extension = z.infer<typeof Extension>;
+export type RoundExtension = z.infer<typeof RoundExtension>;
 
-/** That whoever had not voted in a round was reminded; nobody is named. */
-export const Reminder = z.object({ ...act, round: z.int().positive() });
-export type Reminder = z.infer<typeof Reminder>;
+/** Records that a round's outstanding voters were reminded, without naming them. */
+export const RoundReminder = z.object({ ...actorAndTime, round: z.int().positive() });
+export type RoundReminder = z.infer<typeof RoundReminder>;
 
 /**
- * That a member's seat went to somebody else while a round was open. Says the same whether or not a
- * ballot for the seat lay in the box, which alone knows whose vote it still is.
+ * A handover of a member's seat during an open round. It does not reveal whether the seat had
+ * voted; only the ballot box knows who may still vote.
  */
-export const SeatPassing = z.object({
-  ...act,
-  /** The member as the list names the seat. */
+export const SeatHandover = z.object({
+  ...actorAndTime,
+  /** The member under whom the electorate lists the seat. */
   memberId: Slug,
   personId: Slug,
   name: z.string(),
   email: z.email(),
   recusedFrom: z.array(Id),
 });
-export type SeatPassing = z.infer<typeof SeatPassing>;
+export type SeatHandover = z.infer<typeof SeatHandover>;
 
-/** Why a session ended without a count. */
-export const Cancellation = z.object({
-  ...act,
+/** Why a session was cancelled before its count. */
+export const SessionCancellation = z.object({
+  ...actorAndTime,
   reason: z.string().min(1),
-  /** How many ballots lay in the box, where there were any. */
+  /** The number of ballots in the box, if there were any. */
   cast: z.int().positive().optional(),
 });
-export type Cancellation = z.infer<typeof Cancellation>;
+export type SessionCancellation = z.infer<typeof SessionCancellation>;
 
-/** That an earlier session over some of the same nominees was cancelled with ballots in its box. */
-export const EarlierCancellation = Cancellation.extend({ title: z.string().min(1) });
+/** An earlier session on some of the same nominees that was cancelled after ballots were cast. */
+export const EarlierCancellation = SessionCancellation.extend({ title: z.string().min(1) });
 
-/** That a round was closed before its time, because nobody was left whose ballot could matter. */
-export const EarlyClosing = z.object({ ...act, round: z.int().positive(), from: Instant });
+/** Records that a round closed early because no outstanding ballot could matter. */
+export const EarlyClosing = z.object({ ...actorAndTime, round: z.int().positive(), from: Instant });
 export type EarlyClosing = z.infer<typeof EarlyClosing>;
 
-/** The wait for the chair of a session: how often the chair was asked, and whether in vain. */
+/**
+ * The wait for the chair's tie-break: how many times the chair was asked, the deadline, and when it
+ * lapsed.
+ */
 export const ChairWait = z.object({
   asked: z.int().positive(),
   due: Instant,
@@ -64,16 +70,16 @@ export const ChairWait = z.object({
 });
 export type ChairWait = z.infer<typeof ChairWait>;
 
-/** Which nominees got no result, because they were frozen at that moment. */
-export const HeldBack = z.object({ at: Instant, nominationIds: z.array(Id).min(1) });
-export type HeldBack = z.infer<typeof HeldBack>;
+/** The nominees who got no result because they were frozen at the announcement. */
+export const WithheldNominees = z.object({ at: Instant, nominationIds: z.array(Id).min(1) });
+export type WithheldNominees = z.infer<typeof WithheldNominees>;
 
-/** How the chair of a session settled a tie that its last round had left. */
+/** The chair's ruling on a tie that remained after the last round. */
 export const ChairDecision = z.object({
-  ...act,
+  ...actorAndTime,
   name: z.string().min(1),
   reason: z.string().min(1),
-  /** Exactly as many of the tied nominees as places were left. */
+  /** Exactly as many of the tied nominees as there were places left. */
   chosen: z.array(Id),
 });
 export type ChairDecision = z.infer<typeof ChairDecision>;

@@ -5,9 +5,9 @@ import { Seat } from "./registry.ts";
 import { StageNameSchema, StageOutcome } from "./nomination.ts";
 
 /**
- * One wait of a nomination's workflow for people: a stage, or (`revision`) the cooperative's answer
- * to a return. The answer is saved first and the workflow resumed second; a failure between the two is
- * healed by whoever finds the nomination still at an answered wait.
+ * One wait for a person in a nomination's workflow: a stage, or the cooperative's `revision` after
+ * a return. The answer is saved before the workflow is resumed. If resuming fails, the next caller
+ * that finds the nomination still at the answered stage retries it.
  */
 export const StageRecord = z.object({
   nominationId: Id,
@@ -15,12 +15,12 @@ export const StageRecord = z.object({
   kind: z.enum(["review", "vote", "signature", "revision"]),
   stage: StageNameSchema,
   holder: Seat,
-  /** Who held that seat when it was asked and may not judge: nothing of it waits for them. */
+  /** Holders of the seat who were recused when the stage opened. It is not in their work list. */
   recused: z.array(Slug).optional(),
   openedAt: Instant,
   due: Instant,
   escalations: z.int().nonnegative(),
-  /** Parked by the workflow; never leaves the store. */
+  /** The task token of the waiting workflow. Never sent to clients. */
   taskToken: z.string().optional(),
   answer: StageOutcome.optional(),
   answeredAt: Instant.optional(),
@@ -29,65 +29,71 @@ export const StageRecord = z.object({
 });
 export type StageRecord = z.infer<typeof StageRecord>;
 
-/** Why an open nomination does not move, the worst first. */
+/** The reasons why an open nomination is stalled, most serious first. */
 export const stallKinds = [
-  /** Its workflow could not be brought to go on from where the record says it stands. */
+  /** Its workflow could not be resumed from the state in the record. */
   "adrift",
-  /** It waits for a cluster that its alliance is not in. */
+  /** It waits for a cluster vote, but its alliance is in no cluster. */
   "no-cluster",
-  /** Nobody holds the seat that has it, or whoever does may not judge it. */
+  /** The responsible seat is vacant, or its holders are recused. */
   "vacant",
   "recused",
-  /** The mails of whoever has it came back, or have not left. */
+  /** Emails to the holder bounced or have not been sent. */
   "unreached",
-  /** It is being voted on, and too few voters were reached for a quorum. */
+  /** Too few voters of its session were reached for a quorum. */
   "short",
-  /** The vote on it ended without a decision, for example without a quorum, and no other has begun. */
+  /** Its vote ended without a result, for example without a quorum, and no new one has started. */
   "undecided",
   "overdue",
-  /** Whoever has it began, and went no further. */
+  /** The holder started but did not finish. */
   "begun",
-  /** Somebody was asked something about it, and has not answered. */
+  /** A question about it is unanswered. */
   "asked",
 ] as const;
 export type StallKind = (typeof stallKinds)[number];
 
-/** Why a vote decided nothing about a nomination that does not rest. */
-export const UndecidedWhy = z.enum([
+/** Why a vote produced no result for a nomination that is not frozen. */
+export const UndecidedReason = z.enum([
   "no-quorum",
   "nobody-may-vote",
   "ballots-damaged",
   "chair-silent",
 ]);
-export type UndecidedWhy = z.infer<typeof UndecidedWhy>;
+export type UndecidedReason = z.infer<typeof UndecidedReason>;
 
-/** Why a nomination has stalled, as the last sweep found it. */
+/** Why a nomination is stalled, as of the last sweep. */
 export const Stall = z.object({
   nominationId: Id,
   kind: z.enum(stallKinds),
   since: Instant,
-  /** Whom it is about: those who were not reached, or were asked. */
+  /** The people who were not reached or have not answered. */
   names: z.array(z.string()),
-  /** One of them whose address can be corrected. */
+  /** One of those people whose email address can be corrected. */
   personId: Slug.optional(),
   sessionId: Id.optional(),
-  /** Why a vote decided nothing. */
-  why: UndecidedWhy.optional(),
-  /** How the nomination stood: what has changed since is looked at anew. */
+  /** Why the vote produced no result. */
+  why: UndecidedReason.optional(),
+  /** A fingerprint of the nomination's state. If it has changed, the stall is evaluated again. */
   seen: z.string(),
 });
 export type Stall = z.infer<typeof Stall>;
 
-/** How many nominations of a season have waited for the same place since the same day. */
-export const Waiting = z.object({
+/**
+ * The number of a season's nominations that have waited at one stage and organisation since the
+ * same date.
+ */
+export const WaitingCount = z.object({
   seasonId: Slug,
-  /** A stage, or the unit's own answer to a return. */
+  /** A stage, or the unit's response to a return. */
   awaited: z.union([StageNameSchema, z.literal("revision")]),
-  /** The organisation whose turn it is; of units, which have few each, the alliance that stands for them. */
+  /**
+   * The responsible organisation. Units have few nominations each, so they are grouped under their
+   * alliance.
+   */
   placeId: Slug,
   since: LocalDate,
-  /** Absent where nobody is late, because it is frozen. */
+  /** Absent for frozen nominations, which cannot be overdue. */
   due: LocalDate.optional(),
   count: z.int().positive(),
 });
-export type Waiting = z.infer<typeof Waiting>;
+export type WaitingCount = z.infer<typeof WaitingCount>;

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { StageOutcome, Ending } from "./nomination.ts";
+import { StageOutcome, NominationEnding } from "./nomination.ts";
 import { Id } from "./primitives.ts";
 
 const nominationId = Id;
@@ -15,13 +15,19 @@ export type OpenStageInput = z.infer<typeof OpenStageInput>;
 export const AwaitRevisionInput = OpenStageInput;
 export type AwaitRevisionInput = z.infer<typeof AwaitRevisionInput>;
 
-/** What a token task answers to its Lambda call; the state's result is what resumes the token. */
-export const Parked = z.object({ parked: z.boolean() });
-export type Parked = z.infer<typeof Parked>;
+/**
+ * The Lambda response of a task that stores a task token. The state's own result is sent later with
+ * that token.
+ */
+export const TaskTokenStepOutput = z.object({ parked: z.boolean() });
+export type TaskTokenStepOutput = z.infer<typeof TaskTokenStepOutput>;
 
 export const EscalateStageInput = z.object({ nominationId, visit: z.int().positive() });
 export type EscalateStageInput = z.infer<typeof EscalateStageInput>;
-/** `waiting`: asked again, wait `seconds` more. Anything else came in just before the clock. */
+/**
+ * `waiting`: the holder was reminded, so wait `seconds` more. Any other outcome arrived just before
+ * the timeout.
+ */
 export const EscalateStageOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("waiting"), seconds: z.int().positive() }),
   StageOutcome,
@@ -30,7 +36,7 @@ export type EscalateStageOutput = z.infer<typeof EscalateStageOutput>;
 
 export const CloseNominationInput = z.object({ nominationId, outcome: StageOutcome });
 export type CloseNominationInput = z.infer<typeof CloseNominationInput>;
-export const CloseNominationOutput = z.object({ ending: Ending });
+export const CloseNominationOutput = z.object({ ending: NominationEnding });
 export type CloseNominationOutput = z.infer<typeof CloseNominationOutput>;
 
 export const InviteVotersInput = z.object({
@@ -41,12 +47,12 @@ export const InviteVotersInput = z.object({
 export type InviteVotersInput = z.infer<typeof InviteVotersInput>;
 export const TallySessionInput = z.object({ sessionId: Id, round: z.int().positive() });
 export type TallySessionInput = z.infer<typeof TallySessionInput>;
-const waiting = { round: z.int().positive(), secondsToAnswer: z.int().positive() };
-/** `extended`: the closing was moved before the count came, and the round goes on. */
+const nextWaitFields = { round: z.int().positive(), secondsToAnswer: z.int().positive() };
+/** The result of the tally step. `extended`: the closing time was moved, so the round continues. */
 export const TallySessionOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("final") }),
-  z.object({ outcome: z.literal("second-round"), ...waiting }),
-  z.object({ outcome: z.literal("extended"), ...waiting }),
+  z.object({ outcome: z.literal("second-round"), ...nextWaitFields }),
+  z.object({ outcome: z.literal("extended"), ...nextWaitFields }),
   z.object({ outcome: z.literal("tied"), secondsToAnswer: z.int().positive() }),
 ]);
 export type TallySessionOutput = z.infer<typeof TallySessionOutput>;
@@ -54,7 +60,7 @@ export const AskChairInput = z.object({ sessionId: Id, taskToken });
 export type AskChairInput = z.infer<typeof AskChairInput>;
 export const EscalateChairInput = z.object({ sessionId: Id });
 export type EscalateChairInput = z.infer<typeof EscalateChairInput>;
-/** `settled`: decided, or given up; there is nothing left to wait for. */
+/** The result of reminding the chair. `settled`: the tie was broken or the wait lapsed. */
 export const EscalateChairOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("waiting"), secondsToAnswer: z.int().positive() }),
   z.object({ outcome: z.literal("settled") }),
@@ -80,7 +86,7 @@ export const EscalateSignatureOutput = z.object({
 export type EscalateSignatureOutput = z.infer<typeof EscalateSignatureOutput>;
 export const IssueDecisionInput = z.object({ decisionId: Id });
 export type IssueDecisionInput = z.infer<typeof IssueDecisionInput>;
-/** Without a number where it was held, because somebody on its list is frozen. */
+/** The result of issuing a decision. `number` is absent if a frozen nominee put it on hold. */
 export const IssueDecisionOutput = z.object({ number: z.string().optional() });
 export type IssueDecisionOutput = z.infer<typeof IssueDecisionOutput>;
 export const PublishDecisionInput = z.object({ decisionId: Id });
@@ -88,36 +94,37 @@ export type PublishDecisionInput = z.infer<typeof PublishDecisionInput>;
 export const PublishDecisionOutput = z.object({ published: z.int().nonnegative() });
 export type PublishDecisionOutput = z.infer<typeof PublishDecisionOutput>;
 
-/** How much of a data file was loaded. */
-export const RegistryLoaded = z.object({
+/** The number of records loaded from a registry file. */
+export const LoadedRegistryCounts = z.object({
   organisations: z.int(),
   people: z.int(),
   seasons: z.int(),
 });
-export type RegistryLoaded = z.infer<typeof RegistryLoaded>;
+export type LoadedRegistryCounts = z.infer<typeof LoadedRegistryCounts>;
 
-/** A mail that came back, as the mail service tells of it; what else it says is not needed. */
+/** The id of an email that SES reported as bounced. */
 export const RecordBounceInput = z.object({ mailId: z.string().min(1).max(200) });
 export type RecordBounceInput = z.infer<typeof RecordBounceInput>;
 export const RecordBounceOutput = z.object({ noted: z.int().nonnegative() });
 export type RecordBounceOutput = z.infer<typeof RecordBounceOutput>;
 
-/** Whatever the schedule sends, and nothing: what was sealed stands in its checkpoint. */
+/** The scheduled event of the audit checkpoint step. Its content is ignored. */
 export const SealRecordsInput = z.unknown();
 export const SealRecordsOutput = z.void();
 
-/** Whatever the schedule sends; how many calls other systems took, and how many systems did not take one. */
+/** The scheduled event of the webhook delivery step. Its content is ignored. */
 export const CallHooksInput = z.unknown();
+/** The number of deliveries that were accepted (`taken`) and of webhooks that are failing. */
 export const CallHooksOutput = z.object({
   taken: z.int().nonnegative(),
   failing: z.int().nonnegative(),
 });
 export type CallHooksOutput = z.infer<typeof CallHooksOutput>;
 
-/** Whatever the schedule sends; the sweep asks the clock and the records only. */
+/** The scheduled event of the deadline sweep. Its content is ignored. */
 export const SweepDeadlinesInput = z.unknown();
 export type SweepDeadlinesInput = z.infer<typeof SweepDeadlinesInput>;
-/** What one run of the sweep found and did; `stuck` workflows have ended before their nomination. */
+/** Counts of what one deadline sweep checked and did. */
 export const SweepDeadlinesOutput = z.object({
   looked: z.int().nonnegative(),
   reminded: z.int().nonnegative(),

@@ -1,8 +1,8 @@
 /**
- * The tables, once, for the cloud, the embedded host and the stores. `byPlace` serves lists that
- * have one owner (an organisation's nominations, a year's awards), `byHolder`
- * the work of a seat by due date, `byQueue` a season's nominations in a stage by waiting since, `byDue` everything
- * open by due date.
+ * The keys and indexes of the main DynamoDB table, shared by the CDK stack, the embedded host and
+ * the stores. `byPlace` serves lists with one owner (an organisation's nominations, a year's
+ * awards), `byHolder` a seat's work by due date, `byQueue` a season's nominations in a stage by
+ * waiting time, and `byDue` everything open by due date.
  */
 export const workTable = {
   partitionKey: "PK",
@@ -16,12 +16,15 @@ export const workTable = {
   ],
 } as const;
 
-/** Ballot boxes only: markers, sealed ballots and one counter for each round. No index, no clock. */
+/**
+ * The keys of the ballot table: voter markers, encrypted ballots and one counter per round. It has
+ * no index and no TTL.
+ */
 export const ballotTable = {
   partitionKey: "PK",
   sortKey: "SK",
   indexes: [],
 } as const;
 
-/** An index of the work table. */
+/** The name of an index of the work table. */
 export type IndexName = (typeof workTable.indexes)[number]["name"];

@@ -1,14 +1,17 @@
 import * as z from "zod";
 
-/** A figure as it was typed for the year and the one before; what cannot be read as a number stays, too. */
-export const TypedFigure = z.object({ now: z.string().max(60), before: z.string().max(60) });
-export type TypedFigure = z.infer<typeof TypedFigure>;
+/**
+ * A report figure as entered, for the award year and the year before. Input that is not a valid
+ * number is stored too.
+ */
+export const ReportFigureInput = z.object({ now: z.string().max(60), before: z.string().max(60) });
+export type ReportFigureInput = z.infer<typeof ReportFigureInput>;
 
-/** The answers to the outline of an achievement report, by the keys of its questions and figures. */
-export const TypedReport = z.object({
-  /** The year that the figures are for. */
+/** The form input of an achievement report, by the keys of its outline's questions and figures. */
+export const AchievementReportInput = z.object({
+  /** The year that the figures cover. */
   year: z.int(),
   texts: z.record(z.string(), z.string()),
-  figures: z.record(z.string(), TypedFigure),
+  figures: z.record(z.string(), ReportFigureInput),
 });
-export type TypedReport = z.infer<typeof TypedReport>;
+export type AchievementReportInput = z.infer<typeof AchievementReportInput>;

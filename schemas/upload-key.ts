@@ -1,19 +1,21 @@
 import { isSlot, type Slot } from "./catalogue/slots.ts";
 import { Id } from "./primitives.ts";
 
-/** What the object key of an upload to a dossier or list says. */
+/** The destination encoded in the S3 key of an upload to a dossier or list. */
 export type UploadTarget = {
   readonly nominationId: Id;
   readonly slot: Slot;
   readonly formId: Id;
   /** The id of the file to replace, or `"all"`. Undefined adds the file. */
   readonly replaces?: string | undefined;
-  /** Among files chosen together. Their checks may finish in any order. */
+  /** The position among files chosen together. Their checks may finish in any order. */
   readonly index: number;
 };
 
-/** The key that an upload form signs. The page's script appends `/{index}` for each file. */
-export const uploadKey = ({
+/**
+ * Builds the S3 key that an upload form signs. The page's script appends `/{index}` for each file.
+ */
+export const buildUploadKey = ({
   nominationId,
   slot,
   formId,
@@ -23,7 +25,7 @@ export const uploadKey = ({
 
 const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+))?(?:\/(\d{1,3}))?$/;
 
-/** Undefined for a key that is not an upload to a dossier or list. */
+/** Parses an S3 key. Returns undefined if it is not an upload to a dossier or list. */
 export const parseUploadKey = (key: string): UploadTarget | undefined => {
   const [, nominationId = "", slot = "", formId = "", replaces, index = "0"] =
     keyPattern.exec(key) ?? [];

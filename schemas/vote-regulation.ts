@@ -3,9 +3,9 @@ import { AwardCodeSchema } from "./nomination.ts";
 import { Id, LocalDate, Slug } from "./primitives.ts";
 import { PlacesByKind, Share, VoteRule } from "./vote-rule.ts";
 
-/** What a regulation says of votes; what it does not name stays as it was. */
+/** The vote rule settings that a regulation overrides. Omitted ones are unchanged. */
 export const RuleChange = z.object({
-  /** `{ percent }` or more of the members, or more than half of them. */
+  /** At least `percent` of the members, or more than half of them. */
   passing: z
     .union([z.literal("majority"), z.object({ percent: z.int().min(1).max(100) })])
     .optional(),
@@ -14,31 +14,34 @@ export const RuleChange = z.object({
   quorum: Share.optional(),
   basis: VoteRule.shape.basis.optional(),
   absent: VoteRule.shape.absent.optional(),
-  /** Equals at the last place: 2, they are voted on again, and then the chair decides; 1, the chair at once. */
+  /**
+   * How a tie for the last place is settled. 2: a second round, then the chair. 1: the chair at
+   * once.
+   */
   rounds: z.int().min(1).max(2).optional(),
   ties: VoteRule.shape.ties.optional(),
   placesByKind: PlacesByKind.optional(),
 });
 export type RuleChange = z.infer<typeof RuleChange>;
 
-/** A regulation that was entered by hand. It changes the rules of votes of the catalogue from its day on. */
+/** A manually entered regulation that overrides the catalogue's vote rules from its start date. */
 export const VoteRegulation = z.object({
-  /** Made of the number, so that each exists once. */
+  /** Derived from the number, so that a regulation cannot be entered twice. */
   id: Slug,
   number: z.string().min(1),
   issuer: z.string().min(1),
   from: LocalDate,
-  /** Where it can be read, or what there is to know of it. */
+  /** Where to find the text, or other remarks. */
   note: z.string().min(1),
   bodies: z.array(z.enum(["cluster", "council"])).min(1),
-  /** The clusters that it applies to; all of them when absent. */
+  /** The clusters that it applies to. If absent, all of them. */
   clusters: z
     .array(z.object({ id: Slug, name: z.string().min(1) }))
     .min(1)
     .optional(),
   awards: z.array(AwardCodeSchema).min(1),
   changes: RuleChange,
-  /** By which two people agreed to it. */
+  /** The proposal through which two people approved it. */
   proposal: Id.optional(),
   withdrawn: z.literal(true).optional(),
 });

@@ -1,35 +1,41 @@
 import * as z from "zod";
 import { LocalDate } from "./primitives.ts";
 
-/** A share as two integers, so that nothing is ever rounded. */
+/** A fraction as two integers, to avoid rounding. */
 export const Share = z.object({
   parts: z.int().positive(),
   of: z.int().positive(),
 });
 export type Share = z.infer<typeof Share>;
 
-/** How many of a cluster's places go to provincial alliances, and how many to all other collectives. */
+/** The split of a cluster's quota between provincial alliances and all other collectives. */
 export const PlacesByKind = z.object({
   alliance: z.int().nonnegative(),
   cooperative: z.int().nonnegative(),
 });
 export type PlacesByKind = z.infer<typeof PlacesByKind>;
 
-/** How a vote on one award is counted, and where that is written. A session stores the rules it opens with. */
+/**
+ * How a vote on one award is counted, with its legal source. A session stores the rules in force
+ * when it opens.
+ */
 export const VoteRule = z.object({
-  /** Agreeing votes needed: at least a percentage or a share of the basis, or strictly more than half. */
+  /**
+   * The votes in favour needed: at least a percentage or a share of the basis, or strictly more
+   * than half.
+   */
   passing: z.union([z.literal("majority"), z.object({ percent: z.int().positive() }), Share]),
-  /** Members a session needs: `present * of >= members * parts`. */
+  /** The required turnout: `present * of >= members * parts`. */
   quorum: Share,
-  /** Return answers that send a nominee back: `returns * of >= basis * parts`. */
+  /** The return votes that send a nominee back: `returns * of >= basis * parts`. */
   returning: Share,
-  /** Whether a recused member leaves the basis for that nominee. */
+  /** Whether recused members are excluded from the basis for that nominee. */
   basis: z.enum(["without-recused", "all-members"]),
   /** Whether a member who casts no ballot stays in the basis, and so counts against the nominee. */
   absent: z.enum(["counted", "left-out"]),
   /** With fewer ballots on a nominee nothing is decided, because the outcome would reveal them. */
   minBallots: z.int().nonnegative(),
-  /** Ballots held before the chair settles a tie for the last place. */
+  /** The number of rounds held before the chair breaks a tie for the last place. */
   rounds: z.int().positive(),
   /** Whether the appraised score separates nominees with equal votes. */
   ties: z.enum(["by-score", "votes-only"]),

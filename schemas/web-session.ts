@@ -1,38 +1,45 @@
 import * as z from "zod";
 import { JoinRequest } from "./joining.ts";
-import { Objecting } from "./objection.ts";
+import { ObjectionInput } from "./objection.ts";
 import { Digest, Instant, Slug } from "./primitives.ts";
 
-/** Somebody signed in: kept by the SHA-256 of the cookie's value, so signing out ends it. */
+/** A sign-in session. Its key is the SHA-256 of the cookie's value, and signing out ends it. */
 export const WebSession = z.object({
   hash: Digest,
   personId: Slug,
   email: z.email(),
   createdAt: Instant,
   expires: Instant,
-  /** Without it, it is none: writing the table signs nobody in. */
+  /**
+   * The system's signature. A session without one is invalid, so table access alone cannot sign
+   * anyone in.
+   */
   stamp: z.string().optional(),
 });
 export type WebSession = z.infer<typeof WebSession>;
 
-/** Something that lets somebody in once: a mailed code, or the question that a passkey answers. */
-export const WayIn = z.object({
-  /** Whom it lets in; a passkey says that itself. */
+/** A single-use credential: an emailed code or a passkey challenge. */
+export const OneTimeCredential = z.object({
+  /** The address that it authenticates. Absent for a passkey, which identifies its owner. */
   email: z.email().optional(),
   returnTo: z.string(),
-  /** What the owner of the address asks for with it. */
+  /** The join request or objection that awaits this proof of the address. */
   joining: JoinRequest.optional(),
-  objecting: Objecting.optional(),
+  objecting: ObjectionInput.optional(),
   expires: Instant,
 });
-export type WayIn = z.infer<typeof WayIn>;
+export type OneTimeCredential = z.infer<typeof OneTimeCredential>;
 
 /**
- * Where a way in lies in the work table: by the SHA-256 of what opens it, which is kept nowhere. Its stamp
- * covers that hash, too.
+ * Returns the work table key of a one-time credential from the SHA-256 of its secret, which is
+ * never stored. The row's signature covers that hash too.
  */
-export const wayInKey = (hash: Digest) => ({ PK: `COOKIE#${hash}`, SK: "WAY-IN" });
+export const oneTimeCredentialKey = (hash: Digest) => ({ PK: `COOKIE#${hash}`, SK: "WAY-IN" });
 
-/** How often something was tried of late. */
-export const Tries = z.object({ count: z.int(), expires: Instant, version: z.int().positive() });
-export type Tries = z.infer<typeof Tries>;
+/** A rate limit counter of recent attempts. */
+export const AttemptCounter = z.object({
+  count: z.int(),
+  expires: Instant,
+  version: z.int().positive(),
+});
+export type AttemptCounter = z.infer<typeof AttemptCounter>;

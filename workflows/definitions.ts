@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 
 /**
- * Every task calls a Lambda, and calls it again for some four hours after what may be over by then. What
- * lasts longer ends the execution, and the sweep starts another one where the record stands.
+ * The retry policy of every Lambda task: transient errors are retried for about four hours. After
+ * that the execution fails, and the sweep starts a new one from the record's state.
  */
-const retry = [
+const retryPolicy = [
   {
     ErrorEquals: [
       "Lambda.ServiceException",
@@ -24,11 +24,13 @@ const retry = [
   },
 ];
 
-/** A file's text with the retry in each of its tasks, as both hosts deploy it. */
-const read = (file: string): string =>
+/**
+ * Loads a state machine definition and adds the retry policy to each task, as both hosts deploy it.
+ */
+const loadDefinition = (file: string): string =>
   JSON.stringify(
     JSON.parse(readFileSync(new URL(file, import.meta.url), "utf8"), (_, value: unknown) =>
-      isTask(value) ? { ...value, Retry: retry } : value,
+      isTask(value) ? { ...value, Retry: retryPolicy } : value,
     ),
   );
 
@@ -36,16 +38,16 @@ const isTask = (value: unknown): value is object =>
   typeof value === "object" && value !== null && "Type" in value && value.Type === "Task";
 
 /**
- * The three machines, with the Lambdas that each calls: `OpenStage` here is the placeholder
- * `${OpenStageArn}` in its file.
+ * The three state machines and the Lambda tasks that each calls. `OpenStage` corresponds to the
+ * placeholder `${OpenStageArn}` in the definition.
  */
-export const machines = {
+export const stateMachines = {
   nomination: {
-    source: read("nomination.asl.json"),
+    source: loadDefinition("nomination.asl.json"),
     tasks: ["OpenStage", "EscalateStage", "AwaitRevision", "EscalateRevision", "CloseNomination"],
   },
   session: {
-    source: read("session.asl.json"),
+    source: loadDefinition("session.asl.json"),
     tasks: [
       "InviteVoters",
       "TallySession",
@@ -56,13 +58,13 @@ export const machines = {
     ],
   },
   decision: {
-    source: read("decision.asl.json"),
+    source: loadDefinition("decision.asl.json"),
     tasks: ["RequestSignature", "EscalateSignature", "IssueDecision", "PublishDecision"],
   },
 } as const;
 
-/** The name of a machine. */
-export type MachineName = keyof typeof machines;
+/** The name of a state machine. */
+export type MachineName = keyof typeof stateMachines;
 
-/** A Lambda that some machine calls. */
-export type TaskName = (typeof machines)[MachineName]["tasks"][number];
+/** The name of a Lambda task that a state machine calls. */
+export type TaskName = (typeof stateMachines)[MachineName]["tasks"][number];

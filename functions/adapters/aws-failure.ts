@@ -1,6 +1,6 @@
 import { StaleWrite, Unavailable } from "../platform/pure/errors.ts";
 
-const busy = new Set([
+const transientErrorCodes = new Set([
   "ThrottlingException",
   "ProvisionedThroughputExceededException",
   "RequestLimitExceeded",
@@ -18,40 +18,43 @@ const busy = new Set([
   "ECONNRESET",
 ]);
 
-type Cancelled = { readonly CancellationReasons?: readonly { readonly Code?: string }[] };
+type CancellationDetails = { readonly CancellationReasons?: readonly { readonly Code?: string }[] };
 
-const isCancelled = (error: Error): error is Error & Cancelled =>
+const isTransactionCancelled = (error: Error): error is Error & CancellationDetails =>
   error.name === "TransactionCanceledException";
 
-const codeOf = (error: Error): string => {
+const getErrorCode = (error: Error): string => {
   const code: unknown = Reflect.get(error, "code");
   return typeof code === "string" ? code : error.name;
 };
 
-/** Names a failure of AWS in the words of the house; what is not foreseen stays what it is. */
-export const failureOf = (error: unknown): unknown => {
+/**
+ * Maps an AWS SDK error to `StaleWrite` (failed condition) or `Unavailable` (transient failure).
+ * Other errors are returned unchanged.
+ */
+export const mapAwsError = (error: unknown): unknown => {
   if (!(error instanceof Error)) return error;
   if (error.name === "ConditionalCheckFailedException") {
-    return new StaleWrite("condition", { cause: error });
+    return new StaleWrite("DynamoDB condition check failed", { cause: error });
   }
-  if (isCancelled(error)) {
+  if (isTransactionCancelled(error)) {
     const codes = (error.CancellationReasons ?? []).map(({ Code }) => Code);
     if (codes.includes("ConditionalCheckFailed")) {
-      return new StaleWrite("condition", { cause: error });
+      return new StaleWrite("DynamoDB condition check failed in a transaction", { cause: error });
     }
-    return new Unavailable("transaction", { cause: error });
+    return new Unavailable("DynamoDB transaction was cancelled", { cause: error });
   }
-  if (busy.has(error.name) || busy.has(codeOf(error))) {
+  if (transientErrorCodes.has(error.name) || transientErrorCodes.has(getErrorCode(error))) {
     return new Unavailable(error.name, { cause: error });
   }
   return error;
 };
 
-/** Awaits a call of AWS and throws its failure in the words of the house. */
-export const calling = async <Answer>(call: Promise<Answer>): Promise<Answer> => {
+/** Awaits an AWS SDK call and rethrows its error as mapped by `mapAwsError`. */
+export const callAws = async <Result>(call: Promise<Result>): Promise<Result> => {
   try {
     return await call;
   } catch (error) {
-    throw failureOf(error);
+    throw mapAwsError(error);
   }
 };

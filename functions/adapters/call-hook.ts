@@ -1,19 +1,19 @@
 import { createHmac } from "node:crypto";
-import type { HookCaller } from "../ports/webhooks.ts";
+import type { WebhookSender } from "../ports/webhooks.ts";
 
-/** Whoever takes longer than that is asked again later. */
-const mostMilliseconds = 5_000;
+/** A request that takes longer counts as failed and is retried later. */
+const timeoutMs = 5_000;
 
 /**
- * Posts a call, signed as https://www.standardwebhooks.com says. It is sent nowhere else than to the address that
- * was typed, and nothing of the answer is read.
+ * Posts a webhook request, signed as specified at https://www.standardwebhooks.com. Does not follow
+ * redirects or read the response body. Returns the reason for a failure, or undefined.
  */
-export const callHook: HookCaller = async ({ url, secret }, { id, at, body }) => {
+export const sendWebhook: WebhookSender = async ({ url, secret }, { id, at, body }) => {
   const seconds = String(Math.floor(Date.parse(at) / 1000));
   const key = Buffer.from(secret.slice("whsec_".length), "base64");
   const signature = createHmac("sha256", key).update(`${id}.${seconds}.${body}`).digest("base64");
   try {
-    const answer = await fetch(url, {
+    const response = await fetch(url, {
       method: "POST",
       body,
       redirect: "manual",
@@ -23,10 +23,10 @@ export const callHook: HookCaller = async ({ url, secret }, { id, at, body }) =>
         "webhook-timestamp": seconds,
         "webhook-signature": `v1,${signature}`,
       },
-      signal: AbortSignal.timeout(mostMilliseconds),
+      signal: AbortSignal.timeout(timeoutMs),
     });
-    await answer.body?.cancel();
-    return answer.ok ? undefined : `HTTP ${answer.status}`;
+    await response.body?.cancel();
+    return response.ok ? undefined : `HTTP ${response.status}`;
   } catch (error) {
     const cause = error instanceof Error ? error.cause : undefined;
     const code: unknown = cause instanceof Error && Reflect.get(cause, "code");

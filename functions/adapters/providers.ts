@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { once } from "../platform/once.ts";
-import { setting } from "../platform/setting.ts";
+import { readSetting } from "../platform/setting.ts";
 import { provide } from "../platform/inject.ts";
 import type { drawDecision as decisionMaker } from "./pdf/draw-decision.ts";
 import { dynamoBallotBoxes } from "./dynamodb/ballots/dynamo-ballot-boxes.ts";
-import { dynamoChanges } from "./dynamodb/dynamo-changes.ts";
+import { dynamoChangeFeed } from "./dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "./dynamodb/dynamo-decisions.ts";
-import { dynamoHooks } from "./dynamodb/dynamo-hooks.ts";
+import { dynamoWebhooks } from "./dynamodb/dynamo-hooks.ts";
 import { dynamoLinks } from "./dynamodb/dynamo-links.ts";
 import { dynamoMailRecords } from "./dynamodb/dynamo-mail-records.ts";
 import { dynamoDataFormat } from "./dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "./dynamodb/migrations/scan-table.ts";
-import { dynamoMovedHeads } from "./dynamodb/dynamo-moved-heads.ts";
+import { dynamoPendingHeads } from "./dynamodb/dynamo-moved-heads.ts";
 import { dynamoNominations } from "./dynamodb/dynamo-nominations.ts";
 import { dynamoOpinionScans } from "./dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "./dynamodb/dynamo-people-lists.ts";
@@ -22,223 +22,293 @@ import { dynamoSeating } from "./dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "./dynamodb/dynamo-sessions.ts";
 import { dynamoWebSessions } from "./dynamodb/dynamo-web-sessions.ts";
 import { dynamoReportSums } from "./dynamodb/report-sums.ts";
-import { dynamoStandings } from "./dynamodb/desk/dynamo-standings.ts";
+import { dynamoWaitingCounts } from "./dynamodb/desk/dynamo-standings.ts";
 import { dynamoStalls } from "./dynamodb/desk/dynamo-stalls.ts";
 import { inspectFile } from "./inspection/inspect-file.ts";
-import { digest } from "./dynamodb/keys.ts";
+import { sha256Hex } from "./dynamodb/keys.ts";
 import { kmsBallotKeys } from "./kms/kms-ballot-keys.ts";
-import { kmsEllipticCheck, kmsEllipticSigner } from "./kms/kms-elliptic-key.ts";
-import { codeOf } from "./pdf/code-of.ts";
-import { readTable as tableReader } from "./spreadsheets/read-table.ts";
-import { s3CastSeals } from "./s3/s3-cast-seals.ts";
+import { kmsRecordVerifierLoader, kmsRecordSigner } from "./kms/kms-elliptic-key.ts";
+import { buildQrCode } from "./pdf/code-of.ts";
+import { readSpreadsheet as tableReader } from "./spreadsheets/read-table.ts";
+import { s3ParticipationLog } from "./s3/s3-cast-seals.ts";
 import { s3Checkpoints } from "./s3/s3-checkpoints.ts";
 import { s3DecisionArchive } from "./s3/s3-decision-archive.ts";
 import { s3DossierFiles } from "./s3/s3-dossier-files.ts";
-import { s3LockedMarks, type Stamping } from "./s3/s3-locked-marks.ts";
-import { ballotId, entryCode, receiptOf, sealBallot, wrapBallot } from "./crypto/seal-ballot.ts";
-import { readingSealer as sealer } from "./crypto/seal-reading.ts";
+import { s3LockedMarks, type RecordSigning } from "./s3/s3-locked-marks.ts";
+import {
+  deriveBallotId,
+  deriveEntryCode,
+  deriveReceipt,
+  encryptBallot,
+  encryptPendingBallot,
+} from "./crypto/seal-ballot.ts";
+import { transcriptionEncryptor as sealer } from "./crypto/seal-reading.ts";
 import { sesMailer } from "./ses/ses-mailer.ts";
-import { sfnExecutions } from "./sfn/sfn-executions.ts";
+import { sfnWorkflowClient } from "./sfn/sfn-executions.ts";
 import { kmsDecisionSigner } from "./signature/kms-decision-signer.ts";
-import { kmsSigningKey } from "./signature/kms-signer.ts";
-import { readPaper as paperReader } from "./signature/read-paper.ts";
-import { s3Seal } from "./signature/s3-seal.ts";
+import { kmsKeyFingerprintLoader } from "./signature/kms-signer.ts";
+import { readDecisionData as paperReader } from "./signature/read-paper.ts";
+import { s3SealFilesLoader } from "./signature/s3-seal.ts";
 import { kmsSealCheck } from "./signature/seal-faults.ts";
-import { kmsBallotStamper } from "./kms/stamp-ballots.ts";
-import { callHook as hookCaller } from "./call-hook.ts";
+import { kmsBallotSigner } from "./kms/stamp-ballots.ts";
+import { sendWebhook as hookCaller } from "./call-hook.ts";
 import { systemClock, systemRandom } from "./system.ts";
 import { webauthnPasskeys } from "./webauthn-passkeys.ts";
 import { dynamoWorkTable } from "./dynamodb/work-table.ts";
 import { writeWorkbook } from "./spreadsheets/write-workbook.ts";
 
 /*
- * The only file that knows both sides. Each port is a function of its own, marked pure, so that a
- * bundle holds the adapters which its handler names and no others.
+ * This file connects ports to adapters. Each port has its own provider function, marked pure, so
+ * that tree shaking leaves only the adapters that a handler uses.
  */
 
-const workTable = /* @__PURE__ */ once(() => dynamoWorkTable(setting("TABLE_NAME")));
+const workTable = /* @__PURE__ */ once(() => dynamoWorkTable(readSetting("TABLE_NAME")));
 
+/** Provides the system clock. */
 export const clock = /* @__PURE__ */ provide("clock", () => systemClock);
+/** Provides the cryptographically secure random generator. */
 export const random = /* @__PURE__ */ provide("random", () => systemRandom);
+/** Provides a function that sleeps for a number of milliseconds. */
 export const pause = /* @__PURE__ */ provide("pause", () => sleep);
-export const digester = /* @__PURE__ */ provide("digester", () => digest);
-export const publicUrl = /* @__PURE__ */ provide("publicUrl", () => setting("PUBLIC_URL"));
+/** Provides the SHA-256 hash function. */
+export const digester = /* @__PURE__ */ provide("digester", () => sha256Hex);
+/** Provides the public base URL of the site. */
+export const publicUrl = /* @__PURE__ */ provide("publicUrl", () => readSetting("PUBLIC_URL"));
 
+/** Provides the store of organisations, people, seats, clusters and seasons. */
 export const registry = /* @__PURE__ */ provide("registry", () =>
   dynamoRegistry(workTable(), systemClock),
 );
+/** Provides the store for spreadsheet imports and exports of the registry. */
 export const registrySheets = /* @__PURE__ */ provide("registrySheets", () =>
   dynamoRegistrySheets(workTable(), systemClock),
 );
+/** Provides the pre-aggregated totals for reports. */
 export const reportSums = /* @__PURE__ */ provide("reportSums", () =>
   dynamoReportSums(workTable()),
 );
+/** Provides the store of seat change proposals and the seat log. */
 export const seatChanges = /* @__PURE__ */ provide("seatChanges", () =>
   dynamoSeatChanges(workTable()),
 );
+/** Provides the nomination store. */
 export const nominations = /* @__PURE__ */ provide("nominations", () =>
   dynamoNominations(workTable()),
 );
+/** Provides the store of stalled nominations. */
 export const stalls = /* @__PURE__ */ provide("stalls", () => dynamoStalls(workTable()));
-export const standings = /* @__PURE__ */ provide("standings", () => dynamoStandings(workTable()));
+/** Provides the store for counts of waiting nominations. */
+export const standings = /* @__PURE__ */ provide("standings", () =>
+  dynamoWaitingCounts(workTable()),
+);
+/** Provides the store for uploaded lists of people to nominate. */
 export const peopleLists = /* @__PURE__ */ provide("peopleLists", () =>
   dynamoPeopleLists(workTable()),
 );
+/** Provides the store of emailed access links. */
 export const links = /* @__PURE__ */ provide("links", () =>
-  dynamoLinks(workTable(), () => accessCheck()()),
+  dynamoLinks(workTable(), () => accessVerifier()()),
 );
-const accessCheck = /* @__PURE__ */ once(() => kmsEllipticCheck(setting("ACCESS_KEY_ID")));
-const accessStamp = /* @__PURE__ */ once(() => kmsEllipticSigner(setting("ACCESS_KEY_ID")));
-const accessStamping: Stamping = {
-  stamp: (thing) => accessStamp()(thing),
-  check: () => accessCheck()(),
+const accessVerifier = /* @__PURE__ */ once(() =>
+  kmsRecordVerifierLoader(readSetting("ACCESS_KEY_ID")),
+);
+const accessSigner = /* @__PURE__ */ once(() => kmsRecordSigner(readSetting("ACCESS_KEY_ID")));
+const accessSigning: RecordSigning = {
+  stamp: (record) => accessSigner()(record),
+  check: () => accessVerifier()(),
 };
+/** Provides the voting session store. */
 export const sessions = /* @__PURE__ */ provide("sessions", () => dynamoSessions(workTable()));
+/** Provides the ballot box store. */
 export const ballotBoxes = /* @__PURE__ */ provide("ballotBoxes", () =>
-  dynamoBallotBoxes(setting("BALLOT_TABLE_NAME"), setting("TABLE_NAME")),
+  dynamoBallotBoxes(readSetting("BALLOT_TABLE_NAME"), readSetting("TABLE_NAME")),
 );
+/** Provides the store of voters' deputies and successors. */
 export const seating = /* @__PURE__ */ provide("seating", () =>
-  dynamoSeating(setting("BALLOT_TABLE_NAME"), setting("TABLE_NAME")),
+  dynamoSeating(readSetting("BALLOT_TABLE_NAME"), readSetting("TABLE_NAME")),
 );
+/** Provides ballot encryption and the derivation of receipts. */
 export const ballotSealer = /* @__PURE__ */ provide("ballotSealer", () => ({
-  seal: sealBallot,
-  receipt: receiptOf,
-  wrap: wrapBallot,
-  id: ballotId,
-  code: entryCode,
+  encrypt: encryptBallot,
+  deriveReceipt,
+  encryptPending: encryptPendingBallot,
+  deriveBallotId,
+  deriveEntryCode,
 }));
+/** Provides encryption for transcriptions of scanned written opinions. */
 export const readingSealer = /* @__PURE__ */ provide("readingSealer", () => sealer);
+/** Provides the KMS-backed service that generates round keys and decrypts ballots. */
 export const ballotKeys = /* @__PURE__ */ provide("ballotKeys", () =>
-  kmsBallotKeys(setting("BALLOT_KEY_ID"), () => stampCheck()()),
+  kmsBallotKeys(readSetting("BALLOT_KEY_ID"), () => ballotVerifier()()),
 );
-const stampCheck = /* @__PURE__ */ once(() => kmsEllipticCheck(setting("STAMP_KEY_ID")));
+const ballotVerifier = /* @__PURE__ */ once(() =>
+  kmsRecordVerifierLoader(readSetting("STAMP_KEY_ID")),
+);
+/** Provides the function that signs an encrypted ballot with KMS. */
 export const stampBallot = /* @__PURE__ */ provide("stampBallot", () =>
-  kmsBallotStamper(setting("STAMP_KEY_ID")),
+  kmsBallotSigner(readSetting("STAMP_KEY_ID")),
 );
+/** Provides the write-once log of who voted. */
 export const castSeals = /* @__PURE__ */ provide("castSeals", () =>
-  s3CastSeals(setting("DECISION_BUCKET"), {
-    stamp: kmsEllipticSigner(setting("STAMP_KEY_ID")),
-    check: kmsEllipticCheck(setting("STAMP_KEY_ID")),
+  s3ParticipationLog(readSetting("DECISION_BUCKET"), {
+    stamp: kmsRecordSigner(readSetting("STAMP_KEY_ID")),
+    check: kmsRecordVerifierLoader(readSetting("STAMP_KEY_ID")),
   }),
 );
+/** Provides the decision store. */
 export const decisions = /* @__PURE__ */ provide("decisions", () =>
   dynamoDecisions(workTable(), systemClock),
 );
+/** Provides the Step Functions workflow client. */
 export const executions = /* @__PURE__ */ provide("executions", () =>
-  sfnExecutions({
-    nomination: () => setting("NOMINATION_MACHINE_ARN"),
-    session: () => setting("SESSION_MACHINE_ARN"),
-    decision: () => setting("DECISION_MACHINE_ARN"),
+  sfnWorkflowClient({
+    nomination: () => readSetting("NOMINATION_MACHINE_ARN"),
+    session: () => readSetting("SESSION_MACHINE_ARN"),
+    decision: () => readSetting("DECISION_MACHINE_ARN"),
   }),
 );
+/** Provides the SES mailer with its outbox. */
 export const mailer = /* @__PURE__ */ provide("mailer", () =>
   sesMailer(
     workTable(),
-    { clock: systemClock, random: systemRandom, stamp: accessStamping.stamp },
+    { clock: systemClock, random: systemRandom, stamp: accessSigning.stamp },
     {
-      from: setting("MAIL_FROM"),
-      helpLine: setting("HELP_LINE"),
+      from: readSetting("MAIL_FROM"),
+      helpLine: readSetting("HELP_LINE"),
     },
   ),
 );
+/** Provides the store of email delivery records. */
 export const mailRecords = /* @__PURE__ */ provide("mailRecords", () =>
   dynamoMailRecords(workTable()),
 );
+/** Provides the S3 store for uploaded files. */
 export const files = /* @__PURE__ */ provide("files", () =>
-  s3DossierFiles(setting("DOSSIER_BUCKET"), systemRandom),
+  s3DossierFiles(readSetting("DOSSIER_BUCKET"), systemRandom),
 );
+/** Provides the store for scans of written opinions. */
 export const opinionScans = /* @__PURE__ */ provide("opinionScans", () =>
   dynamoOpinionScans(workTable()),
 );
+/** Provides the function that validates an uploaded file's content. */
 export const inspector = /* @__PURE__ */ provide("inspector", () => inspectFile);
-// What draws is larger than all else, and loaded by whoever asks for a paper.
+// The PDF renderers are by far the largest modules, so they are imported on demand.
 export const drawCertificates = /* @__PURE__ */ provide(
   "drawCertificates",
-  () => async (paper) => (await import("./pdf/draw-certificates.ts")).drawCertificates(paper),
+  () => async (content) => (await import("./pdf/draw-certificates.ts")).drawCertificates(content),
 );
-export const drawDecision = /* @__PURE__ */ provide("drawDecision", () => makeDecision);
-const makeDecision = async (...given: Parameters<typeof decisionMaker>) =>
-  (await import("./pdf/draw-decision.ts")).drawDecision(...given);
-export const drawCode = /* @__PURE__ */ provide("drawCode", () => codeOf);
+/** Provides the decision PDF renderer, without the organisation's seal images. */
+export const drawDecision = /* @__PURE__ */ provide("drawDecision", () => renderDecision);
+const renderDecision = async (...args: Parameters<typeof decisionMaker>) =>
+  (await import("./pdf/draw-decision.ts")).drawDecision(...args);
+/** Provides the QR code encoder. */
+export const drawCode = /* @__PURE__ */ provide("drawCode", () => buildQrCode);
+/** Provides the PDF renderer for official letters. */
 export const drawLetter = /* @__PURE__ */ provide(
   "drawLetter",
-  () => async (paper) => (await import("./pdf/draw-letter.ts")).drawLetter(paper),
+  () => async (content) => (await import("./pdf/draw-letter.ts")).drawLetter(content),
 );
+/** Provides the PDF renderer for session minutes. */
 export const drawMinutes = /* @__PURE__ */ provide(
   "drawMinutes",
-  () => async (paper) => (await import("./pdf/draw-minutes.ts")).drawMinutes(paper),
+  () => async (content) => (await import("./pdf/draw-minutes.ts")).drawMinutes(content),
 );
+/** Provides the `.docx` renderer. */
 export const makeDocument = /* @__PURE__ */ provide(
   "makeDocument",
   () => async (document) => (await import("./office/write-document.ts")).writeDocument(document),
 );
+/** Provides the `.xlsx` renderer. */
 export const makeWorkbook = /* @__PURE__ */ provide("makeWorkbook", () => writeWorkbook);
-export const mode = /* @__PURE__ */ provide("mode", () => (sealed() ? "configured" : "mock"));
-const sealed = (): boolean => setting("SEAL_MODE") === "configured";
-const timeUrl = (): string => setting("TSA_URL");
-const sealFiles = /* @__PURE__ */ once(() => s3Seal(setting("DECISION_BUCKET")));
-/** Draws what is issued: with the organisation's own seal and signature where they are configured. */
+/** Provides the seal mode: `configured` for the organisation's real seal, `mock` for the sample. */
+export const mode = /* @__PURE__ */ provide("mode", () =>
+  isSealConfigured() ? "configured" : "mock",
+);
+const isSealConfigured = (): boolean => readSetting("SEAL_MODE") === "configured";
+const timeAuthorityUrl = (): string => readSetting("TSA_URL");
+const sealFiles = /* @__PURE__ */ once(() => s3SealFilesLoader(readSetting("DECISION_BUCKET")));
+/**
+ * Provides the renderer for issued decisions, which adds the organisation's seal and signature
+ * images if they are configured.
+ */
 export const drawSealedDecision = /* @__PURE__ */ provide(
   "drawDecision",
-  () => async (paper) => makeDecision(paper, paper.mode === "configured" ? await stamps() : {}),
+  () => async (content) =>
+    renderDecision(content, content.mode === "configured" ? await loadSealImages() : {}),
 );
-const stamps = async () => {
+const loadSealImages = async () => {
   const { seal, signature } = await sealFiles()();
   return { ...(seal && { seal }), ...(signature && { signature }) };
 };
+/** Provides the function that digitally signs a decision PDF with KMS. */
 export const sign = /* @__PURE__ */ provide("sign", () =>
-  kmsDecisionSigner(setting("SIGNING_KEY_ID"), {
-    seal: sealed() ? sealFiles() : undefined,
-    time: timeUrl() === "" ? undefined : { url: timeUrl(), roots: sealFiles() },
+  kmsDecisionSigner(readSetting("SIGNING_KEY_ID"), {
+    seal: isSealConfigured() ? sealFiles() : undefined,
+    time: timeAuthorityUrl() === "" ? undefined : { url: timeAuthorityUrl(), roots: sealFiles() },
   }),
 );
-/** The samples have no fault: they claim nothing. */
+/** Provides the check of the configured seal, or undefined when the sample seal is used. */
 export const sealCheck = /* @__PURE__ */ provide("sealCheck", () =>
-  sealed() ? kmsSealCheck(setting("SIGNING_KEY_ID"), sealFiles(), timeUrl() !== "") : undefined,
+  isSealConfigured()
+    ? kmsSealCheck(readSetting("SIGNING_KEY_ID"), sealFiles(), timeAuthorityUrl() !== "")
+    : undefined,
 );
+/** Provides the function that verifies a PDF's signature. */
 export const readSignature = /* @__PURE__ */ provide("readSignature", () => async (pdf) => {
-  const { readSignature: reader } = await import("./signature/read-signature.ts");
-  return reader(sealed() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
+  const { createSignatureReader: reader } = await import("./signature/read-signature.ts");
+  return reader(isSealConfigured() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
 });
+/** Provides the function that extracts the data embedded in a decision PDF. */
 export const readPaper = /* @__PURE__ */ provide("readPaper", () => paperReader);
+/** Provides the parser for uploaded spreadsheets. */
 export const readTable = /* @__PURE__ */ provide("readTable", () => tableReader);
+/** Provides the fingerprint of the key that signs decisions. */
 export const signingKey = /* @__PURE__ */ provide("signingKey", () =>
-  kmsSigningKey(setting("SIGNING_KEY_ID")),
+  kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")),
 );
 export const dataFormat = /* @__PURE__ */ provide("dataFormat", () =>
   dynamoDataFormat({
     table: workTable(),
-    scanner: tableScanner(setting("TABLE_NAME")),
+    scanner: tableScanner(readSetting("TABLE_NAME")),
     clock: systemClock,
-    signAccess: accessStamping.stamp,
+    signAccess: accessSigning.stamp,
   }),
 );
+/** Provides the store of hash chain heads that await the next checkpoint. */
 export const movedHeads = /* @__PURE__ */ provide("movedHeads", () =>
-  dynamoMovedHeads(workTable()),
+  dynamoPendingHeads(workTable()),
 );
+/** Provides the store of signed audit checkpoints. */
 export const checkpoints = /* @__PURE__ */ provide("checkpoints", () =>
-  s3Checkpoints(setting("DECISION_BUCKET"), {
-    sign: kmsEllipticSigner(setting("CHECKPOINT_KEY_ID")),
-    check: kmsEllipticCheck(setting("CHECKPOINT_KEY_ID")),
+  s3Checkpoints(readSetting("DECISION_BUCKET"), {
+    sign: kmsRecordSigner(readSetting("CHECKPOINT_KEY_ID")),
+    check: kmsRecordVerifierLoader(readSetting("CHECKPOINT_KEY_ID")),
   }),
 );
+/** Provides the fingerprints of the public keys that an audit relies on. */
 export const provingKeys = /* @__PURE__ */ provide("provingKeys", () => async () => ({
   decisions: await signingKey.get()(),
-  stamps: await kmsSigningKey(setting("STAMP_KEY_ID"))(),
-  checkpoints: await kmsSigningKey(setting("CHECKPOINT_KEY_ID"))(),
+  stamps: await kmsKeyFingerprintLoader(readSetting("STAMP_KEY_ID"))(),
+  checkpoints: await kmsKeyFingerprintLoader(readSetting("CHECKPOINT_KEY_ID"))(),
 }));
+/** Provides the write-once archive of issued decision PDFs. */
 export const archive = /* @__PURE__ */ provide("archive", () =>
-  s3DecisionArchive(setting("DECISION_BUCKET")),
+  s3DecisionArchive(readSetting("DECISION_BUCKET")),
 );
+/** Provides the WebAuthn passkey store. */
 export const passkeys = /* @__PURE__ */ provide("passkeys", () =>
-  webauthnPasskeys(workTable(), systemClock, setting("PUBLIC_URL"), {
-    ...accessStamping,
-    removals: s3LockedMarks(setting("DECISION_BUCKET"), accessStamping),
+  webauthnPasskeys(workTable(), systemClock, readSetting("PUBLIC_URL"), {
+    ...accessSigning,
+    removals: s3LockedMarks(readSetting("DECISION_BUCKET"), accessSigning),
   }),
 );
-export const changes = /* @__PURE__ */ provide("changes", () => dynamoChanges(workTable()));
-export const hooks = /* @__PURE__ */ provide("hooks", () => dynamoHooks(workTable()));
+/** Provides the change feed of nomination events. */
+export const changes = /* @__PURE__ */ provide("changes", () => dynamoChangeFeed(workTable()));
+/** Provides the webhook subscription store. */
+export const hooks = /* @__PURE__ */ provide("hooks", () => dynamoWebhooks(workTable()));
+/** Provides the function that sends a signed webhook request. */
 export const callHook = /* @__PURE__ */ provide("callHook", () => hookCaller);
+/** Provides the store of browser sessions and other sign-in state. */
 export const webSessions = /* @__PURE__ */ provide("webSessions", () =>
-  dynamoWebSessions(workTable(), systemClock, systemRandom, accessStamping),
+  dynamoWebSessions(workTable(), systemClock, systemRandom, accessSigning),
 );

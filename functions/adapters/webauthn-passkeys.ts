@@ -1,20 +1,23 @@
 import * as z from "zod";
 import { Passkey } from "../../schemas/passkey.ts";
 import { Slug } from "../../schemas/primitives.ts";
-import type { Passkeys } from "../ports/auth.ts";
+import type { PasskeyStore } from "../ports/auth.ts";
 import type { Clock } from "../ports/system.ts";
-import { digest, keys } from "./dynamodb/keys.ts";
-import type { LockedMarks, Stamping } from "./s3/s3-locked-marks.ts";
+import { sha256Hex, keys } from "./dynamodb/keys.ts";
+import type { LockedMarks, RecordSigning } from "./s3/s3-locked-marks.ts";
 import type { WorkTable } from "./dynamodb/work-table.ts";
 
-/** Large, and needed by few of those who sign in. */
-const webauthn = () => import("@simplewebauthn/server");
+/** Imported on demand: the library is large and few sign-ins need it. */
+const loadWebAuthn = () => import("@simplewebauthn/server");
 
-/** Missing in those of before there were stamps, which have to be added anew. */
-const KeptPasskey = Passkey.extend({ stamp: z.string().exactOptional() });
+/**
+ * Older rows lack a signature (`stamp`). They are ignored, and the passkey must be registered
+ * again.
+ */
+const PasskeyRow = Passkey.extend({ stamp: z.string().exactOptional() });
 
-/** Whose it is, and by which key: a row counts for nobody and nothing else. */
-const stamped = ({ id, personId, name, publicKey, addedAt }: Passkey) => ({
+/** The signed fields, which bind the public key to its owner. */
+const signedFields = ({ id, personId, name, publicKey, addedAt }: Passkey) => ({
   passkey: id,
   personId,
   name,
@@ -22,47 +25,54 @@ const stamped = ({ id, personId, name, publicKey, addedAt }: Passkey) => ({
   addedAt,
 });
 
-/** Where it stands that a passkey was removed, whatever its row says later. */
-const removalOf = (id: string) => ({
-  folder: `passkeys/${digest(id)}/`,
+/** The S3 scope of a passkey's permanent removal record, which overrides its DynamoDB row. */
+const removalScope = (id: string) => ({
+  folder: `passkeys/${sha256Hex(id)}/`,
   of: { removedPasskey: id },
 });
 
-/** Passkeys, checked for the site that people see; what does not fit in any way proves nothing. */
+/**
+ * Creates the WebAuthn passkey store for the public site's origin. A malformed or mismatched
+ * response fails verification without throwing.
+ */
 export const webauthnPasskeys = (
   table: WorkTable,
   clock: Clock,
   publicUrl: string,
-  { stamp, check, removals }: Stamping & { readonly removals: LockedMarks },
-): Passkeys => {
+  { stamp, check, removals }: RecordSigning & { readonly removals: LockedMarks },
+): PasskeyStore => {
   const { origin, hostname } = new URL(publicUrl);
   const site = { expectedOrigin: origin, expectedRPID: hostname, requireUserVerification: false };
-  const of = async (personId: string) => {
+  const listByPerson = async (personId: string) => {
     const { PK: partition } = keys.person(personId);
-    const all = await table.all(KeptPasskey, { partition, prefix: "PASSKEY#" });
-    const there = all.filter((one) => one.personId === personId && one.removedAt === undefined);
-    if (there.length === 0) return [];
-    const right = await check();
-    const own = there.filter((one) => one.stamp !== undefined && right(stamped(one), one.stamp));
-    const gone = await Promise.all(own.map(({ id }) => removals.all(removalOf(id))));
-    return own.filter((_, at) => gone[at]?.includes(personId) !== true);
+    const rows = await table.queryAll(PasskeyRow, { partition, prefix: "PASSKEY#" });
+    const active = rows.filter((row) => row.personId === personId && row.removedAt === undefined);
+    if (active.length === 0) return [];
+    const verifySignature = await check();
+    const authentic = active.filter(
+      (row) => row.stamp !== undefined && verifySignature(signedFields(row), row.stamp),
+    );
+    const removedBy = await Promise.all(
+      authentic.map(({ id }) => removals.listPersonIds(removalScope(id))),
+    );
+    return authentic.filter((_, index) => removedBy[index]?.includes(personId) !== true);
   };
 
   return {
-    of,
-    prove: async (asked, answer, challenge) => {
-      const response = parsed(Answer, answer);
-      const personId = asked ?? ownerIn(response?.response.userHandle);
+    listByPerson,
+    verify: async (claimedPersonId, responseJson, challenge) => {
+      const response = tryParseJson(AuthenticationResponse, responseJson);
+      const personId = claimedPersonId ?? parseUserHandle(response?.response.userHandle);
       if (personId === undefined) return undefined;
-      const passkey = (await of(personId)).find(({ id }) => id === response?.id);
+      const passkey = (await listByPerson(personId)).find(({ id }) => id === response?.id);
       if (!response || !passkey) return undefined;
       const { id, publicKey, counter } = passkey;
-      const { verifyAuthenticationResponse } = await webauthn();
+      const { verifyAuthenticationResponse } = await loadWebAuthn();
       const verified = await verifyAuthenticationResponse({
         response,
         ...site,
-        expectedChallenge: asSent(challenge),
-        requireUserVerification: asked === undefined,
+        expectedChallenge: encodeChallenge(challenge),
+        requireUserVerification: claimedPersonId === undefined,
         credential: {
           id,
           publicKey: Uint8Array.from(Buffer.from(publicKey, "base64url")),
@@ -76,14 +86,14 @@ export const webauthnPasskeys = (
       ]);
       return passkey;
     },
-    add: async ({ personId, name }, made, challenge) => {
-      const response = parsed(Made, made);
+    register: async ({ personId, name }, responseJson, challenge) => {
+      const response = tryParseJson(RegistrationResponse, responseJson);
       if (!response) return false;
-      const { verifyRegistrationResponse } = await webauthn();
+      const { verifyRegistrationResponse } = await loadWebAuthn();
       const verified = await verifyRegistrationResponse({
         response,
         ...site,
-        expectedChallenge: asSent(challenge),
+        expectedChallenge: encodeChallenge(challenge),
       }).catch(() => undefined);
       if (verified?.verified !== true) return false;
       const { id, publicKey, counter } = verified.registrationInfo.credential;
@@ -92,7 +102,7 @@ export const webauthnPasskeys = (
       const put = {
         ...keys.passkey(personId, id),
         ...passkey,
-        stamp: await stamp(stamped(passkey)),
+        stamp: await stamp(signedFields(passkey)),
       };
       await table.write([{ put }]);
       return true;
@@ -100,7 +110,7 @@ export const webauthnPasskeys = (
     remove: async (passkeys) => {
       const removedAt = clock.now();
       for (const { personId, id } of passkeys) {
-        await removals.add(removalOf(id), personId, removedAt);
+        await removals.add(removalScope(id), personId, removedAt);
         await table.write([
           { at: keys.passkey(personId, id), set: { removedAt }, when: "present" },
         ]);
@@ -109,23 +119,23 @@ export const webauthnPasskeys = (
   };
 };
 
-/** A challenge as it comes back: the browser signs its bytes. */
-const asSent = (challenge: string): string => Buffer.from(challenge).toString("base64url");
+/** Encodes a challenge as the browser returns it: its bytes in base64url. */
+const encodeChallenge = (challenge: string): string => Buffer.from(challenge).toString("base64url");
 
-/** The person for whom a passkey was made, as it says itself. */
-const ownerIn = (userHandle = ""): string | undefined =>
+/** Decodes the person id from a passkey's user handle. */
+const parseUserHandle = (userHandle = ""): string | undefined =>
   Slug.safeParse(Buffer.from(userHandle, "base64url").toString()).data;
 
-const said = {
+const credentialFields = {
   id: z.string(),
   rawId: z.string(),
   type: z.literal("public-key"),
   clientExtensionResults: z.object({}),
 };
 
-/** What a browser says of a passkey that answered. */
-const Answer = z.object({
-  ...said,
+/** The browser's WebAuthn authentication response. */
+const AuthenticationResponse = z.object({
+  ...credentialFields,
   response: z.object({
     clientDataJSON: z.string(),
     authenticatorData: z.string(),
@@ -134,13 +144,13 @@ const Answer = z.object({
   }),
 });
 
-/** What a browser says of a passkey that it has just made. */
-const Made = z.object({
-  ...said,
+/** The browser's WebAuthn registration response. */
+const RegistrationResponse = z.object({
+  ...credentialFields,
   response: z.object({ clientDataJSON: z.string(), attestationObject: z.string() }),
 });
 
-const parsed = <Schema extends z.ZodType>(
+const tryParseJson = <Schema extends z.ZodType>(
   schema: Schema,
   text: string,
 ): z.output<Schema> | undefined => {

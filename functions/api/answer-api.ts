@@ -6,9 +6,9 @@ import { problemDetails } from "../platform/problem-details.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import type { Reply } from "../platform/reply.ts";
-import { cookiesOf } from "../platform/request.ts";
+import { parseCookies } from "../platform/request.ts";
 import { cookiePrefix } from "../platform/setting.ts";
-import { viewerOf } from "../platform/visitor.ts";
+import { loadViewer } from "../platform/visitor.ts";
 import { describeApi } from "./describe-api.ts";
 import { listAwards } from "./list-awards.ts";
 import { listNominations } from "./list-nominations.ts";
@@ -19,63 +19,70 @@ import { showDecision } from "./show-decision.ts";
 import { showNomination } from "./show-nomination.ts";
 import { showSession } from "./show-session.ts";
 
-/** A request by a program. */
-type Call = {
-  /** `HEAD` is `GET` whose answer is sent without its body. */
+/** A parsed request to the JSON API. */
+type ApiRequest = {
+  /** `HEAD` is mapped to `GET`; its response is sent without a body. */
   readonly method: string;
-  /** The segments of the path, decoded. */
+  /** URL-decoded path segments. */
   readonly path: readonly string[];
   readonly query: URLSearchParams;
-  /** Who asks; looked up only where an answer depends on it. */
+  /** Loads the signed-in caller. Lazy, so that public operations skip the lookup. */
   readonly viewer: () => Promise<Viewer | undefined>;
 };
 
-/** Answers programs from the table of operations. */
-export const answerApi =
+/** Routes an API request to its operation and returns JSON or a problem details response. */
+export const handleApiRequest =
   (operations: readonly Operation[]) =>
-  async ({ method, path, query, viewer }: Call): Promise<Reply> => {
-    const [, , ...below] = path; // After `api` and its version.
-    const found = findOperation(operations, method, below);
-    if (found.outcome === "nothing") throw new NotFound("operation");
+  async ({ method, path, query, viewer }: ApiRequest): Promise<Reply> => {
+    const [, , ...operationPath] = path; // Skips the `api` and version segments.
+    const found = findOperation(operations, method, operationPath);
+    if (found.outcome === "nothing")
+      throw new NotFound("No API operation matches the request path");
     if (found.outcome === "other-methods") {
       return problemDetails(405, "method-not-allowed", {}, { allow: found.methods.join(", ") });
     }
     const { operation } = found;
-    const served = await operation.serve({ params: { ...asked(query), ...found.params }, viewer });
-    switch (served.outcome) {
+    const result = await operation.serve({
+      params: { ...parseQuery(query), ...found.params },
+      viewer,
+    });
+    switch (result.outcome) {
       case "signed-out":
         return problemDetails(401, "signed-out");
       case "bad-parameter":
         return problemDetails(400, "invalid-input", {
-          parameter: served.parameter,
-          detail: served.detail,
+          parameter: result.parameter,
+          detail: result.detail,
         });
       case "answered":
-        return json(operation, served.answer);
+        return jsonResponse(operation, result.answer);
     }
   };
 
-/** One text for each name; of a name that comes twice, all of them, which no parameter takes. */
-const asked = (query: URLSearchParams) =>
+/**
+ * Converts a query string to an object. A repeated parameter becomes an array, which every
+ * parameter schema rejects.
+ */
+const parseQuery = (query: URLSearchParams) =>
   Object.fromEntries(
     [...new Set(query.keys())].map((name) => {
-      const [first, ...more] = query.getAll(name);
-      return [name, more.length === 0 ? first : [first, ...more]];
+      const [first, ...rest] = query.getAll(name);
+      return [name, rest.length === 0 ? first : [first, ...rest]];
     }),
   );
 
-const json = ({ keptFor }: Operation, answer: unknown): Reply => ({
+const jsonResponse = ({ cacheSeconds }: Operation, answer: unknown): Reply => ({
   status: 200,
   headers: {
     "content-type": "application/json",
-    ...(keptFor !== undefined && { "cache-control": `public, max-age=${keptFor}` }),
+    ...(cacheSeconds !== undefined && { "cache-control": `public, max-age=${cacheSeconds}` }),
   },
   body: JSON.stringify(answer),
 });
 
-/** Everything that programs may ask for. Adding something means a file and a line here. */
+/** The API's route table. To add an operation, create its file and list it here. */
 const operations = once(() => {
-  const world = {
+  const deps = {
     archive: providers.archive.get(),
     ballotBoxes: providers.ballotBoxes.get(),
     clock: providers.clock.get(),
@@ -92,37 +99,37 @@ const operations = once(() => {
   };
   const all: readonly Operation[] = [
     describeApi({ operations: () => all, cookie: `${cookiePrefix()}session` }),
-    listAwards(world),
-    showDecision(world),
-    listNominations(world),
-    showNomination(world),
-    listSessions(world),
-    showSession(world),
-    listSeasons(world),
+    listAwards(deps),
+    showDecision(deps),
+    listNominations(deps),
+    showNomination(deps),
+    listSessions(deps),
+    showSession(deps),
+    listSeasons(deps),
   ];
   return all;
 });
 
-const callOf = (event: APIGatewayProxyEventV2): Call => {
+const parseApiRequest = (event: APIGatewayProxyEventV2): ApiRequest => {
   const { method } = event.requestContext.http;
   return {
     method: method === "HEAD" ? "GET" : method,
-    path: segmentsOf(event.rawPath),
+    path: parsePathSegments(event.rawPath),
     query: new URLSearchParams(event.rawQueryString),
-    viewer: () => viewerOf(cookiesOf(event)["session"]),
+    viewer: () => loadViewer(parseCookies(event)["session"]),
   };
 };
 
-const segmentsOf = (path: string): string[] => {
+const parsePathSegments = (path: string): string[] => {
   try {
     return path.slice(1).split("/").map(decodeURIComponent);
   } catch (cause) {
-    throw new NotFound("path", { cause });
+    throw new NotFound("The request path has invalid percent-encoding", { cause });
   }
 };
 
 export const handler = httpHandler({
   name: "answer-api",
   errors: "json",
-  run: (event) => answerApi(operations())(callOf(event)),
+  run: (event) => handleApiRequest(operations())(parseApiRequest(event)),
 });

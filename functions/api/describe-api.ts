@@ -1,18 +1,18 @@
 import * as z from "zod";
-import { HookCall } from "../../schemas/hook.ts";
+import { WebhookPayload } from "../../schemas/hook.ts";
 import { ApiProblem } from "../platform/problem-details.ts";
-import { type Operation, operation } from "./operation.ts";
+import { type Operation, defineOperation } from "./operation.ts";
 
-type Needs = {
-  /** The whole table, this operation included. */
+type DescribeApiOptions = {
+  /** Returns all API operations, including this one. */
   readonly operations: () => readonly Operation[];
-  /** The cookie by which somebody is signed in. */
+  /** Name of the session cookie. */
   readonly cookie: string;
 };
 
-/** The document that describes every operation, made from the table of them. */
-export const describeApi = ({ operations, cookie }: Needs) =>
-  operation({
+/** API operation that serves the OpenAPI document, generated from the list of operations. */
+export const describeApi = ({ operations, cookie }: DescribeApiOptions) =>
+  defineOperation({
     name: "describeApi",
     method: "GET",
     path: "/openapi.json",
@@ -21,93 +21,104 @@ export const describeApi = ({ operations, cookie }: Needs) =>
       en: "This OpenAPI document",
     },
     for: "everyone",
-    keptFor: 300,
+    cacheSeconds: 300,
     params: z.strictObject({}),
     answer: z.looseObject({ openapi: z.string() }),
-    act: () => Promise.resolve(openApi(operations(), cookie)),
+    act: () => Promise.resolve(buildOpenApiDocument(operations(), cookie)),
   });
 
-/** Where every operation is. */
-const apiBase = "/api/v1";
+const apiBasePath = "/api/v1";
 
-/** OpenAPI 3.1 of a table of operations; its schemas are those by which answers are read. */
-const openApi = (operations: readonly Operation[], cookie: string) => ({
+/** Builds the OpenAPI 3.1 document from the same zod schemas that validate the responses. */
+const buildOpenApiDocument = (operations: readonly Operation[], cookie: string) => ({
   openapi: "3.1.0",
   info: {
     title: "Suy Tôn",
     version: "1",
     description:
-      "Read-only. Whoever is signed in on the pages may ask, by the same cookie, for what the pages show them. An administrator names addresses that are called when a nomination moves on.",
+      "A read-only API. Signed-in users authenticate with the website's session cookie and can read the same data as on the website. An administrator can register webhooks that are called when a nomination's status changes.",
   },
-  servers: [{ url: apiBase }],
-  paths: pathsOf(operations),
-  webhooks: { nominationMoved },
+  servers: [{ url: apiBasePath }],
+  paths: buildPaths(operations),
+  webhooks: { nominationMoved: nominationMovedWebhook },
   components: {
     securitySchemes: { session: { type: "apiKey", in: "cookie", name: cookie } },
     schemas: {
-      ...Object.fromEntries(operations.map((one) => [answerName(one), schemaOf(one.answer)])),
-      HookCall: schemaOf(HookCall),
-      Problem: schemaOf(ApiProblem),
+      ...Object.fromEntries(
+        operations.map((endpoint) => [responseSchemaName(endpoint), toJsonSchema(endpoint.answer)]),
+      ),
+      HookCall: toJsonSchema(WebhookPayload),
+      Problem: toJsonSchema(ApiProblem),
     },
   },
 });
 
-const refTo = (name: string) => ({ $ref: `#/components/schemas/${name}` });
+const schemaRef = (name: string) => ({ $ref: `#/components/schemas/${name}` });
 
-/** Signed as https://www.standardwebhooks.com says. */
-const nominationMoved = {
+/**
+ * The webhook's OpenAPI definition. Deliveries are signed according to
+ * https://www.standardwebhooks.com.
+ */
+const nominationMovedWebhook = {
   post: {
     operationId: "nominationMoved",
     summary: "Gọi tới địa chỉ của cơ quan khác khi một hồ sơ đi tiếp",
     description:
-      "Sent in the order of what happened, with the headers of Standard Webhooks, every five minutes until it is answered with 2xx. The same `webhook-id` is the same change.",
-    requestBody: { content: { "application/json": { schema: refTo("HookCall") } } },
-    responses: { "2XX": { description: "Taken" } },
+      "Events are delivered in order, with Standard Webhooks headers. A failed delivery is retried every five minutes until the endpoint returns a 2xx status. Use `webhook-id` to detect duplicates: it is the same for every delivery of an event.",
+    requestBody: { content: { "application/json": { schema: schemaRef("HookCall") } } },
+    responses: { "2XX": { description: "The event was accepted" } },
   },
 };
 
-const pathsOf = (operations: readonly Operation[]) =>
+const buildPaths = (operations: readonly Operation[]) =>
   Object.fromEntries(
     [...new Set(operations.map(({ path }) => path))].map((path) => [
       path,
       Object.fromEntries(
         operations
-          .filter((one) => one.path === path)
-          .map((one) => [one.method.toLowerCase(), described(one)]),
+          .filter((endpoint) => endpoint.path === path)
+          .map((endpoint) => [endpoint.method.toLowerCase(), describeOperation(endpoint)]),
       ),
     ]),
   );
 
-const described = (one: Operation) => ({
-  operationId: one.name,
-  summary: one.summary.vi,
-  description: one.summary.en,
-  security: one.for === "signed-in" ? [{ session: [] }] : [],
-  parameters: parametersOf(one),
+const describeOperation = (endpoint: Operation) => ({
+  operationId: endpoint.name,
+  summary: endpoint.summary.vi,
+  description: endpoint.summary.en,
+  security: endpoint.for === "signed-in" ? [{ session: [] }] : [],
+  parameters: describeParameters(endpoint),
   responses: {
-    200: { description: "OK", content: { "application/json": { schema: refTo(answerName(one)) } } },
+    200: {
+      description: "OK",
+      content: { "application/json": { schema: schemaRef(responseSchemaName(endpoint)) } },
+    },
     default: {
-      description: "Problem",
-      content: { "application/problem+json": { schema: refTo("Problem") } },
+      description: "Error, in problem details format",
+      content: { "application/problem+json": { schema: schemaRef("Problem") } },
     },
   },
 });
 
-const parametersOf = ({ params, path }: Operation) =>
+const describeParameters = ({ params, path }: Operation) =>
   Object.entries(params.shape).map(([name, param]) => {
     const inPath = path.includes(`{${name}}`);
     return {
       name,
       in: inPath ? "path" : "query",
       required: inPath || !z.safeParse(param, undefined).success,
-      schema: schemaOf(param, "input"),
+      schema: toJsonSchema(param, "input"),
     };
   });
 
-const answerName = ({ name }: Operation) => `${name.charAt(0).toUpperCase()}${name.slice(1)}Answer`;
+const responseSchemaName = ({ name }: Operation) =>
+  `${name.charAt(0).toUpperCase()}${name.slice(1)}Answer`;
 
-/** Keys of the catalogue say themselves what they are in JSON Schema, which cannot run a check. */
-const schemaOf = (schema: z.core.$ZodType, io: "input" | "output" = "output") => {
+/**
+ * Converts a zod schema to JSON Schema. Custom checks cannot be converted, so the catalogue's key
+ * schemas declare their JSON Schema themselves.
+ */
+const toJsonSchema = (schema: z.core.$ZodType, io: "input" | "output" = "output") => {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: "any" });
   return rest;
 };

@@ -1,7 +1,7 @@
 import * as z from "zod";
-import { awardCodes, awardOf } from "../../schemas/catalogue/awards.ts";
+import { awardCodes, getAward } from "../../schemas/catalogue/awards.ts";
 import { slotNames, slots } from "../../schemas/catalogue/slots.ts";
-import { isStage, stageOf, stages } from "../../schemas/catalogue/stages.ts";
+import { isStage, getStageRule, stages } from "../../schemas/catalogue/stages.ts";
 import {
   AwardCodeSchema,
   NomineeKindSchema,
@@ -11,35 +11,39 @@ import {
 import { Bilingual, LocalDate } from "../../schemas/primitives.ts";
 import { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { VoteRule } from "../../schemas/vote-rule.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { councilRule, ruleFor } from "../votes/applicable-rule.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { operation } from "./operation.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { councilRule, resolveVoteRule } from "../votes/applicable-rule.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { defineOperation } from "./operation.ts";
 
-/** The catalogue of awards, with the rules of votes on a day. */
-export const listAwards = ({ clock, registry }: Pick<World, "clock" | "registry">) =>
-  operation({
+/**
+ * API operation that returns the award catalogue, with the voting rules in force on a given day.
+ */
+export const listAwards = ({ clock, registry }: Pick<Deps, "clock" | "registry">) =>
+  defineOperation({
     name: "listAwards",
     method: "GET",
     path: "/awards",
     summary: {
       vi: "Danh mục khen thưởng, kèm quy tắc bỏ phiếu có hiệu lực vào ngày được hỏi (mặc định: hôm nay)",
-      en: "The catalogue of awards, with the rules of votes in force on a day (today, unless said)",
+      en: "The award catalogue, with the voting rules in force on a given day (default: today)",
     },
     for: "everyone",
-    keptFor: 300,
+    cacheSeconds: 300,
     params: z.strictObject({ day: LocalDate.optional() }),
-    answer: AwardsAnswer,
-    act: async ({ day = dayOf(clock.now()) }) => ({
+    answer: AwardsResponse,
+    act: async ({ day = toLocalDate(clock.now()) }) => ({
       day,
-      regulations: (await registry.regulations()).filter(({ from }) => from <= day),
+      regulations: (await registry.listRegulations()).filter(({ from }) => from <= day),
       awards: awardCodes.map((code) => {
-        const { required, optional, ...award } = awardOf(code);
+        const { required, optional, ...award } = getAward(code);
         return {
           code,
           ...award,
           voteRule: councilRule(code, day),
-          ...(award.perCluster && { clusterRule: ruleFor({ body: "cluster" }, code, day, []) }),
+          ...(award.perCluster && {
+            clusterRule: resolveVoteRule({ body: "cluster" }, code, day, []),
+          }),
           required: [...required],
           optional: [...optional],
           for: [...award.for],
@@ -54,7 +58,7 @@ export const listAwards = ({ clock, registry }: Pick<World, "clock" | "registry"
       stages: Object.keys(stages)
         .filter(isStage)
         .map((code) => {
-          const { title, kind, workingDays } = stageOf(code);
+          const { title, kind, workingDays } = getStageRule(code);
           return { code, name: title, kind, workingDays };
         }),
     }),
@@ -63,8 +67,8 @@ export const listAwards = ({ clock, registry }: Pick<World, "clock" | "registry"
 const share = z.object({ parts: z.int().positive(), of: z.int().positive() });
 const route = z.array(StageNameSchema);
 
-/** How the council counts a vote on an award on the day that was asked for. */
-const VoteRuleAnswer = z.object({
+/** The council's voting rule for an award on the requested day. */
+const VoteRuleResponse = z.object({
   from: LocalDate,
   until: LocalDate.optional(),
   passing: z.union([z.literal("majority"), z.object({ percent: z.int().positive() })]),
@@ -74,14 +78,19 @@ const VoteRuleAnswer = z.object({
   rounds: z.int().positive(),
   source: z.string(),
   decree: z.string(),
-  /** What nobody has compared with the text of the law yet. */
+  /** Describes any part of the rule that has not been checked against the legal text. */
   unconfirmed: z.string().optional(),
 });
 
-/** The catalogue: every award with its papers and ways, and how a vote on it is counted on a day. */
-export const AwardsAnswer = z.object({
+/**
+ * Response of `GET /awards`: every award with its documents, approval routes and voting rule on a
+ * given day.
+ */
+export const AwardsResponse = z.object({
   day: LocalDate,
-  /** Entered by hand since: what they change of the awards' rules, for the bodies that they name. */
+  /**
+   * Manually entered regulations that override the awards' voting rules for the bodies they name.
+   */
   regulations: z.array(VoteRegulation.omit({ proposal: true, withdrawn: true })),
   awards: z.array(
     z.object({
@@ -94,8 +103,8 @@ export const AwardsAnswer = z.object({
       signedFor: z.enum(["executive-committee", "chairman"]),
       once: z.boolean(),
       perCluster: z.boolean(),
-      voteRule: VoteRuleAnswer,
-      /** The default rule of clusters, for an award that they vote on. */
+      voteRule: VoteRuleResponse,
+      /** The default cluster voting rule. Present only for awards that clusters vote on. */
       clusterRule: VoteRule.optional(),
     }),
   ),
@@ -109,4 +118,4 @@ export const AwardsAnswer = z.object({
     }),
   ),
 });
-export type AwardsAnswer = z.infer<typeof AwardsAnswer>;
+export type AwardsResponse = z.infer<typeof AwardsResponse>;

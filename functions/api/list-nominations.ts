@@ -1,36 +1,42 @@
 import * as z from "zod";
 import { StageNameSchema } from "../../schemas/nomination.ts";
 import { Slug } from "../../schemas/primitives.ts";
-import { fitsDeskFilter, type DeskFilter } from "../desk/board/desk-filter.rules.ts";
+import { matchesDeskFilter, type DeskFilter } from "../desk/board/desk-filter.rules.ts";
 import { listDesk } from "../desk/board/list-desk.ts";
 import type { DeskRow } from "../desk/desk.rules.ts";
 import { Forbidden } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import { deskSeat, seatOf } from "../platform/pure/permissions.ts";
-import { awaitedNominations, ownNominations } from "../nominations/list/own-nominations.ts";
-import type { World } from "../ports/deps.ts";
+import { findDeskSeat, findViewerSeat } from "../platform/pure/permissions.ts";
+import {
+  loadNominationsToReview,
+  loadOwnNominations,
+} from "../nominations/list/own-nominations.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { Page } from "../ports/paging.ts";
-import { nominationRow, NominationsAnswer } from "./nomination-answer.ts";
-import { operation } from "./operation.ts";
+import { toNominationListItem, NominationsResponse } from "./nomination-answer.ts";
+import { defineOperation } from "./operation.ts";
 
-type List = NominationsAnswer["list"];
+type ListName = NominationsResponse["list"];
 type Row = Pick<DeskRow, "nomination"> & Partial<Pick<DeskRow, "holder" | "unreached">>;
 
-/** Nominations, part by part: one's own, those that wait for one's alliance, or all that are open. */
+/**
+ * API operation that returns a page of nominations: the caller's own, those awaiting the caller's
+ * alliance, or all open ones.
+ */
 export const listNominations = (
-  world: Pick<World, "clock" | "mailRecords" | "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "mailRecords" | "nominations" | "registry">,
 ) =>
-  operation({
+  defineOperation({
     name: "listNominations",
     method: "GET",
     path: "/nominations",
     summary: {
       vi: "Hồ sơ đề nghị: của mình (own), đang chờ liên minh của mình (waiting), hoặc mọi hồ sơ đang mở dành cho Ban TCCB (open). Trang sau: gửi lại next trong after",
-      en: "Nominations: one’s own, those waiting for one’s alliance, or, for the desk, all that are open. For the next part send `next` as `after`; what a filter leaves out makes a part shorter",
+      en: "Lists the caller’s own nominations (`own`), those awaiting the caller’s alliance (`waiting`) or, for the desk, all open ones (`open`). To get the next page, pass `next` as `after`. Filters can make a page shorter",
     },
     for: "signed-in",
     params: z.strictObject({
-      list: NominationsAnswer.shape.list.optional(),
+      list: NominationsResponse.shape.list.optional(),
       season: Slug.optional(),
       stage: z.union([z.literal("returned"), StageNameSchema]).optional(),
       name: z.string().max(80).optional(),
@@ -39,30 +45,30 @@ export const listNominations = (
       frozen: z.literal("yes").optional(),
       after: z.string().max(2000).optional(),
     }),
-    answer: NominationsAnswer,
-    act: async ({ after, ...asked }, viewer) => {
-      const list = listFor(viewer, asked.list);
+    answer: NominationsResponse,
+    act: async ({ after, ...params }, viewer) => {
+      const list = resolveList(viewer, params.list);
       const filter = {
-        season: asked.season ?? "",
-        stage: asked.stage ?? "",
-        name: asked.name ?? "",
-        province: asked.province ?? "",
-        overdueOnly: asked.overdue === "yes",
-        frozenOnly: asked.frozen === "yes",
+        season: params.season ?? "",
+        stage: params.stage ?? "",
+        name: params.name ?? "",
+        province: params.province ?? "",
+        overdueOnly: params.overdue === "yes",
+        frozenOnly: params.frozen === "yes",
       } satisfies DeskFilter;
       const [{ items, next }, seasons] = await Promise.all([
-        pageOf(world, viewer, list, filter, after),
-        world.registry.seasons(),
+        loadPage(deps, viewer, list, filter, after),
+        deps.registry.listSeasons(),
       ]);
       const ids = items.flatMap(({ nomination: { ownerId, holder } }) =>
         holder ? [ownerId, holder.organisationId] : [ownerId],
       );
-      const organisations = await world.registry.organisations([...new Set(ids)]);
-      const row = nominationRow({ seasons, organisations, now: world.clock.now() });
+      const organisations = await deps.registry.findOrganisations([...new Set(ids)]);
+      const toRow = toNominationListItem({ seasons, organisations, now: deps.clock.now() });
       return {
         list,
         items: items.map(({ nomination, holder, unreached }) => ({
-          ...row(nomination, holder?.people),
+          ...toRow(nomination, holder?.people),
           ...(unreached && { unreached: unreached.map(({ name }) => name) }),
         })),
         ...(next !== undefined && { next }),
@@ -70,29 +76,33 @@ export const listNominations = (
     },
   });
 
-/** The list that was asked for, if it is theirs; else the one with which their pages begin. */
-const listFor = (viewer: Viewer, asked: List | undefined): List => {
-  const theirs: List[] = [
-    ...(seatOf(viewer, ["officer"]) ? (["own"] as const) : []),
-    ...(seatOf(viewer, ["reviewer"]) ? (["waiting"] as const) : []),
-    ...(deskSeat(viewer) ? (["open"] as const) : []),
+/**
+ * Returns the requested list, or the caller's default list if none was requested. Throws
+ * `Forbidden` if the caller has no role for it.
+ */
+const resolveList = (viewer: Viewer, requested: ListName | undefined): ListName => {
+  const allowed: ListName[] = [
+    ...(findViewerSeat(viewer, ["officer"]) ? (["own"] as const) : []),
+    ...(findViewerSeat(viewer, ["reviewer"]) ? (["waiting"] as const) : []),
+    ...(findDeskSeat(viewer) ? (["open"] as const) : []),
   ];
-  const list = asked === undefined ? theirs[0] : theirs.find((one) => one === asked);
-  if (list === undefined) throw new Forbidden("nominations");
+  const list = requested === undefined ? allowed[0] : allowed.find((name) => name === requested);
+  if (list === undefined)
+    throw new Forbidden("The caller has no role that may read this list of nominations");
   return list;
 };
 
-const pageOf = async (
-  world: Pick<World, "clock" | "mailRecords" | "nominations" | "registry">,
+const loadPage = async (
+  deps: Pick<Deps, "clock" | "mailRecords" | "nominations" | "registry">,
   viewer: Viewer,
-  list: List,
+  list: ListName,
   filter: DeskFilter,
   after: string | undefined,
 ): Promise<Page<Row>> => {
-  if (list === "open") return listDesk(world)(filter, after);
-  const listed = list === "own" ? ownNominations : awaitedNominations;
-  const { items, ...more } = await listed(world)(viewer, after);
-  const now = world.clock.now();
-  const fitting = items.filter((nomination) => fitsDeskFilter(nomination, filter, now));
-  return { items: fitting.map((nomination) => ({ nomination })), ...more };
+  if (list === "open") return listDesk(deps)(filter, after);
+  const loadList = list === "own" ? loadOwnNominations : loadNominationsToReview;
+  const { items, ...paging } = await loadList(deps)(viewer, after);
+  const now = deps.clock.now();
+  const matching = items.filter((nomination) => matchesDeskFilter(nomination, filter, now));
+  return { items: matching.map((nomination) => ({ nomination })), ...paging };
 };

@@ -2,39 +2,39 @@ import * as z from "zod";
 import { isAwardCode } from "../../schemas/catalogue/awards.ts";
 import { AwardCodeSchema } from "../../schemas/nomination.ts";
 import { Season } from "../../schemas/registry.ts";
-import { dayOf, inForce } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
-import { operation } from "./operation.ts";
+import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
+import { defineOperation } from "./operation.ts";
 
-/** The seasons of nominations. */
-export const listSeasons = ({ registry, clock }: Pick<World, "clock" | "registry">) =>
-  operation({
+/** API operation that lists the nomination seasons. */
+export const listSeasons = ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
+  defineOperation({
     name: "listSeasons",
     method: "GET",
     path: "/seasons",
     summary: {
       vi: "Các đợt xét khen thưởng, thời hạn nhận hồ sơ và danh hiệu được đề nghị trong đợt",
-      en: "The seasons, the days on which they take nominations, and their awards",
+      en: "Lists the seasons, with their nomination periods and awards",
     },
     for: "signed-in",
     params: z.strictObject({}),
-    answer: SeasonsAnswer,
+    answer: SeasonsResponse,
     act: async () => {
-      const day = dayOf(clock.now());
+      const day = toLocalDate(clock.now());
       return {
-        items: (await registry.seasons()).map(({ awards, opens, closes, ...season }) => ({
+        items: (await registry.listSeasons()).map(({ awards, opens, closes, ...season }) => ({
           ...season,
           opens,
           closes,
           awards: awards.filter(isAwardCode),
-          open: inForce({ from: opens, until: closes }, day),
+          open: isInForce({ from: opens, until: closes }, day),
         })),
       };
     },
   });
 
-/** The seasons, and whether one may nominate in them today. */
-export const SeasonsAnswer = z.object({
+/** Response of `GET /seasons`. `open` is true if the season accepts nominations today. */
+export const SeasonsResponse = z.object({
   items: z.array(
     Season.omit({ awards: true, campaignId: true }).extend({
       awards: z.array(AwardCodeSchema),
@@ -42,4 +42,4 @@ export const SeasonsAnswer = z.object({
     }),
   ),
 });
-export type SeasonsAnswer = z.infer<typeof SeasonsAnswer>;
+export type SeasonsResponse = z.infer<typeof SeasonsResponse>;

@@ -1,30 +1,30 @@
 import * as z from "zod";
-import { seenSessions } from "../votes/find-session.ts";
-import { shownState } from "../../schemas/rules/rounds.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { operation } from "./operation.ts";
-import { SessionsAnswer } from "./show-session.ts";
+import { listVisibleSessions } from "../votes/find-session.ts";
+import { sessionDisplayState } from "../../schemas/rules/rounds.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { defineOperation } from "./operation.ts";
+import { SessionsResponse } from "./show-session.ts";
 
-/** The sessions that somebody may see. */
-export const listSessions = (world: Pick<World, "clock" | "registry" | "sessions">) =>
-  operation({
+/** API operation that returns a page of the voting sessions visible to the caller. */
+export const listSessions = (deps: Pick<Deps, "clock" | "registry" | "sessions">) =>
+  defineOperation({
     name: "listSessions",
     method: "GET",
     path: "/sessions",
     summary: {
       vi: "Các phiên bỏ phiếu mà người hỏi được xem, đợt mới nhất trước. Trang sau: gửi lại next trong after",
-      en: "The voting sessions that whoever asks may see, the newest season first. For the next part send `next` as `after`",
+      en: "Lists the voting sessions visible to the caller, newest season first. To get the next page, pass `next` as `after`",
     },
     for: "signed-in",
     params: z.strictObject({ after: z.string().max(2000).optional() }),
-    answer: SessionsAnswer,
+    answer: SessionsResponse,
     act: async ({ after }, viewer) => {
-      const now = world.clock.now();
-      const { items, next } = await seenSessions(world)(viewer, after);
+      const now = deps.clock.now();
+      const { items, next } = await listVisibleSessions(deps)(viewer, after);
       return {
         items: items
           .flatMap(({ sessions }) => sessions)
-          .map((session) => ({ ...session, state: shownState(session, now) })),
+          .map((session) => ({ ...session, state: sessionDisplayState(session, now) })),
         ...(next !== undefined && { next }),
       };
     },

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { FileType } from "../../schemas/dossier.ts";
 import {
-  Ending,
+  NominationEnding,
   type ListedNomination,
   Nomination,
   Nominee,
@@ -12,35 +12,38 @@ import {
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "../../schemas/registry.ts";
 import { isOverdue } from "../desk/board/desk-filter.rules.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { restsSince } from "../nominations/freeze.rules.ts";
-import { citedPath } from "../../schemas/rules/decision-number.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { onHoldSince } from "../nominations/freeze.rules.ts";
+import { verifyPathForCitation } from "../../schemas/rules/decision-number.rules.ts";
 import { RelatedDecision } from "./show-decision.ts";
 
-type Known = {
+type RowContext = {
   readonly seasons: readonly Pick<Season, "id" | "name">[];
   readonly organisations: readonly Pick<Organisation, "id" | "name">[];
   readonly now: Instant;
 };
 
-/** A nomination as lists show it; `people` are those in the seat whose turn it is. */
-export const nominationRow =
-  ({ seasons, organisations, now }: Known) =>
+/**
+ * Maps a nomination to its API list item. `people` names the holders of the seat that must act
+ * next.
+ */
+export const toNominationListItem =
+  ({ seasons, organisations, now }: RowContext) =>
   (
     nomination: ListedNomination,
     people?: readonly string[],
-  ): NominationsAnswer["items"][number] => {
+  ): NominationsResponse["items"][number] => {
     const { id, award, province, state, since, due, nominee, holder, ending } = nomination;
-    const named = (among: Known["seasons"], wanted: string) => ({
-      id: wanted,
-      name: among.find((one) => one.id === wanted)?.name ?? "",
+    const withName = (records: RowContext["seasons"], recordId: string) => ({
+      id: recordId,
+      name: records.find((record) => record.id === recordId)?.name ?? "",
     });
     const stage =
       state === "in-stage" || state === "returned"
         ? nomination.route[nomination.current]?.name
         : undefined;
     const number = nomination.decisionNumber;
-    const rest = restsSince(nomination);
+    const frozenSince = onHoldSince(nomination);
     return {
       id,
       award,
@@ -51,29 +54,29 @@ export const nominationRow =
       nominee,
       stage,
       ending,
-      season: named(seasons, nomination.seasonId),
-      organisation: named(organisations, nomination.ownerId),
+      season: withName(seasons, nomination.seasonId),
+      organisation: withName(organisations, nomination.ownerId),
       overdue: state !== "closed" && isOverdue(nomination, now),
-      ...(rest !== undefined && { frozenSince: rest }),
+      ...(frozenSince !== undefined && { frozenSince }),
       ...(holder &&
         state !== "closed" && {
           holder: {
             role: holder.role,
-            organisation: named(organisations, holder.organisationId),
+            organisation: withName(organisations, holder.organisationId),
             ...(people && { people: [...people] }),
           },
         }),
       ...(number !== undefined && {
-        decision: { number, path: citedPath(number, dayOf(since)) },
+        decision: { number, path: verifyPathForCitation(number, toLocalDate(since)) },
       }),
     };
   };
 
-const Named = z.object({ id: Slug, name: z.string() });
+const NamedRef = z.object({ id: Slug, name: z.string() });
 const { id, award, province, state, since, due } = Nomination.shape;
 
-/** A nomination as lists show it. */
-const row = {
+/** Fields shared by the list and detail responses. */
+const commonFields = {
   id,
   award,
   province,
@@ -81,47 +84,50 @@ const row = {
   since,
   due,
   nominee: Nominee.pick({ kind: true, name: true, position: true }),
-  season: Named,
-  /** Whose nomination it is. */
-  organisation: Named,
-  /** The stage in which it stands, or which returned it. */
+  season: NamedRef,
+  /** The organisation that owns the nomination. */
+  organisation: NamedRef,
+  /** The current stage, or the stage that returned the nomination. */
   stage: StageNameSchema.optional(),
   overdue: z.boolean(),
-  /** Since when it rests while something is cleared up; absent when it goes on. */
+  /** When the nomination was frozen pending clarification. Absent unless it is frozen. */
   frozenSince: Instant.optional(),
-  ending: Ending.optional(),
+  ending: NominationEnding.optional(),
   decision: z.object({ number: z.string(), path: z.string() }).optional(),
 };
 
-/** The seat whose turn it is, and who sits in it, as far as the page names them. */
+/** The seat that must act next, and its holders where the web page names them too. */
 const Holder = z.object({
   role: RoleName,
-  organisation: Named,
+  organisation: NamedRef,
   people: z.array(z.string()).optional(),
 });
 
-/** A part of a list; `next` asks for the part after it. */
-export const NominationsAnswer = z.object({
+/** Response of `GET /nominations`: one page of a list. `next` is the cursor of the next page. */
+export const NominationsResponse = z.object({
   list: z.enum(["own", "waiting", "open"]),
   items: z.array(
     z.object({
-      ...row,
+      ...commonFields,
       holder: Holder.optional(),
-      /** For the desk: who among the holders was not reached by the last mail. */
+      /** For the desk only: holders to whom the last email was not delivered. */
       unreached: z.array(z.string()).optional(),
     }),
   ),
   next: z.string().optional(),
 });
-export type NominationsAnswer = z.infer<typeof NominationsAnswer>;
+export type NominationsResponse = z.infer<typeof NominationsResponse>;
 
-/** Where one nomination is, with whom, since when, and what comes next. */
-export const NominationAnswer = z.object({
-  ...row,
+/**
+ * Response of `GET /nominations/{id}`: the nomination's stage, holder, deadline, files and
+ * timeline.
+ */
+export const NominationResponse = z.object({
+  ...commonFields,
   holder: Holder.optional(),
-  /** Working days; negative when it is overdue. */
+  /** Working days until the deadline; negative when overdue. */
   daysLeft: z.int().optional(),
-  /** The stage that comes next; absent at the last one, and at the end. */
+  /** The next stage. Absent at the last stage and after the nomination has closed. */
   next: StageNameSchema.optional(),
   track: z.array(
     z.object({
@@ -130,11 +136,14 @@ export const NominationAnswer = z.object({
     }),
   ),
   endingReason: z.string().optional(),
-  /** Why it came back, while it is with the cooperative. */
+  /** Why the nomination was returned. Empty unless its state is `returned`. */
   returnReasons: z.array(ReturnReason),
-  /** What still stops the submission; for those who may send it in, while they may. */
+  /**
+   * What must be added before submission. Present only for the owner, while the nomination is
+   * editable.
+   */
   missing: z.object({ fields: z.array(z.string()), papers: z.array(SlotSchema) }).optional(),
-  /** In reading order: by slot, and within a slot page by page. */
+  /** Ordered by slot, then by page within a slot. */
   files: z.array(
     z.object({
       id: Id,
@@ -146,7 +155,7 @@ export const NominationAnswer = z.object({
     }),
   ),
   amendedBy: z.array(RelatedDecision),
-  /** Newest first, in the language that was asked for. */
+  /** Newest first, in the requested language. */
   timeline: z.array(
     z.object({
       at: Instant,
@@ -156,4 +165,4 @@ export const NominationAnswer = z.object({
     }),
   ),
 });
-export type NominationAnswer = z.infer<typeof NominationAnswer>;
+export type NominationResponse = z.infer<typeof NominationResponse>;

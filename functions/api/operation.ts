@@ -2,74 +2,82 @@ import type * as z from "zod";
 import type { Bilingual } from "../../schemas/primitives.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 
-/** What became of a call of an operation. */
-type Served =
+type OperationResult =
   | { readonly outcome: "answered"; readonly answer: unknown }
   | { readonly outcome: "signed-out" }
   | { readonly outcome: "bad-parameter"; readonly parameter: string; readonly detail: string };
 
-/** What a call says: the parameters of path and query, and who asks. */
-type Given = {
+/** The path and query parameters of a request, and a lazy lookup of the caller. */
+type OperationInput = {
   readonly params: Readonly<Record<string, unknown>>;
   readonly viewer: () => Promise<Viewer | undefined>;
 };
 
-/** Parameters that refuse those which they do not know: a filter with a slip in it would show too much. */
-type Strict = z.ZodObject<Readonly<Record<string, z.ZodType>>, z.core.$strict>;
+/**
+ * A parameter schema that rejects unknown keys, because ignoring a misspelt filter would return too
+ * much.
+ */
+type StrictParams = z.ZodObject<Readonly<Record<string, z.ZodType>>, z.core.$strict>;
 
-type Described<Params, Answer> = {
-  /** In the words of the document that describes it, and of nothing else. */
+type OperationSpec<Params, Output> = {
+  /** The OpenAPI `operationId`. Used only in the OpenAPI document. */
   readonly name: string;
   readonly method: "GET";
-  /** Below `/api/v1`; a parameter of it is named in braces, all others are of the query. */
+  /**
+   * Relative to `/api/v1`. Path parameters are written in braces; all others come from the query
+   * string.
+   */
   readonly path: `/${string}`;
   readonly summary: Bilingual;
   readonly params: Params;
-  readonly answer: Answer;
-  /** Seconds for which anybody may keep the answer; nobody may unless it says so. */
-  readonly keptFor?: number;
+  readonly answer: Output;
+  /** `max-age` for public caches. Without it, the response must not be cached. */
+  readonly cacheSeconds?: number;
 };
 
-/** One thing that programs may ask for. */
-export type Operation = Described<Strict, z.ZodType> & {
+/** One endpoint of the JSON API: its route, schemas, access level and handler. */
+export type Operation = OperationSpec<StrictParams, z.ZodType> & {
   readonly for: "everyone" | "signed-in";
-  readonly serve: (given: Given) => Promise<Served>;
+  readonly serve: (input: OperationInput) => Promise<OperationResult>;
 };
 
-type Acting<Params extends z.ZodType, Answer extends z.ZodType> =
+type OperationHandler<Params extends z.ZodType, Output extends z.ZodType> =
   | {
       readonly for: "everyone";
-      readonly act: (params: z.output<Params>) => Promise<z.input<Answer>>;
+      readonly act: (params: z.output<Params>) => Promise<z.input<Output>>;
     }
   | {
       readonly for: "signed-in";
-      readonly act: (params: z.output<Params>, viewer: Viewer) => Promise<z.input<Answer>>;
+      readonly act: (params: z.output<Params>, viewer: Viewer) => Promise<z.input<Output>>;
     };
 
-/** An operation that reads its parameters, acts, and lets out what its schema says and no more. */
-export const operation = <Params extends Strict, Answer extends z.ZodType>(
-  spec: Described<Params, Answer> & Acting<Params, Answer>,
+/**
+ * Defines an API endpoint that checks sign-in, validates its parameters and strips response fields
+ * that are not in its schema.
+ */
+export const defineOperation = <Params extends StrictParams, Output extends z.ZodType>(
+  spec: OperationSpec<Params, Output> & OperationHandler<Params, Output>,
 ): Operation => ({
   ...spec,
   serve: async ({ params, viewer }) => {
-    if (spec.for === "everyone") return served(spec, params, spec.act);
-    const who = await viewer();
-    if (!who) return { outcome: "signed-out" };
-    return served(spec, params, (read) => spec.act(read, who));
+    if (spec.for === "everyone") return runOperation(spec, params, spec.act);
+    const caller = await viewer();
+    if (!caller) return { outcome: "signed-out" };
+    return runOperation(spec, params, (parsed) => spec.act(parsed, caller));
   },
 });
 
-const served = async <Params extends Strict, Answer extends z.ZodType>(
-  spec: Pick<Described<Params, Answer>, "params" | "answer">,
-  params: Given["params"],
-  act: (read: z.output<Params>) => Promise<z.input<Answer>>,
-): Promise<Served> => {
-  const read = spec.params.safeParse(params);
-  if (!read.success) return refused(read.error);
-  return { outcome: "answered", answer: spec.answer.parse(await act(read.data)) };
+const runOperation = async <Params extends StrictParams, Output extends z.ZodType>(
+  spec: Pick<OperationSpec<Params, Output>, "params" | "answer">,
+  params: OperationInput["params"],
+  act: (parsed: z.output<Params>) => Promise<z.input<Output>>,
+): Promise<OperationResult> => {
+  const parsed = spec.params.safeParse(params);
+  if (!parsed.success) return toBadParameter(parsed.error);
+  return { outcome: "answered", answer: spec.answer.parse(await act(parsed.data)) };
 };
 
-const refused = ({ issues }: z.ZodError): Served => {
+const toBadParameter = ({ issues }: z.ZodError): OperationResult => {
   const [issue] = issues;
   const parameter =
     issue?.code === "unrecognized_keys" ? issue.keys.at(0) : issue?.path.at(0)?.toString();
@@ -80,8 +88,11 @@ const refused = ({ issues }: z.ZodError): Served => {
   };
 };
 
-/** The operation of a request, and what its path says. */
-type FoundOperation =
+/**
+ * The result of routing: the operation with its path parameters, the methods the path allows, or no
+ * match.
+ */
+type RouteMatch =
   | {
       readonly outcome: "found";
       readonly operation: Operation;
@@ -90,38 +101,40 @@ type FoundOperation =
   | { readonly outcome: "other-methods"; readonly methods: readonly string[] }
   | { readonly outcome: "nothing" };
 
-const alsoServed = { GET: ["GET", "HEAD"] } as const;
+const allowedMethods = { GET: ["GET", "HEAD"] } as const;
 
-const nameIn = (segment: string) => /^\{(\w+)\}$/u.exec(segment)?.[1];
+const parseParamName = (segment: string) => /^\{(\w+)\}$/u.exec(segment)?.[1];
 
-/** The segments of an operation's path. */
-const segmentsOf = ({ path }: Pick<Operation, "path">): string[] => path.slice(1).split("/");
+const pathSegments = ({ path }: Pick<Operation, "path">): string[] => path.slice(1).split("/");
 
-/** Finds the operation of a method and of the segments of a path below `/api/v1`. */
+/** Finds the API operation for an HTTP method and the path segments after `/api/v1`. */
 export const findOperation = (
   operations: readonly Operation[],
   method: string,
   path: readonly string[],
-): FoundOperation => {
-  const here = operations.filter((one) => {
-    const segments = segmentsOf(one);
+): RouteMatch => {
+  const pathMatches = operations.filter((candidate) => {
+    const segments = pathSegments(candidate);
     return (
       segments.length === path.length &&
-      segments.every((segment, at) =>
-        nameIn(segment) === undefined ? segment === path[at] : path[at] !== "",
+      segments.every((segment, index) =>
+        parseParamName(segment) === undefined ? segment === path[index] : path[index] !== "",
       )
     );
   });
-  const operation = here.find((one) => one.method === method);
-  if (operation) return { outcome: "found", operation, params: paramsOf(operation, path) };
-  if (here.length === 0) return { outcome: "nothing" };
-  return { outcome: "other-methods", methods: here.flatMap((one) => alsoServed[one.method]) };
+  const operation = pathMatches.find((candidate) => candidate.method === method);
+  if (operation) return { outcome: "found", operation, params: extractPathParams(operation, path) };
+  if (pathMatches.length === 0) return { outcome: "nothing" };
+  return {
+    outcome: "other-methods",
+    methods: pathMatches.flatMap((candidate) => allowedMethods[candidate.method]),
+  };
 };
 
-const paramsOf = (operation: Operation, path: readonly string[]) =>
+const extractPathParams = (operation: Operation, path: readonly string[]) =>
   Object.fromEntries(
-    segmentsOf(operation).flatMap((segment, at) => {
-      const name = nameIn(segment);
-      return name === undefined ? [] : [[name, path[at] ?? ""]];
+    pathSegments(operation).flatMap((segment, index) => {
+      const name = parseParamName(segment);
+      return name === undefined ? [] : [[name, path[index] ?? ""]];
     }),
   );

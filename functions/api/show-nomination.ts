@@ -1,81 +1,83 @@
 import * as z from "zod";
-import type { Amended } from "../../schemas/decision.ts";
+import type { AmendmentSummary } from "../../schemas/decision.ts";
 import { Id, Language } from "../../schemas/primitives.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import { ownerSeat } from "../platform/pure/permissions.ts";
-import { gapsOf } from "../nominations/checklist.rules.ts";
-import { readStanding } from "../nominations/follow/read-standing.ts";
-import type { NominationStanding } from "../nominations/follow/standing.rules.ts";
-import { decisionNumber, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { NominationAnswer, nominationRow } from "./nomination-answer.ts";
-import { operation } from "./operation.ts";
+import { findOwnerSeat } from "../platform/pure/permissions.ts";
+import { findDossierGaps } from "../nominations/checklist.rules.ts";
+import { loadNominationStatus } from "../nominations/follow/read-standing.ts";
+import type { NominationStatus } from "../nominations/follow/standing.rules.ts";
+import {
+  formatDecisionNumber,
+  verifyPath,
+  yearOf,
+} from "../../schemas/rules/decision-number.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { NominationResponse, toNominationListItem } from "./nomination-answer.ts";
+import { defineOperation } from "./operation.ts";
 
-/** Where one nomination is, for those who may read it. */
+/** API operation that returns the status of one nomination to a caller who may read it. */
 export const showNomination = (
-  world: Pick<
-    World,
-    "clock" | "decisions" | "digester" | "mailRecords" | "nominations" | "registry"
-  >,
+  deps: Pick<Deps, "clock" | "decisions" | "digester" | "mailRecords" | "nominations" | "registry">,
 ) =>
-  operation({
+  defineOperation({
     name: "showNomination",
     method: "GET",
     path: "/nominations/{id}",
     summary: {
       vi: "Một hồ sơ: đang ở bước nào, với ai, từ khi nào, đến hạn nào, bước tiếp theo, lý do trả lại, giấy tờ còn thiếu, diễn biến",
-      en: "One nomination: its stage, with whom, since when, until when, what comes next, why it came back, what is missing, its timeline",
+      en: "Returns one nomination: its current stage and holder, when the stage began and is due, the next stage, return reasons, missing items and timeline",
     },
     for: "signed-in",
     params: z.strictObject({ id: Id, language: Language.default("vi") }),
-    answer: NominationAnswer,
+    answer: NominationResponse,
     act: async ({ id, language }, viewer) => {
-      const standing = await readStanding(world)(viewer, id, language);
-      const { nomination, season, owner, holder, stops, list, story, amended } = standing;
-      const place = nomination.holder && {
+      const status = await loadNominationStatus(deps)(viewer, id, language);
+      const { nomination, season, owner, holder, trackSteps, checklist, timeline, amended } =
+        status;
+      const holderOrganisation = nomination.holder && {
         id: nomination.holder.organisationId,
-        name: holder?.place ?? "",
+        name: holder?.organisationName ?? "",
       };
-      const row = nominationRow({
+      const toRow = toNominationListItem({
         seasons: [season],
-        organisations: [owner, ...(place ? [place] : [])],
-        now: world.clock.now(),
+        organisations: [owner, ...(holderOrganisation ? [holderOrganisation] : [])],
+        now: deps.clock.now(),
       });
       return {
-        ...row(nomination, holder?.person === undefined ? [] : [holder.person]),
+        ...toRow(nomination, holder?.person === undefined ? [] : [holder.person]),
         ...(nomination.state !== "closed" && {
           daysLeft: holder?.daysLeft,
-          next: nextOf(standing),
+          next: findNextStage(status),
         }),
-        track: [...stops],
+        track: [...trackSteps],
         endingReason: nomination.endingReason,
         returnReasons: nomination.state === "returned" ? nomination.returnReasons : [],
-        missing: missingFor(viewer, standing),
-        files: list.slots.flatMap(({ files }) => files),
-        amendedBy: amended.map(relatedTo),
-        timeline: story.map(({ lines, ...told }) => ({ ...told, lines: [...lines] })),
+        missing: listMissingItems(viewer, status),
+        files: checklist.slots.flatMap(({ files }) => files),
+        amendedBy: amended.map(toRelatedDecision),
+        timeline: timeline.map(({ lines, ...entry }) => ({ ...entry, lines: [...lines] })),
       };
     },
   });
 
-const nextOf = ({ stops }: NominationStanding) => {
-  const stage = stops.find(({ state }) => state === "todo")?.stage;
+const findNextStage = ({ trackSteps }: NominationStatus) => {
+  const stage = trackSteps.find(({ state }) => state === "todo")?.stage;
   return stage === "prepare" ? undefined : stage;
 };
 
-const missingFor = (viewer: Viewer, { nomination, list }: NominationStanding) => {
+const listMissingItems = (viewer: Viewer, { nomination, checklist }: NominationStatus) => {
   const editable = nomination.state === "draft" || nomination.state === "returned";
-  if (!editable || !ownerSeat(viewer, nomination)) return undefined;
-  const gaps = gapsOf(list);
+  if (!editable || !findOwnerSeat(viewer, nomination)) return undefined;
+  const gaps = findDossierGaps(checklist);
   return {
     fields: gaps.flatMap((gap) => (gap.kind === "text" ? [gap.field] : [])),
     papers: gaps.flatMap((gap) => (gap.kind === "slot" ? [gap.slot] : [])),
   };
 };
 
-const relatedTo = ({ act, number, date }: Amended) => ({
+const toRelatedDecision = ({ act, number, date }: AmendmentSummary) => ({
   act,
   date,
-  number: decisionNumber(number),
+  number: formatDecisionNumber(number),
   path: verifyPath(number, yearOf(date)),
 });

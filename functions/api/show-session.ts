@@ -1,62 +1,63 @@
 import * as z from "zod";
 import { Id, Instant, Language } from "../../schemas/primitives.ts";
-import { Cancellation } from "../../schemas/session-acts.ts";
+import { SessionCancellation } from "../../schemas/session-acts.ts";
 import {
   Candidate,
   CandidateResult,
   type Session,
-  SessionHead,
+  SessionSummary,
   SessionResult,
 } from "../../schemas/session.ts";
-import { findSeenSession } from "../votes/find-session.ts";
-import { finalResults, resultSentence } from "../votes/results.rules.ts";
-import { candidatesOf, shownState } from "../../schemas/rules/rounds.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { operation } from "./operation.ts";
+import { loadVisibleSession } from "../votes/find-session.ts";
+import { finalResults, describeResult } from "../votes/results.rules.ts";
+import { roundCandidates, sessionDisplayState } from "../../schemas/rules/rounds.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { defineOperation } from "./operation.ts";
 
-/** One session, for those who may see it. */
-export const showSession = (
-  world: Pick<World, "ballotBoxes" | "clock" | "registry" | "sessions">,
-) =>
-  operation({
+/** API operation that returns one voting session to a caller who may see it. */
+export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry" | "sessions">) =>
+  defineOperation({
     name: "showSession",
     method: "GET",
     path: "/sessions/{id}",
     summary: {
       vi: "Một phiên bỏ phiếu: khi đang mở chỉ có số phiếu đã nhận; kết quả có sau khi công bố; không bao giờ có ai bầu gì",
-      en: "One session: only how many have voted while it is open, the result once it is announced, and never who voted what",
+      en: "Returns one voting session: only the turnout while it is open, and the result once it is announced. Individual votes are never included",
     },
     for: "signed-in",
     params: z.strictObject({ id: Id, language: Language.default("vi") }),
-    answer: SessionAnswer,
+    answer: SessionResponse,
     act: async ({ id, language }, viewer) => {
-      const { session } = await findSeenSession(world)(viewer, id);
-      const box = await world.ballotBoxes.find(session.id, session.round);
+      const { session } = await loadVisibleSession(deps)(viewer, id);
+      const box = await deps.ballotBoxes.find(session.id, session.round);
       const { electorate, agenda = [], cancelled } = session;
       return {
         ...session,
-        state: shownState(session, world.clock.now()),
+        state: sessionDisplayState(session, deps.clock.now()),
         agenda,
         cancelled,
         members: electorate.length,
         turnout: { cast: box?.cast ?? 0, of: box?.members ?? electorate.length },
-        nominees: candidatesOf(session, session.state === "announced" ? 1 : session.round),
-        result: session.state === "announced" ? resultOf(session, language) : undefined,
+        nominees: roundCandidates(session, session.state === "announced" ? 1 : session.round),
+        result: session.state === "announced" ? buildResult(session, language) : undefined,
       };
     },
   });
 
-const resultOf = (session: Session, language: Language) => ({
+const buildResult = (session: Session, language: Language) => ({
   rounds: session.results,
   nominees: finalResults(session).map((result) => ({
     ...result,
-    sentence: resultSentence(result, session.results.length, language),
+    sentence: describeResult(result, session.results.length, language),
   })),
 });
 
-/** A session as lists show it; `called`: the mails are out, no ballot is taken yet. */
-const row = {
-  ...SessionHead.pick({
+/**
+ * Fields shared by the list and detail responses. State `called` means that invitations were sent
+ * but voting has not begun.
+ */
+const commonFields = {
+  ...SessionSummary.pick({
     id: true,
     title: true,
     body: true,
@@ -69,15 +70,17 @@ const row = {
   state: z.enum(["called", "open", "tied", "counted", "announced", "cancelled"]),
 };
 
-/** The sessions that somebody may see, by season, the newest first in each. */
-export const SessionsAnswer = z.object({
-  items: z.array(z.object(row)),
-  /** Where the next part begins; missing at the end. */
+/**
+ * Response of `GET /sessions`: the sessions visible to the caller, grouped by season, newest first.
+ */
+export const SessionsResponse = z.object({
+  items: z.array(z.object(commonFields)),
+  /** Cursor of the next page. Absent on the last page. */
   next: z.string().optional(),
 });
-export type SessionsAnswer = z.infer<typeof SessionsAnswer>;
+export type SessionsResponse = z.infer<typeof SessionsResponse>;
 
-/** What a nominee came to: sums only, never who voted or what a ballot said. */
+/** A nominee's result. Holds totals only, never voters or individual ballots. */
 const NomineeResult = z.object({
   ...CandidateResult.pick({
     nominationId: true,
@@ -96,17 +99,20 @@ const NomineeResult = z.object({
     why: true,
   }).shape,
   /**
-   * Set where the round had no quorum or fewer than three ballots answered on the nominee. `agree`,
-   * `disagree`, `returned` and `abstain` are then 0 whatever the ballots say.
+   * Set if the round had no quorum or fewer than three ballots voted on the nominee. `agree`,
+   * `disagree`, `returned` and `abstain` are then always 0.
    */
   withheld: z.literal(true).optional(),
-  /** Why, in one sentence, in the language that was asked for. */
+  /** One sentence that explains the outcome, in the requested language. */
   sentence: z.string(),
 });
 
-/** One session: how many have voted while it is open, the result once it is announced. */
-export const SessionAnswer = z.object({
-  ...row,
+/**
+ * Response of `GET /sessions/{id}`: the turnout while the session is open, and the result once it
+ * is announced.
+ */
+export const SessionResponse = z.object({
+  ...commonFields,
   note: z.string(),
   agenda: z.array(z.string()),
   members: z.int().nonnegative(),
@@ -114,7 +120,7 @@ export const SessionAnswer = z.object({
   nominees: z.array(
     Candidate.pick({ nominationId: true, name: true, award: true, province: true }),
   ),
-  cancelled: z.object({ at: Instant, reason: Cancellation.shape.reason }).optional(),
+  cancelled: z.object({ at: Instant, reason: SessionCancellation.shape.reason }).optional(),
   result: z
     .object({
       rounds: z.array(
@@ -132,4 +138,4 @@ export const SessionAnswer = z.object({
     })
     .optional(),
 });
-export type SessionAnswer = z.infer<typeof SessionAnswer>;
+export type SessionResponse = z.infer<typeof SessionResponse>;

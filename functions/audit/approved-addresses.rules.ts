@@ -1,17 +1,18 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatEvent } from "../../schemas/seat-change.ts";
-import { type HeldSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
+import { type LoggedSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
 
-/** A deciding seat with the address that was approved for it. */
-type TrackedSeat = HeldSeat & {
+/** A decision-making seat with the email address that was approved for it. */
+type TrackedSeat = LoggedSeat & {
   readonly approvedEmail: string;
-  /** Who filled the seat without approval, while setting up a new system. */
+  /** The person who filled the seat without approval during initial setup. */
   readonly filledBy: string | undefined;
 };
 
 /**
- * Replays the log and returns the current and future deciding seats whose holder's address is not the approved one.
- * An address is approved by a second person, by a registry file, or by the administrator who sets up a new system.
+ * Replays the seat log and returns the current and future decision-making seats whose holder has an
+ * unapproved email address. An address is approved by a second person, by a registry file, or by
+ * the administrator during initial setup.
  */
 export const findUnapprovedAddresses = (
   events: readonly SeatEvent[],
@@ -24,22 +25,25 @@ export const findUnapprovedAddresses = (
     if (kind === "proposed") proposals.push(event);
     for (const seat of seatsInLog([event])) {
       const key = [seat.role, seat.organisationId, seat.personId, seat.from].join(" ");
-      const known = seats.get(key);
-      const isGiven = (kind === "passed" || kind === "appointed") && facts["to"] === seat.personId;
-      if (!known || (isGiven && seat.until === undefined)) {
-        const proposal = proposals.find((one) => one.facts["proposal"] === facts["proposal"]);
+      const tracked = seats.get(key);
+      const isAssignment =
+        (kind === "passed" || kind === "appointed") && facts["to"] === seat.personId;
+      if (!tracked || (isAssignment && seat.until === undefined)) {
+        const proposal = proposals.find(
+          (candidate) => candidate.facts["proposal"] === facts["proposal"],
+        );
         seats.set(key, {
           ...seat,
-          approvedEmail: (isGiven ? proposal?.facts["email"] : undefined) ?? seat.email,
-          filledBy: isGiven && !proposal ? actorOf(event) : undefined,
+          approvedEmail: (isAssignment ? proposal?.facts["email"] : undefined) ?? seat.email,
+          filledBy: isAssignment && !proposal ? actorPersonId(event) : undefined,
         });
         continue;
       }
-      const approved = seat.email !== known.email && mayChangeAddress(event, proposals, seats);
+      const approved = seat.email !== tracked.email && mayChangeAddress(event, proposals, seats);
       seats.set(key, {
         ...seat,
-        approvedEmail: approved ? seat.email : known.approvedEmail,
-        filledBy: known.filledBy,
+        approvedEmail: approved ? seat.email : tracked.approvedEmail,
+        filledBy: tracked.filledBy,
       });
     }
   }
@@ -55,11 +59,12 @@ const mayChangeAddress = (
 ): boolean => {
   const { kind, facts } = event;
   if (kind !== "corrected") return kind === "loaded";
-  const actor = actorOf(event);
-  // Released versions do not name the proposal in a correction's entry, so it is matched by content.
+  const actor = actorPersonId(event);
+  // Released versions do not record the proposal id in a correction entry, so the proposal is
+  // matched by content.
   const wasProposed = proposals.some(
     (proposal) =>
-      actorOf(proposal) !== actor &&
+      actorPersonId(proposal) !== actor &&
       proposal.facts["to"] === facts["person"] &&
       ["fromEmail", "email", "reason"].every((fact) => proposal.facts[fact] === facts[fact]),
   );
@@ -69,4 +74,4 @@ const mayChangeAddress = (
   );
 };
 
-const actorOf = ({ actor }: SeatEvent): string => ("personId" in actor ? actor.personId : "");
+const actorPersonId = ({ actor }: SeatEvent): string => ("personId" in actor ? actor.personId : "");

@@ -1,83 +1,95 @@
-import type { Amended, Decision } from "../../schemas/decision.ts";
-import type { Check } from "../../schemas/verification.ts";
-import { markOf } from "../decisions/standing.rules.ts";
-import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
-import { differing } from "./differing.rules.ts";
+import type { AmendmentSummary, Decision } from "../../schemas/decision.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import { buildAmendmentEntry } from "../decisions/standing.rules.ts";
+import { formatDecisionNumber } from "../../schemas/rules/decision-number.rules.ts";
+import { listDifferences } from "./differing.rules.ts";
 
-/** A decision among all those of its season and all that it names, itself left out. */
-type AmendmentsProof = {
+/** A decision and the other decisions that it refers to or that amend it. */
+type AmendmentsEvidence = {
   readonly decision: Decision;
   readonly others: readonly Decision[];
 };
 
-/** Whether a decision and those that it amends, or that amend it, say the same of each other. */
-export const checkAmendments = ({ decision, others }: AmendmentsProof): Check => ({
-  checked: `Amendments: ${spoken(decision)}; held against what those decisions say of it.`,
+/**
+ * Checks that a decision and the decisions it amends or is amended by refer to each other
+ * consistently.
+ */
+export const checkAmendments = ({ decision, others }: AmendmentsEvidence): VerificationCheck => ({
+  checked: `Amendments: ${describeAmendments(decision)}; compared with the references in those decisions.`,
   differences: [
-    ...originalWrong(decision, others),
-    ...(decision.amendedBy ?? []).flatMap((mark) => markWrong(decision, mark, others)),
-    ...others.filter((other) => unmarked(other, decision)).map(unsaid),
+    ...diffAmendedDecision(decision, others),
+    ...(decision.amendedBy ?? []).flatMap((entry) => diffAmendingDecision(decision, entry, others)),
+    ...others
+      .filter((other) => isUnlistedAmendment(other, decision))
+      .map(describeUnlistedAmendment),
   ],
 });
 
-const spoken = ({ amends, amendedBy = [] }: Decision): string => {
-  if (amends) return `it amends ${decisionNumber(amends.number)}`;
-  const names = amendedBy.map(({ number }) => decisionNumber(number));
+const describeAmendments = ({ amends, amendedBy = [] }: Decision): string => {
+  if (amends) return `it amends ${formatDecisionNumber(amends.number)}`;
+  const names = amendedBy.map(({ number }) => formatDecisionNumber(number));
   return names.length === 0 ? "none" : `it is amended by ${names.join(", ")}`;
 };
 
-const originalWrong = (decision: Decision, others: readonly Decision[]): string[] => {
+const diffAmendedDecision = (decision: Decision, others: readonly Decision[]): string[] => {
   const { amends, awardees } = decision;
   if (!amends) return [];
   const original = others.find(({ id }) => id === amends.decisionId);
-  if (!original) return [`the decision ${amends.decisionId} that it amends is not there`];
-  const honoured = new Set(original.awardees.map(({ nominationId }) => nominationId));
+  if (!original) return [`the amended decision ${amends.decisionId} is missing`];
+  const awardeeIds = new Set(original.awardees.map(({ nominationId }) => nominationId));
   return [
-    ...differing([
-      { what: "number that it amends", recorded: amends.number, found: original.number },
-      { what: "date that it amends", recorded: amends.date, found: original.date },
+    ...listDifferences([
+      { what: "number of the amended decision", recorded: amends.number, found: original.number },
+      { what: "date of the amended decision", recorded: amends.date, found: original.date },
     ]),
     ...awardees
-      .filter(({ nominationId }) => !honoured.has(nominationId))
-      .map(({ nominee }) => `${nominee.name} is not honoured by the decision that it amends`),
+      .filter(({ nominationId }) => !awardeeIds.has(nominationId))
+      .map(({ nominee }) => `${nominee.name} is not an awardee of the amended decision`),
     ...(original.amendedBy ?? [])
       .filter(({ by }) => by === decision.id)
-      .flatMap((mark) => unlikeMark(mark, decision)),
-    ...(unmarked(decision, original)
-      ? [`${decisionNumber(amends.number)} does not say that it is amended by this one`]
+      .flatMap((entry) => diffAmendmentEntry(entry, decision)),
+    ...(isUnlistedAmendment(decision, original)
+      ? [`${formatDecisionNumber(amends.number)} does not list this decision as an amendment`]
       : []),
   ];
 };
 
-const markWrong = (decision: Decision, mark: Amended, others: readonly Decision[]): string[] => {
-  const name = decisionNumber(mark.number);
-  const other = others.find(({ id }) => id === mark.by);
-  if (!other) return [`${name} (${mark.by}), by which it is amended, is not there`];
+const diffAmendingDecision = (
+  decision: Decision,
+  entry: AmendmentSummary,
+  others: readonly Decision[],
+): string[] => {
+  const name = formatDecisionNumber(entry.number);
+  const other = others.find(({ id }) => id === entry.by);
+  if (!other) return [`the amending decision ${name} (${entry.by}) is missing`];
   return other.amends?.decisionId === decision.id
-    ? unlikeMark(mark, other)
-    : [`${name} (${mark.by}) does not say that it amends this one`];
+    ? diffAmendmentEntry(entry, other)
+    : [`${name} (${entry.by}) does not record that it amends this decision`];
 };
 
-/** The mark beside the one that the amending decision makes. */
-const unlikeMark = (mark: Amended, { amends, number, date, ...amending }: Decision): string[] => {
-  const name = decisionNumber(mark.number);
+/** Compares a stored `formatAmendedBy` entry with the entry derived from the amending decision. */
+const diffAmendmentEntry = (
+  entry: AmendmentSummary,
+  { amends, number, date, ...amending }: Decision,
+): string[] => {
+  const name = formatDecisionNumber(entry.number);
   if (!amends || number === undefined || date === undefined) {
-    return [`${name} is said to amend and was not issued`];
+    return [`${name} is listed as an amendment but was never issued`];
   }
-  return differing([
+  return listDifferences([
     {
       what: `what ${name} changes`,
-      recorded: mark,
-      found: markOf({ ...amending, number, date }, amends),
+      recorded: entry,
+      found: buildAmendmentEntry({ ...amending, number, date }, amends),
     },
   ]);
 };
 
-/** One that took effect on the other without a word of it there. */
-const unmarked = ({ id, state, amends }: Decision, other: Decision): boolean =>
+/** Whether a published decision amends `other` but is missing from its `formatAmendedBy` list. */
+const isUnlistedAmendment = ({ id, state, amends }: Decision, other: Decision): boolean =>
   state === "published" &&
   amends?.decisionId === other.id &&
   !(other.amendedBy ?? []).some(({ by }) => by === id);
 
-const unsaid = ({ id, number }: Decision): string =>
-  `${number === undefined ? id : decisionNumber(number)} amends it, and it does not say so`;
+const describeUnlistedAmendment = ({ id, number }: Decision): string =>
+  `${number === undefined ? id : formatDecisionNumber(number)} amends this decision but is not listed as an amendment`;

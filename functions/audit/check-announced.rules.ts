@@ -1,42 +1,50 @@
 import type { EventKind } from "../../schemas/event.ts";
 import type { CandidateResult, Session } from "../../schemas/session.ts";
-import type { Check } from "../../schemas/verification.ts";
-import { mayHaveBeenFrozen, wasFrozen } from "../nominations/freeze.rules.ts";
-import { announcedAs } from "../votes/announce/announced-as.rules.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../nominations/freeze.rules.ts";
+import { buildAnnouncement } from "../votes/announce/announced-as.rules.ts";
 import { finalResults, unredactedResults } from "../votes/results.rules.ts";
-import { type NominationRecord, withdrawn } from "./check-nominations.rules.ts";
-import { differing } from "./differing.rules.ts";
+import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.rules.ts";
+import { listDifferences } from "./differing.rules.ts";
 
 /**
- * Compares a session with what the audit chains of its nominees say: the dossier that was voted on,
- * and the result in its figures and words. Nominees without a record here are left out.
+ * Compares a session with its nominees' audit chains: the dossier voted on, and the figures and
+ * text of the result. Skips nominees that are not in `records`.
  */
-export const checkAnnounced = (session: Session, records: readonly NominationRecord[]): Check => {
+export const checkAnnouncedResults = (
+  session: Session,
+  records: readonly NominationRecord[],
+): VerificationCheck => {
   const published = finalResults(session);
   const unredacted = unredactedResults(session);
-  const own = records.filter(({ nomination }) =>
+  const nomineeRecords = records.filter(({ nomination }) =>
     session.candidates.some(({ nominationId }) => nominationId === nomination.id),
   );
   return {
-    checked: `List and results of the session in the audit chains of ${own.length} nominees: the dossier that was voted on, every figure and the sentence of the result; whoever was left waiting as frozen was, and nobody else was frozen.`,
-    differences: own.flatMap((record) => {
+    checked: `List and results of the session, compared with the audit chains of ${nomineeRecords.length} nominees: the dossier voted on, every figure, the result sentence and which nominees were frozen.`,
+    differences: nomineeRecords.flatMap((record) => {
       const [result, full] = [published, unredacted].map((results) =>
         results.find(({ nominationId }) => nominationId === record.nomination.id),
       );
-      // Data formats 1 and 2 recorded counts and ranks in the chain at any turnout.
+      // Data formats 1 and 2 recorded counts and ranks in the chain regardless of turnout.
       const matchesLegacy =
-        !session.rules && full !== undefined && resultWrong(session, full, record).length === 0;
+        !session.rules &&
+        full !== undefined &&
+        diffAnnouncedResult(session, full, record).length === 0;
       return [
-        ...listWrong(session, record),
-        ...(result && !matchesLegacy ? resultWrong(session, result, record) : []),
-        ...(result?.why === "withdrawn" ? withdrawalWrong(session, record) : []),
-        ...freezeWrong(session, record),
+        ...diffListedDossier(session, record),
+        ...(result && !matchesLegacy ? diffAnnouncedResult(session, result, record) : []),
+        ...(result?.why === "withdrawn" ? diffWithdrawal(session, record) : []),
+        ...diffFreeze(session, record),
       ];
     }),
   };
 };
 
-const listWrong = (session: Session, { nomination, events }: NominationRecord): string[] => {
+const diffListedDossier = (
+  session: Session,
+  { nomination, events }: NominationRecord,
+): string[] => {
   const listed = session.candidates.find(({ nominationId }) => nominationId === nomination.id);
   if (!listed) return [];
   const submitted = events.find(
@@ -44,7 +52,7 @@ const listWrong = (session: Session, { nomination, events }: NominationRecord): 
       (kind === "submitted" || kind === "resubmitted") &&
       facts["version"] === String(listed.dossierVersion),
   );
-  return differing([
+  return listDifferences([
     { what: `${listed.name}, award voted on`, recorded: listed.award, found: nomination.award },
     {
       what: `${listed.name}, dossier voted on`,
@@ -54,30 +62,33 @@ const listWrong = (session: Session, { nomination, events }: NominationRecord): 
   ]);
 };
 
-const resultWrong = (
+const diffAnnouncedResult = (
   session: Session,
   result: CandidateResult,
   { events }: NominationRecord,
 ): string[] => {
-  const expected = announcedAs(session, result)?.event;
-  const told = events.filter(({ facts }) => facts["session"] === session.id);
-  const [first, ...more] = told;
+  const expected = buildAnnouncement(session, result)?.event;
+  const sessionEvents = events.filter(({ facts }) => facts["session"] === session.id);
+  const [first, ...duplicates] = sessionEvents;
   if (!expected) {
-    return first ? [`${result.name}: the chain tells a result, and none was decided`] : [];
+    return first ? [`${result.name}: the chain records a result, but none was decided`] : [];
   }
   if (!first) {
-    // Withdrawn between count and announcement, it is told nothing; nor was it once where nothing was decided.
-    const left =
-      session.state !== "announced" || withdrawn(events) || expected.kind === "undecided";
-    return left ? [] : [`${result.name}: the chain does not tell the result`];
+    // No event is expected before the announcement, or for a nomination withdrawn after the count.
+    // Older records also lack the `undecided` event.
+    const mayBeAbsent =
+      session.state !== "announced" || isWithdrawnOrLapsed(events) || expected.kind === "undecided";
+    return mayBeAbsent ? [] : [`${result.name}: the result is missing from the chain`];
   }
   const { kind, facts, actor } = first;
   return [
-    ...(more.length > 0 ? [`${result.name}: the chain tells the result more than once`] : []),
-    ...differing([
+    ...(duplicates.length > 0
+      ? [`${result.name}: the chain records the result more than once`]
+      : []),
+    ...listDifferences([
       { what: `${result.name}, in the chain`, recorded: kind, found: expected.kind },
       {
-        what: `${result.name}, told by`,
+        what: `${result.name}, announced by`,
         recorded: actor,
         found: { kind: "body", name: session.bodyName },
       },
@@ -90,8 +101,8 @@ const resultWrong = (
   ];
 };
 
-/** What takes a nomination away from a body that was to vote on it. */
-const leaving: readonly EventKind[] = [
+/** Events that remove a nomination from a pending vote. */
+const leavingEventKinds: readonly EventKind[] = [
   "withdrawn",
   "lapsed",
   "returned",
@@ -102,40 +113,43 @@ const leaving: readonly EventKind[] = [
   "closed",
 ];
 
-const withdrawalWrong = (session: Session, { nomination, events }: NominationRecord): string[] => {
+const diffWithdrawal = (session: Session, { nomination, events }: NominationRecord): string[] => {
   const counted = session.results.at(-1)?.countedAt ?? "";
   const since = session.calledAt ?? session.opensAt;
-  const left = events.some(
-    ({ kind, at }) => leaving.includes(kind) && since <= at && at <= counted,
+  const hasLeft = events.some(
+    ({ kind, at }) => leavingEventKinds.includes(kind) && since <= at && at <= counted,
   );
-  return left
+  return hasLeft
     ? []
-    : [`${nomination.nominee.name}: counted as withdrawn, and its chain knows of no withdrawal`];
+    : [`${nomination.nominee.name}: counted as withdrawn, but the chain records no withdrawal`];
 };
 
 /**
- * Holds a session against the marks in a nominee's chain: whoever was counted or held back as frozen
- * was frozen then, and whoever was frozen well before a count was given nothing in it.
+ * Compares a session with the freeze events in a nominee's chain. A nominee counted or held back as
+ * frozen must have been frozen at the time, and one frozen well before a count must have no result
+ * in it.
  */
-const freezeWrong = (
+const diffFreeze = (
   { results, heldBack, candidates }: Session,
   { nomination: { id }, events }: NominationRecord,
 ): string[] => {
   const name = candidates.find(({ nominationId }) => nominationId === id)?.name ?? id;
   const counted = results.flatMap(({ countedAt, candidates: all }) =>
-    all.filter(({ nominationId }) => nominationId === id).map((one) => ({ ...one, countedAt })),
+    all
+      .filter(({ nominationId }) => nominationId === id)
+      .map((candidate) => ({ ...candidate, countedAt })),
   );
-  const held = heldBack?.nominationIds.includes(id) === true;
+  const isHeldBack = heldBack?.nominationIds.includes(id) === true;
   return [
     ...counted
       .filter(({ why, countedAt }) => why === "frozen" && !mayHaveBeenFrozen(events, countedAt))
-      .map(() => `${name}: counted as frozen, and its chain knows of no mark then`),
-    ...(held && !mayHaveBeenFrozen(events, heldBack.at)
-      ? [`${name}: held back as frozen, and its chain knows of no mark then`]
+      .map(() => `${name}: counted as frozen, but the chain records no freeze at that time`),
+    ...(isHeldBack && !mayHaveBeenFrozen(events, heldBack.at)
+      ? [`${name}: held back as frozen, but the chain records no freeze at that time`]
       : []),
     ...counted
       .filter(({ why }) => why !== "frozen" && why !== "withdrawn")
-      .filter(({ countedAt }) => wasFrozen(events, countedAt))
-      .map(() => `${name}: was frozen, and the count decided about it`),
+      .filter(({ countedAt }) => wasCertainlyFrozen(events, countedAt))
+      .map(() => `${name}: received a result while frozen`),
   ];
 };

@@ -1,48 +1,54 @@
-import type { Checkpoint, Head, KeptCheckpoint } from "../../schemas/checkpoint.ts";
+import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../schemas/checkpoint.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
-import type { Check } from "../../schemas/verification.ts";
-import { canonical, chainStart } from "../../schemas/values/audit-chain.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import { canonicalJson, genesisHash } from "../../schemas/values/audit-chain.ts";
 
-/** An end of a chain as a checkpoint sealed it. */
-type SealedHead = Head & { readonly by: Pick<Checkpoint, "number" | "at"> };
+/** The head of a hash chain, with the checkpoint that recorded it. */
+type CheckpointedHead = ChainHead & { readonly by: Pick<Checkpoint, "number" | "at"> };
 
-/** What all checkpoints say, and from when to when they do. */
-export type Sealed = {
-  readonly heads: readonly SealedHead[];
+/**
+ * The chain heads recorded by all validly signed checkpoints, and the times of the first and last
+ * checkpoint.
+ */
+export type CheckpointedHeads = {
+  readonly heads: readonly CheckpointedHead[];
   readonly first: Instant | undefined;
   readonly last: Instant | undefined;
 };
 
-/** Replays the chain of checkpoints, and gathers what those with the system's signature have sealed. */
-export const readSealed = (
-  kept: readonly KeptCheckpoint[],
+/**
+ * Verifies the chain of checkpoints and collects the heads recorded by those with a valid
+ * signature.
+ */
+export const replayCheckpoints = (
+  stored: readonly LoadedCheckpoint[],
   sha256: (text: string) => string,
-): { readonly check: Check; readonly sealed: Sealed } => {
-  const signed = kept.flatMap(({ checkpoint }) => checkpoint ?? []);
+): { readonly check: VerificationCheck; readonly sealed: CheckpointedHeads } => {
+  const signed = stored.flatMap(({ checkpoint }) => checkpoint ?? []);
   const last = signed.at(-1);
-  const byNumber = new Map(signed.map((one) => [one.number, one]));
+  const byNumber = new Map(signed.map((entry) => [entry.number, entry]));
   const numbers = Array.from({ length: last?.number ?? 0 }, (_, at) => at + 1);
-  const newest = last ? `${signed.length}, the newest of ${last.at}` : "none yet";
+  const newest = last ? `${signed.length}, the latest at ${last.at}` : "none yet";
   return {
     check: {
-      checked: `Checkpoints: ${newest}; each signed by the system's key, and chained to the one before it.`,
+      checked: `Checkpoints: ${newest}; each signed with the system's key and chained to the previous one.`,
       differences: [
-        ...kept
+        ...stored
           .filter(({ checkpoint }) => !checkpoint)
           .map(({ number }) => `checkpoint ${number} does not bear the system's signature`),
         ...numbers.flatMap((number) => {
-          const one = byNumber.get(number);
-          if (!one) {
-            const there = kept.some((other) => other.number === number);
-            return there ? [] : [`checkpoint ${number} was removed`];
+          const entry = byNumber.get(number);
+          if (!entry) {
+            const isStored = stored.some((other) => other.number === number);
+            return isStored ? [] : [`checkpoint ${number} was removed`];
           }
-          const before = byNumber.get(number - 1);
-          if (number > 1 && !before) return [];
-          const previous = before ? sha256(canonical(before)) : chainStart;
-          return one.previous === previous
+          const predecessor = byNumber.get(number - 1);
+          if (number > 1 && !predecessor) return [];
+          const previous = predecessor ? sha256(canonicalJson(predecessor)) : genesisHash;
+          return entry.previous === previous
             ? []
-            : [`checkpoint ${number} does not follow the one before it`];
+            : [`checkpoint ${number} is not chained to the previous one`];
         }),
       ],
     },
@@ -56,86 +62,108 @@ export const readSealed = (
   };
 };
 
-/** A chain as it stands now: the digest of each of its parts, and when each was added, where that is known. */
-export type StandingChain = Pick<Head, "kind" | "id"> & {
+/**
+ * The current state of a hash chain: each entry's hash and, if known, when it was added. `called`
+ * is its label in reports.
+ */
+export type CurrentChain = Pick<ChainHead, "kind" | "id"> & {
   readonly called: string;
   readonly parts: readonly { readonly hash: string; readonly at?: Instant }[];
 };
 
-/** Writing and sealing go on side by side; what is older than this should have been sealed. */
-const margin = 3_600_000;
+/**
+ * Writes run concurrently with checkpointing, so only entries this much older than the last
+ * checkpoint must be covered.
+ */
+const checkpointMarginMs = 3_600_000;
 
-/** Holds chains as they stand against every end of theirs that was sealed. */
-export const checkSealed = (chains: readonly StandingChain[], sealed: Sealed): Check => {
-  const own = chains.map((chain) => ({
+/**
+ * Compares the current state of each hash chain with every head that a checkpoint recorded for it.
+ */
+export const checkChainHeads = (
+  chains: readonly CurrentChain[],
+  sealed: CheckpointedHeads,
+): VerificationCheck => {
+  const withHeads = chains.map((chain) => ({
     chain,
     heads: sealed.heads.filter(({ kind, id }) => kind === chain.kind && id === chain.id),
   }));
-  const older = own.filter(({ heads }) => heads.length === 0).length;
-  const without =
-    older === 0
+  const uncovered = withHeads.filter(({ heads }) => heads.length === 0).length;
+  const caveat =
+    uncovered === 0
       ? ""
-      : `; ${older} are of before the first checkpoint, or newer than the last, and nothing proves that they were not written anew since`;
+      : `; ${uncovered} predate the first checkpoint or are newer than the last, so it cannot be proved that they were not rewritten`;
   return {
-    checked: `Sealed ends: ${own.length - older} chains held against the checkpoints that sealed them${without}.`,
-    differences: own.flatMap(({ chain, heads }) => [
-      ...changedSince(chain, heads),
-      ...neverSealed(chain, heads, sealed),
+    checked: `Chain heads: ${withHeads.length - uncovered} chains compared with the checkpoints that recorded them${caveat}.`,
+    differences: withHeads.flatMap(({ chain, heads }) => [
+      ...diffCheckpointedHeads(chain, heads),
+      ...diffUncheckpointedEntries(chain, heads, sealed),
     ]),
   };
 };
 
-const changedSince = (
-  { kind, called, parts }: StandingChain,
-  heads: readonly SealedHead[],
+const diffCheckpointedHeads = (
+  { kind, called, parts }: CurrentChain,
+  heads: readonly CheckpointedHead[],
 ): string[] => {
-  const wrong = heads.find(({ count, head }) => parts[count - 1]?.hash !== head);
-  if (!wrong) return [];
-  const { count, by } = wrong;
-  const seal = `checkpoint ${by.number} of ${by.at}`;
-  if (kind === "decision") return [`${called}: its file is another than ${seal} sealed`];
+  const mismatch = heads.find(({ count, head }) => parts[count - 1]?.hash !== head);
+  if (!mismatch) return [];
+  const { count, by } = mismatch;
+  const checkpointLabel = `checkpoint ${by.number} of ${by.at}`;
+  if (kind === "decision")
+    return [`${called}: the file differs from the one recorded by ${checkpointLabel}`];
   return parts.length < count
     ? [
-        `${called}: ${seal} sealed ${count} entries, and ${parts.length} are left: the last were taken away`,
+        `${called}: ${checkpointLabel} recorded ${count} entries, but only ${parts.length} remain: the last ones were removed`,
       ]
-    : [`${called}: changed since ${seal} sealed it, in entry ${count} or before`];
+    : [`${called}: changed since ${checkpointLabel} recorded it, at or before entry ${count}`];
 };
 
-/** How checkpoints name the box of a round. */
-export const boxName = (sessionId: string, round: number): string => `${sessionId} ${round}`;
+/** Returns the id under which checkpoints record a round's ballot box. */
+export const boxCheckpointId = (sessionId: string, round: number): string =>
+  `${sessionId} ${round}`;
 
-/** Whether as many ballots were counted as had been in the box: one may have been taken out with its marker. */
-export const checkBallotsLeft = (sessions: readonly Session[], { heads }: Sealed): Check => ({
+/**
+ * Checks that no round counted fewer ballots than a checkpoint saw in its box. Detects a ballot
+ * removed together with its voter marker.
+ */
+export const checkNoBallotsRemoved = (
+  sessions: readonly Session[],
+  { heads }: CheckpointedHeads,
+): VerificationCheck => ({
   checked:
-    "Ballots counted, held against how many the checkpoints saw in each box while it was open.",
+    "Ballots counted, compared with the number that checkpoints recorded while each box was open.",
   differences: sessions.flatMap(({ id, title, results }) =>
     results.flatMap(({ round, present }) => {
-      const most = heads.find(
+      const higherHead = heads.find(
         ({ kind, id: box, count }) =>
-          kind === "box" && box === boxName(id, round) && count > present,
+          kind === "box" && box === boxCheckpointId(id, round) && count > present,
       );
-      return most
+      return higherHead
         ? [
-            `${title}, round ${round}: checkpoint ${most.by.number} of ${most.by.at} saw ${most.count} ballots, and ${present} were counted: some were taken out`,
+            `${title}, round ${round}: checkpoint ${higherHead.by.number} of ${higherHead.by.at} recorded ${higherHead.count} ballots, but ${present} were counted: some were removed`,
           ]
         : [];
     }),
   ),
 });
 
-/** Entries that no checkpoint holds, though one was written well after them: they were slipped in, or kept from it. */
-const neverSealed = (
-  { called, parts }: StandingChain,
-  heads: readonly SealedHead[],
-  { first, last }: Sealed,
+/**
+ * Reports an entry that is in no checkpoint although one was written well after it. The entry was
+ * either backdated or hidden from checkpointing.
+ */
+const diffUncheckpointedEntries = (
+  { called, parts }: CurrentChain,
+  heads: readonly CheckpointedHead[],
+  { first, last }: CheckpointedHeads,
 ): string[] => {
-  const reached = Math.max(0, ...heads.map(({ count }) => count));
-  const at = parts[reached]?.at;
+  const coveredCount = Math.max(0, ...heads.map(({ count }) => count));
+  const at = parts[coveredCount]?.at;
   if (at === undefined || first === undefined || last === undefined) return [];
-  const known = heads.length > 0 || at >= first;
-  return known && Date.parse(at) + margin < Date.parse(last)
+  const shouldBeCovered = heads.length > 0 || at >= first;
+  return shouldBeCovered && Date.parse(at) + checkpointMarginMs < Date.parse(last)
     ? [
-        `${called}: entry ${reached + 1} of ${at} is in no checkpoint, though some were written since`,
+        `${called}: entry ${coveredCount + 1} of ${at} is in no checkpoint, although later checkpoints exist`,
       ]
     : [];
 };

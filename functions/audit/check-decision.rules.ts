@@ -1,55 +1,58 @@
-import type { Decision, DecisionHead } from "../../schemas/decision.ts";
+import type { Decision, DecisionReference } from "../../schemas/decision.ts";
 import type { NominationEvent } from "../../schemas/event.ts";
 import type { Session } from "../../schemas/session.ts";
-import type { Check } from "../../schemas/verification.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { mayHaveBeenFrozen, wasFrozen } from "../nominations/freeze.rules.ts";
-import { decisionNumber, yearOf } from "../../schemas/rules/decision-number.rules.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../nominations/freeze.rules.ts";
+import { formatDecisionNumber, yearOf } from "../../schemas/rules/decision-number.rules.ts";
 import { finalResults } from "../votes/results.rules.ts";
-import { withdrawn, type NominationRecord } from "./check-nominations.rules.ts";
-import { differing } from "./differing.rules.ts";
+import { isWithdrawnOrLapsed, type NominationRecord } from "./check-nominations.rules.ts";
+import { listDifferences } from "./differing.rules.ts";
 
-/** A decision and what it rests on. */
-type DecisionProof = {
+/** A decision and the records it is based on. */
+type DecisionEvidence = {
   readonly decision: Decision;
-  /** The session that it names, as far as it was found. */
+  /** The session that the decision refers to, or undefined if it is missing. */
   readonly session: Session | undefined;
-  /** The awardees' nominations, and those of the session's other nominees that were chosen. */
+  /** The nominations of the awardees and of the session's other chosen nominees. */
   readonly records: readonly NominationRecord[];
-  /** The digest over the awardees' chains up to the approval, made again. */
+  /** The recomputed digest of the awardees' audit chains up to the approval. */
   readonly chains: string;
 };
 
-/** Whether a decision honours those who were chosen and no others, and says so in their chains. */
-export const checkDecision = (proof: DecisionProof): Check => {
-  const { decision, session } = proof;
+/**
+ * Checks that a decision's awardees are exactly the chosen nominees, and that their audit chains
+ * record the decision.
+ */
+export const checkDecision = (evidence: DecisionEvidence): VerificationCheck => {
+  const { decision, session } = evidence;
   return {
-    checked: `Decision: ${decision.awardees.length} awardees, held against the result of the vote and their audit chains; date, tally digest and audit digest against what they are of.`,
+    checked: `Decision: ${decision.awardees.length} awardees, compared with the vote result and their audit chains; date, tally digest and audit digest compared with their sources.`,
     differences: [
-      ...datesWrong(proof),
+      ...diffApprovalAndDigests(evidence),
       ...(decision.sessionId !== undefined && !session
-        ? [`the session ${decision.sessionId} that it rests on is not there`]
+        ? [`the session ${decision.sessionId} that it is based on is missing`]
         : []),
-      ...(session ? choiceWrong(decision, session, proof.records) : []),
-      ...decision.awardees.flatMap((awardee) => awardeeWrong(proof, awardee)),
+      ...(session ? diffAwardeesWithVote(decision, session, evidence.records) : []),
+      ...decision.awardees.flatMap((awardee) => diffAwardee(evidence, awardee)),
     ],
   };
 };
 
-const datesWrong = ({ decision, session, chains }: DecisionProof): string[] => {
+const diffApprovalAndDigests = ({ decision, session, chains }: DecisionEvidence): string[] => {
   const { approval, date, tallyDigest, chainHead, number, state } = decision;
   const isUnsigned = (state === "waiting" || state === "cancelled") && number === undefined;
   return [
-    ...(approval || isUnsigned ? [] : ["nobody approved it"]),
-    ...differing([
-      { what: "date", recorded: date, found: date && approval && dayOf(approval.at) },
+    ...(approval || isUnsigned ? [] : ["the decision has no approval"]),
+    ...listDifferences([
+      { what: "date", recorded: date, found: date && approval && toLocalDate(approval.at) },
       { what: "audit digest", recorded: chainHead, found: chainHead && chains },
       { what: "tally digest", recorded: tallyDigest, found: session?.results.at(-1)?.digest },
     ]),
   ];
 };
 
-const choiceWrong = (
+const diffAwardeesWithVote = (
   decision: Decision,
   session: Session,
   records: readonly NominationRecord[],
@@ -58,95 +61,104 @@ const choiceWrong = (
   const chosen = finalResults(session).filter(
     (result) => result.award === award && result.outcome === "chosen",
   );
-  const honoured = new Set(awardees.map(({ nominationId }) => nominationId));
+  const awardeeIds = new Set(awardees.map(({ nominationId }) => nominationId));
   return [
     ...awardees
-      .filter((one) => !chosen.some(({ nominationId }) => nominationId === one.nominationId))
-      .map(({ nominee }) => `${nominee.name} is honoured and was not chosen`),
+      .filter((item) => !chosen.some(({ nominationId }) => nominationId === item.nominationId))
+      .map(({ nominee }) => `${nominee.name} is an awardee but was not chosen`),
     ...chosen
-      .filter(({ nominationId }) => !honoured.has(nominationId))
-      // Withdrawn between the vote and the signature, or frozen and left to another decision.
-      .filter(({ nominationId }) => !withdrew(records, nominationId))
-      .filter(({ nominationId }) => !leftOut(decision, records, nominationId))
-      .map(({ name }) => `${name} was chosen and is not honoured`),
-    ...(honoured.size === awardees.length ? [] : ["somebody is honoured twice"]),
+      .filter(({ nominationId }) => !awardeeIds.has(nominationId))
+      // Skip nominees withdrawn between the vote and the signature, or frozen and left for another
+      // decision.
+      .filter(({ nominationId }) => !hasWithdrawn(records, nominationId))
+      .filter(({ nominationId }) => !isDeferredToOtherDecision(decision, records, nominationId))
+      .map(({ name }) => `${name} was chosen but is not an awardee`),
+    ...(awardeeIds.size === awardees.length ? [] : ["an awardee is listed twice"]),
   ];
 };
 
-const withdrew = (records: readonly NominationRecord[], id: string): boolean =>
-  records.some(({ nomination, events }) => nomination.id === id && withdrawn(events));
+const hasWithdrawn = (records: readonly NominationRecord[], id: string): boolean =>
+  records.some(({ nomination, events }) => nomination.id === id && isWithdrawnOrLapsed(events));
 
-/** Frozen when the decision was drawn up, or honoured by another one over the same vote. */
-const leftOut = (
+/**
+ * Whether a nominee was frozen when the decision was drafted, or received the award in another
+ * decision.
+ */
+const isDeferredToOtherDecision = (
   { id, openedAt }: Decision,
   records: readonly NominationRecord[],
   nominationId: string,
 ): boolean => {
   const events = records.find(({ nomination }) => nomination.id === nominationId)?.events ?? [];
-  const elsewhere = ({ kind, facts }: NominationEvent) =>
+  const isOtherDecision = ({ kind, facts }: NominationEvent) =>
     kind === "decided" && facts["decision"] !== id;
-  return mayHaveBeenFrozen(events, openedAt) || events.some(elsewhere);
+  return mayHaveBeenFrozen(events, openedAt) || events.some(isOtherDecision);
 };
 
-const awardeeWrong = (
-  { decision, records }: DecisionProof,
+const diffAwardee = (
+  { decision, records }: DecisionEvidence,
   { nominationId, nominee }: Decision["awardees"][number],
 ): string[] => {
   const record = records.find(({ nomination }) => nomination.id === nominationId);
-  if (!record) return [`${nominee.name}: the nomination ${nominationId} is not there`];
+  if (!record) return [`${nominee.name}: the nomination ${nominationId} is missing`];
   const { nomination, events } = record;
   const decided = events.find(
     ({ facts }) => facts["decision"] === decision.id && "number" in facts,
   );
-  const signed = decision.approval?.at;
-  const rested = signed !== undefined && !decision.amends && wasFrozen(events, signed);
-  const awaited = decision.state === "published" && !withdrew(records, nominationId);
-  const resting = rested ? [`${nominee.name}: was frozen when the decision was signed`] : [];
-  const others = differing([
+  const signedAt = decision.approval?.at;
+  const wasFrozenAtSigning =
+    signedAt !== undefined && !decision.amends && wasCertainlyFrozen(events, signedAt);
+  const expectsNumber = decision.state === "published" && !hasWithdrawn(records, nominationId);
+  const freezeDifferences = wasFrozenAtSigning
+    ? [`${nominee.name}: was frozen when the decision was signed`]
+    : [];
+  const fieldDifferences = listDifferences([
     { what: `${nominee.name}: nominee`, recorded: nominee, found: nomination.nominee },
     { what: `${nominee.name}: award`, recorded: decision.award, found: nomination.award },
-    ...(awaited
+    ...(expectsNumber
       ? [
           {
             what: `${nominee.name}: number in the chain`,
-            recorded: decision.number && decisionNumber(decision.number),
+            recorded: decision.number && formatDecisionNumber(decision.number),
             found: decided?.facts["number"],
           },
         ]
       : []),
   ]);
-  return [...resting, ...others];
+  return [...freezeDifferences, ...fieldDifferences];
 };
 
-/** The numbers of one year up to one of them. */
-type Series = {
+/** The decision numbers of one year, from 1 up to a given number. */
+type NumberSeries = {
   readonly year: number;
-  /** What each number from 1 on leads to. */
-  readonly given: readonly (DecisionHead | undefined)[];
-  /** Every decision that is known, in whatever state. */
-  readonly all: readonly DecisionHead[];
+  /** The decision registered for each number, starting at 1. */
+  readonly given: readonly (DecisionReference | undefined)[];
+  /** All known decisions, in any state. */
+  readonly all: readonly DecisionReference[];
 };
 
-/** Whether numbers were given without a gap and none twice. */
-export const checkSeries = ({ year, given, all }: Series): Check => ({
-  checked: `Numbers of ${year} from 1 to ${given.length}: each leads to one decision, which bears it and no other does.`,
-  differences: given.flatMap((decision, at) => {
-    const number = at + 1;
-    const name = decisionNumber(number);
-    if (!decision) return [`${name} is a gap: it leads to no decision`];
-    const bearers = new Set(
+/** Checks that a year's decision numbers have no gaps or duplicates. */
+export const checkNumberSeries = ({ year, given, all }: NumberSeries): VerificationCheck => ({
+  checked: `Numbers of ${year} from 1 to ${given.length}: each belongs to exactly one decision.`,
+  differences: given.flatMap((decision, index) => {
+    const number = index + 1;
+    const name = formatDecisionNumber(number);
+    if (!decision) return [`${name} is a gap: no decision is registered for it`];
+    const decisionIds = new Set(
       [decision, ...all]
-        .filter((one) => one.number === number && inYear(one, year))
+        .filter((item) => item.number === number && isInYear(item, year))
         .map(({ id }) => id),
     );
     return [
-      ...(decision.number === number && inYear(decision, year)
+      ...(decision.number === number && isInYear(decision, year)
         ? []
-        : [`${name} leads to ${decision.id}, which bears another number`]),
-      ...(bearers.size > 1 ? [`${name} is borne by ${[...bearers].sort().join(" and ")}`] : []),
+        : [`${name} is registered for ${decision.id}, which has a different number`]),
+      ...(decisionIds.size > 1
+        ? [`${name} is used by ${[...decisionIds].sort().join(" and ")}`]
+        : []),
     ];
   }),
 });
 
-const inYear = ({ date }: DecisionHead, year: number): boolean =>
+const isInYear = ({ date }: DecisionReference, year: number): boolean =>
   date !== undefined && yearOf(date) === year;

@@ -1,51 +1,64 @@
-import type { Check } from "../../schemas/verification.ts";
-import { amendment, leftBehind, openRecord } from "../../schemas/rules/left-behind.rules.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import {
+  amendmentHashKey,
+  hashNominationRecords,
+  openNominationHashKey,
+} from "../../schemas/rules/left-behind.rules.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
 /**
- * Holds every record of nominations against what their events say that they left behind. Those of
- * before events said so are told of, and prove nothing.
+ * Compares each stored record of a nomination with the digest in the audit event that wrote it (the
+ * event's `left` field). Older records without such a digest are counted but cannot be verified.
  */
-export const checkLeft = (
+export const checkRecordDigests = (
   records: readonly NominationRecord[],
   sha256: (text: string) => string,
-): Check => {
-  const found = records.map((record) => comparedWith(record, sha256));
-  const [all, older] = [sum(found.map((one) => one.all)), sum(found.map((one) => one.older))];
-  const without =
-    older === 0 ? "" : `; ${older} are older than that, and nothing proves what they said then`;
+): VerificationCheck => {
+  const comparisons = records.map((record) => compareDigests(record, sha256));
+  const [all, older] = [
+    sum(comparisons.map((comparison) => comparison.all)),
+    sum(comparisons.map((comparison) => comparison.older)),
+  ];
+  const caveat =
+    older === 0
+      ? ""
+      : `; ${older} older records have no such digest, so their original content cannot be proved`;
   return {
-    checked: `${all - older} records of nominations, answers, files and dossiers: each says what the event that wrote it left behind${without}.`,
-    differences: found.flatMap(({ differences }) => differences),
+    checked: `${all - older} records of nominations, answers, files and dossiers: each compared with the digest in the event that wrote it${caveat}.`,
+    differences: comparisons.flatMap(({ differences }) => differences),
   };
 };
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((one, two) => one + two, 0);
+const sum = (numbers: readonly number[]): number =>
+  numbers.reduce((total, value) => total + value, 0);
 
-const comparedWith = (record: NominationRecord, sha256: (text: string) => string) => {
+const compareDigests = (record: NominationRecord, sha256: (text: string) => string) => {
   const { nomination, events } = record;
-  const now = leftBehind(record, sha256);
-  const written = new Map<string, Set<string>>();
+  const currentDigests = hashNominationRecords(record, sha256);
+  const recordedDigests = new Map<string, Set<string>>();
   for (const { left = {} } of events) {
     for (const [name, digest] of Object.entries(left)) {
-      const isLastAlone = name === openRecord || name === amendment;
-      const before = isLastAlone ? [] : (written.get(name) ?? []);
-      written.set(name, new Set([...before, digest]));
+      const keepsOnlyLatest = name === openNominationHashKey || name === amendmentHashKey;
+      const before = keepsOnlyLatest ? [] : (recordedDigests.get(name) ?? []);
+      recordedDigests.set(name, new Set([...before, digest]));
     }
   }
-  // Once it has ended, how it stood before does not matter any more.
-  if (nomination.state === "closed") written.delete(openRecord);
-  const names = [...new Set([...Object.keys(now), ...written.keys()])];
-  const isWhole = events[0]?.left !== undefined;
-  const older = isWhole ? [] : names.filter((name) => !written.has(name));
+  // The digest of the open nomination no longer applies once it is closed.
+  if (nomination.state === "closed") recordedDigests.delete(openNominationHashKey);
+  const names = [...new Set([...Object.keys(currentDigests), ...recordedDigests.keys()])];
+  const hasDigestsFromStart = events[0]?.left !== undefined;
+  const older = hasDigestsFromStart ? [] : names.filter((name) => !recordedDigests.has(name));
   return {
     all: names.length,
     older: older.length,
     differences: names
       .filter((name) => !older.includes(name))
-      .filter((name) => [...(written.get(name) ?? [""])].some((digest) => digest !== now[name]))
+      .filter((name) =>
+        [...(recordedDigests.get(name) ?? [""])].some((digest) => digest !== currentDigests[name]),
+      )
       .map(
-        (name) => `${nomination.nominee.name} (${nomination.id}): ${name} was written anew since`,
+        (name) =>
+          `${nomination.nominee.name} (${nomination.id}): ${name} was changed after it was recorded`,
       ),
   };
 };

@@ -1,17 +1,17 @@
 import type { Decision } from "../../schemas/decision.ts";
-import type { Check } from "../../schemas/verification.ts";
-import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
-import { differing } from "./differing.rules.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import { formatDecisionNumber } from "../../schemas/rules/decision-number.rules.ts";
+import { listDifferences } from "./differing.rules.ts";
 
-/** What was found in an archived PDF. */
-export type FoundPaper = {
+/** The hash, signature, certificate and timestamp read from an archived decision PDF. */
+export type InspectedPdf = {
   readonly digest: string;
   readonly size: number;
   readonly valid: boolean;
   readonly coversWholeFile: boolean;
-  /** SHA-256 of the public key of whoever signed. */
+  /** SHA-256 of the signer's public key. */
   readonly signedBy: string | undefined;
-  /** What the signature says that it was made for. */
+  /** The signature's Reason field. */
   readonly reason: string;
   readonly certificate: {
     readonly name: string;
@@ -25,44 +25,47 @@ export type FoundPaper = {
   } | null;
 };
 
-/** Compares an archived PDF with its record, and its signature with the system's signing key. */
-export const checkPaper = (
+/**
+ * Compares an archived decision PDF with its record, and its signature with the system's signing
+ * key.
+ */
+export const checkArchivedPdf = (
   { file, number, approval }: Decision,
-  paper: FoundPaper,
+  pdf: InspectedPdf,
   signingKey: string,
-): Check[] => [
+): VerificationCheck[] => [
   {
-    checked: `Archived PDF: ${paper.size} bytes with SHA-256 ${paper.digest}, compared with the record.`,
-    differences: differing([
-      { what: "SHA-256 of the PDF", recorded: file?.sha256, found: paper.digest },
-      { what: "bytes of the PDF", recorded: file?.size, found: paper.size },
+    checked: `Archived PDF: ${pdf.size} bytes with SHA-256 ${pdf.digest}, compared with the record.`,
+    differences: listDifferences([
+      { what: "SHA-256 of the PDF", recorded: file?.sha256, found: pdf.digest },
+      { what: "bytes of the PDF", recorded: file?.size, found: pdf.size },
     ]),
   },
   {
     checked:
       "Signature of the PDF: made by the system's signing key over the whole file, for this number and this approval.",
     differences: [
-      ...(paper.valid ? [] : ["the signature does not fit the signed bytes"]),
-      ...(paper.coversWholeFile ? [] : ["the signature does not cover the whole file"]),
-      ...(paper.signedBy === signingKey ? [] : ["the key that signed is not the system's"]),
-      ...(number !== undefined && paper.reason.includes(decisionNumber(number))
+      ...(pdf.valid ? [] : ["the signature does not match the signed bytes"]),
+      ...(pdf.coversWholeFile ? [] : ["the signature does not cover the whole file"]),
+      ...(pdf.signedBy === signingKey ? [] : ["the file was not signed with the system's key"]),
+      ...(number !== undefined && pdf.reason.includes(formatDecisionNumber(number))
         ? []
-        : ["the signature names another number"]),
-      ...(approval && paper.reason.includes(approval.at)
+        : ["the signature refers to a different number"]),
+      ...(approval && pdf.reason.includes(approval.at)
         ? []
-        : ["the signature names another approval"]),
+        : ["the signature refers to a different approval"]),
     ],
   },
   {
-    checked: `Certificate of the signature: ${certificateWords(paper)}; ${stampWords(paper)}.`,
-    differences: [...(paper.certificate?.faults ?? []), ...(paper.stamp?.faults ?? [])],
+    checked: `Certificate of the signature: ${describeCertificate(pdf)}; ${describeTimestamp(pdf)}.`,
+    differences: [...(pdf.certificate?.faults ?? []), ...(pdf.stamp?.faults ?? [])],
   },
 ];
 
-const certificateWords = ({ certificate }: FoundPaper): string => {
+const describeCertificate = ({ certificate }: InspectedPdf): string => {
   if (!certificate) return "there is none";
   return certificate.sample ? "a sample without legal force" : certificate.name;
 };
 
-const stampWords = ({ stamp }: FoundPaper): string =>
-  stamp ? `stamped at ${stamp.at} by ${stamp.authority}` : "no time stamp";
+const describeTimestamp = ({ stamp }: InspectedPdf): string =>
+  stamp ? `timestamped at ${stamp.at} by ${stamp.authority}` : "no timestamp";

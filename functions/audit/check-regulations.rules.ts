@@ -1,38 +1,44 @@
 import type { SeatEvent } from "../../schemas/seat-change.ts";
-import type { Check } from "../../schemas/verification.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { canonical } from "../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../schemas/values/audit-chain.ts";
 
-/** Whether the rules entered by hand by which sessions were counted are those that two people had agreed to. */
-export const checkCountedBy = (
+/**
+ * Checks that each manually entered voting regulation used in a count has a two-person approval in
+ * the seat log.
+ */
+export const checkAppliedRegulations = (
   regulations: readonly VoteRegulation[],
   events: readonly SeatEvent[],
-): Check => {
-  const agreed = events.flatMap(({ kind, facts }) => (kind === "regulated" ? facts["rule"] : []));
+): VerificationCheck => {
+  const approved = events.flatMap(({ kind, facts }) => (kind === "regulated" ? facts["rule"] : []));
   return {
-    checked: "Rules of votes entered by hand, by which sessions were counted: as the log has them.",
+    checked: "Manually entered voting rules used to count the sessions, compared with the log.",
     differences: regulations
-      .filter((one) => !agreed.includes(canonical(one)))
-      .map(({ number }) => `${number}: nobody agreed to this rule, by the log`),
+      .filter((item) => !approved.includes(canonicalJson(item)))
+      .map(({ number }) => `${number}: the log has no approval of this rule`),
   };
 };
 
-/** Whether those that count for the next sessions are all that were agreed to and not withdrawn, and no others. */
+/**
+ * Checks that the stored voting regulations are exactly those that the seat log shows as approved
+ * and not withdrawn.
+ */
 export const checkRegulations = (
   regulations: readonly VoteRegulation[],
   events: readonly SeatEvent[],
-): Check => {
-  const agreed = new Map<string, string>();
+): VerificationCheck => {
+  const approved = new Map<string, string>();
   for (const { kind, facts } of events) {
     const { regulation = "", rule = "" } = facts;
-    if (kind === "regulated") agreed.set(regulation, rule);
-    if (kind === "withdrawn") agreed.delete(regulation);
+    if (kind === "regulated") approved.set(regulation, rule);
+    if (kind === "withdrawn") approved.delete(regulation);
   }
-  const kept = new Map(regulations.map((one) => [one.id, canonical(one)]));
+  const stored = new Map(regulations.map((item) => [item.id, canonicalJson(item)]));
   return {
-    checked: `Rules of votes entered by hand: ${regulations.length}, each as two people agreed to it by the log.`,
-    differences: [...new Set([...agreed.keys(), ...kept.keys()])]
-      .filter((id) => agreed.get(id) !== kept.get(id))
-      .map((id) => `${id}: kept otherwise than the log has it`),
+    checked: `Manually entered voting rules: ${regulations.length}, each compared with its two-person approval in the log.`,
+    differences: [...new Set([...approved.keys(), ...stored.keys()])]
+      .filter((id) => approved.get(id) !== stored.get(id))
+      .map((id) => `${id}: the stored rule differs from the log`),
   };
 };

@@ -1,32 +1,34 @@
 import type { Decision } from "../../schemas/decision.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import type { SeatEvent, SeatLogEnd } from "../../schemas/seat-change.ts";
-import type { Check } from "../../schemas/verification.ts";
-import { brokenAt } from "../../schemas/values/audit-chain.ts";
-import { dayOf, inForce } from "../../schemas/values/dates.ts";
-import { type HeldSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
+import type { SeatEvent, SeatLogHead } from "../../schemas/seat-change.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
+import { findChainBreak } from "../../schemas/values/audit-chain.ts";
+import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
+import { type LoggedSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
 import { findUnapprovedAddresses } from "./approved-addresses.rules.ts";
-import { differing } from "./differing.rules.ts";
+import { listDifferences } from "./differing.rules.ts";
 
-/** The log of seats as it was read, with the end that it should have. */
-export type SeatLog = { readonly events: readonly SeatEvent[]; readonly end: SeatLogEnd };
+/** The entries of the seat change log, with the separately stored head that they must lead to. */
+export type SeatLog = { readonly events: readonly SeatEvent[]; readonly end: SeatLogHead };
 
-/** Replays the log of seats up to its end, and holds those who decide today against it. */
+/**
+ * Verifies the seat log's hash chain and compares today's holders of decision-making seats with it.
+ */
 export const checkSeats = (
   { events, end }: SeatLog,
-  held: readonly HeldSeat[],
+  held: readonly LoggedSeat[],
   today: LocalDate,
   sha256: (text: string) => string,
-): Check[] => {
-  const broken = brokenAt(events, sha256);
-  const named = seatsInLog(events).filter((seat) => inForce(seat, today));
+): VerificationCheck[] => {
+  const broken = findChainBreak(events, sha256);
+  const logged = seatsInLog(events).filter((seat) => isInForce(seat, today));
   return [
     {
-      checked: `Log of roles: ${events.length} entries, each hash made again from the one before it, up to the end that is kept beside them.`,
+      checked: `Log of roles: ${events.length} entries, each hash recomputed from the previous one, up to the separately stored head.`,
       differences: [
         ...(broken === undefined ? [] : [`the log breaks at entry ${broken}`]),
-        ...differing([
+        ...listDifferences([
           { what: "entries", recorded: end.version, found: events.length },
           {
             what: "end of the log",
@@ -37,37 +39,37 @@ export const checkSeats = (
       ],
     },
     {
-      checked: `Roles that decide: ${held.length} are held today, by those whom the log names, at the addresses that it names and that were approved.`,
+      checked: `Decision-making roles: ${held.length} are held today; holders compared with the log, and email addresses with the log and their approvals.`,
       differences: [
-        ...lacking(held, named).map((seat) => `${seat}: held, but not by the log`),
-        ...lacking(named, held).map((seat) => `${seat}: in the log, but not held`),
+        ...listSeatsNotIn(held, logged).map((seat) => `${seat}: held, but not in the log`),
+        ...listSeatsNotIn(logged, held).map((seat) => `${seat}: in the log, but not held`),
         ...findUnapprovedAddresses(events, today).map(
-          (seat) => `${called(seat)}: the approved address is ${seat.approvedEmail}`,
+          (seat) => `${formatSeatLabel(seat)}: the approved address is ${seat.approvedEmail}`,
         ),
       ],
     },
   ];
 };
 
-const lacking = (seats: readonly HeldSeat[], others: readonly HeldSeat[]): string[] => {
-  const there = new Set(others.map(called));
-  return seats.map(called).filter((seat) => !there.has(seat));
+const listSeatsNotIn = (seats: readonly LoggedSeat[], others: readonly LoggedSeat[]): string[] => {
+  const otherLabels = new Set(others.map(formatSeatLabel));
+  return seats.map(formatSeatLabel).filter((seat) => !otherLabels.has(seat));
 };
 
-const called = ({ role, organisationId, personId, email }: HeldSeat): string =>
+const formatSeatLabel = ({ role, organisationId, personId, email }: LoggedSeat): string =>
   `${role} of ${organisationId}, ${personId} (${email})`;
 
 /**
- * Whether whoever signed a decision held the seat that signs on that day. One that passes during a day
- * counts as held until the day before.
+ * Checks that a decision's signer held the signing seat on the day of signing. A seat handed over
+ * during a day is logged as held until the day before, so that is accepted too.
  */
 export const checkSigner = (
   { approval }: Decision,
   { events }: SeatLog,
   signingSeat: Seat,
-): Check[] => {
+): VerificationCheck[] => {
   if (!approval || events.length === 0) return [];
-  const day = dayOf(approval.at);
+  const day = toLocalDate(approval.at);
   const dayBefore = new Date(Date.parse(day) - 86_400_000).toISOString().slice(0, 10);
   const held = seatsInLog(events).some(
     ({ role, organisationId, personId, from, until }) =>
@@ -79,8 +81,8 @@ export const checkSigner = (
   );
   return [
     {
-      checked: `Signer: ${approval.name} held the seat that signs on ${day}, by the log of roles.`,
-      differences: held ? [] : [`${approval.personId} did not hold the seat by the log`],
+      checked: `Signer: ${approval.name} held the signing seat on ${day}, according to the log of roles.`,
+      differences: held ? [] : [`${approval.personId} did not hold the seat according to the log`],
     },
   ];
 };

@@ -1,22 +1,22 @@
-import { canonical } from "../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../schemas/values/audit-chain.ts";
 
-/** A thing that stands in the record, beside what was found when it was made again. */
-type Pair = {
+/** A stored value and the value recomputed by the audit. `what` is its label in the report. */
+type Comparison = {
   readonly what: string;
   readonly recorded: unknown;
   readonly found: unknown;
 };
 
-/** A sentence for each pair whose two sides are not the same. */
-export const differing = (pairs: readonly Pair[]): string[] =>
-  pairs
-    .filter(({ recorded, found }) => canonical(recorded) !== canonical(found))
+/** Returns an audit report line for each comparison whose recorded and recomputed values differ. */
+export const listDifferences = (comparisons: readonly Comparison[]): string[] =>
+  comparisons
+    .filter(({ recorded, found }) => canonicalJson(recorded) !== canonicalJson(found))
     .map(
       ({ what, recorded, found }) =>
-        `${what}: the record says ${spoken(recorded)}, but it is ${spoken(found)}`,
+        `${what}: the record says ${formatValue(recorded)}, but it is ${formatValue(found)}`,
     );
 
-const spoken = (value: unknown): string => {
+const formatValue = (value: unknown): string => {
   if (value === undefined) return "nothing";
-  return typeof value === "string" ? value : canonical(value);
+  return typeof value === "string" ? value : canonicalJson(value);
 };

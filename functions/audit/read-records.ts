@@ -1,32 +1,35 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import type { Check } from "../../schemas/verification.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
-/** The records that could be read, and a check that failed when some could not. */
-type Records = {
+/** The readable records, plus a failed check if any were missing or corrupt. */
+type NominationRecordsResult = {
   readonly records: readonly NominationRecord[];
-  readonly checks: readonly Check[];
+  readonly checks: readonly VerificationCheck[];
 };
 
-/** Reads the records of many nominations; what is missing or spoilt is a difference. */
-export const readRecords =
-  (world: Pick<World, "nominations">) =>
-  async (ids: readonly Id[]): Promise<Records> => {
-    const read = await fewAtOnce([...new Set(ids)], async (id) => ({
+/**
+ * Loads nominations for an audit. A missing or corrupt record is reported as a failed check instead
+ * of thrown.
+ */
+export const loadNominationRecords =
+  (deps: Pick<Deps, "nominations">) =>
+  async (ids: readonly Id[]): Promise<NominationRecordsResult> => {
+    const results = await mapInBatches([...new Set(ids)], async (id) => ({
       id,
-      record: await readable(`the nomination ${id}`, () => readRecord(world)(id)),
+      record: await tryRead(`the nomination ${id}`, () => loadNominationRecord(deps)(id)),
     }));
-    const differences = read.flatMap(({ id, record }) => {
+    const differences = results.flatMap(({ id, record }) => {
       if (record.outcome === "spoilt") return [record.why];
-      return record.found ? [] : [`the nomination ${id} is not there`];
+      return record.found ? [] : [`the nomination ${id} is missing`];
     });
     return {
-      records: read.flatMap(({ record }) =>
+      records: results.flatMap(({ record }) =>
         record.outcome === "read" ? (record.found ?? []) : [],
       ),
       checks:
@@ -36,52 +39,68 @@ export const readRecords =
     };
   };
 
-/** Reads a nomination with all that its proof rests on, as it stood at one moment. */
-const readRecord =
-  ({ nominations }: Pick<World, "nominations">) =>
+/**
+ * Loads a consistent snapshot of a nomination and its related records. Retries if it changes during
+ * the read.
+ */
+const loadNominationRecord =
+  ({ nominations }: Pick<Deps, "nominations">) =>
   (id: Id): Promise<NominationRecord | undefined> =>
     retryOnConflict(async () => {
       const nomination = await nominations.find(id);
       if (!nomination) return undefined;
-      const record = await readParts(nominations, nomination);
+      const record = await loadRelatedRecords(nominations, nomination);
       if ((await nominations.find(id))?.version === nomination.version) return record;
       throw new StaleWrite(`Nomination ${id} changed while it was being read`);
     });
 
-const readParts = async (
-  nominations: World["nominations"],
+const loadRelatedRecords = async (
+  nominations: Deps["nominations"],
   nomination: Nomination,
 ): Promise<NominationRecord> => {
   const { id, dossierVersion, visit } = nomination;
-  const visits = Array.from({ length: visit }, (_, at) => ({ id, visit: at + 1 }));
+  const stageKeys = Array.from({ length: visit }, (_, index) => ({ id, visit: index + 1 }));
   const [events, files, stages, dossiers] = await Promise.all([
-    nominations.events(id),
-    nominations.files(id),
-    nominations.stagesOf(visits),
-    Promise.all(Array.from({ length: dossierVersion }, (_, at) => nominations.dossier(id, at + 1))),
+    nominations.listEvents(id),
+    nominations.listFiles(id),
+    nominations.findCurrentStages(stageKeys),
+    Promise.all(
+      Array.from({ length: dossierVersion }, (_, index) => nominations.findDossier(id, index + 1)),
+    ),
   ]);
-  return { nomination, events, files, stages, dossiers: dossiers.flatMap((one) => one ?? []) };
+  return {
+    nomination,
+    events,
+    files,
+    stages,
+    dossiers: dossiers.flatMap((dossier) => dossier ?? []),
+  };
 };
 
-/** What was read, or that something lies there which is not what was written. */
-type Read<Thing> =
-  | { readonly outcome: "read"; readonly found: Thing }
+/** The value read, or `spoilt` with a report line if the stored data is corrupt. */
+type ReadResult<Value> =
+  | { readonly outcome: "read"; readonly found: Value }
   | { readonly outcome: "spoilt"; readonly why: string };
 
-/** Failures of the way to the store, or of ourselves; they say nothing of what lies in it. */
-const elsewhere =
+/**
+ * Infrastructure and programming errors. They are no evidence of tampering, so they are rethrown.
+ */
+const unrelatedErrorNames =
   /^(Unavailable|AccessDenied.*|CredentialsProviderError|TypeError|RangeError|ReferenceError)$/u;
 
-/** Reads what may have been tampered with: that it cannot be read is an answer. */
-export const readable = async <Thing>(
-  what: string,
-  read: () => Promise<Thing>,
-): Promise<Read<Thing>> => {
+/**
+ * Runs a read of data that may have been tampered with, and returns a failure as `spoilt` instead
+ * of throwing. Infrastructure and programming errors are rethrown.
+ */
+export const tryRead = async <Value>(
+  label: string,
+  read: () => Promise<Value>,
+): Promise<ReadResult<Value>> => {
   try {
     return { outcome: "read", found: await read() };
   } catch (error) {
     const name = error instanceof Error ? error.name : "unknown";
-    if (elsewhere.test(name)) throw error;
-    return { outcome: "spoilt", why: `${what} cannot be read as it was written (${name})` };
+    if (unrelatedErrorNames.test(name)) throw error;
+    return { outcome: "spoilt", why: `${label} is corrupt or unreadable (${name})` };
   }
 };

@@ -1,11 +1,11 @@
-import type { Head } from "../../schemas/checkpoint.ts";
+import type { ChainHead } from "../../schemas/checkpoint.ts";
 import { SealRecordsInput, SealRecordsOutput } from "../../schemas/steps.ts";
 import * as providers from "../adapters/providers.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { sealHeads } from "../platform/seal-heads.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { writeAuditCheckpoint } from "../platform/seal-heads.ts";
 import { step } from "../platform/step.ts";
-import { boxName } from "./check-checkpoints.rules.ts";
+import { boxCheckpointId } from "./check-checkpoints.rules.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -17,22 +17,24 @@ const dependencies = [
 ];
 
 /**
- * Seals every chain that moved, and how many ballots lie in each open box: one that is taken out together
- * with its marker is missed in the count. Whose they are is not sealed, nor when each came.
+ * Writes a signed checkpoint of every hash chain that changed and of the ballot count in each open
+ * box. The count reveals a ballot removed together with its voter marker. Voter identities and
+ * casting times are not recorded.
  */
-export const sealRecords = (world: DepsFrom<typeof dependencies>) => async (): Promise<void> => {
-  const open = (await world.sessions.unfinished()).filter(({ state }) => state === "open");
-  const boxes = await fewAtOnce(open, async ({ id, round }): Promise<Head[]> => {
-    const cast = (await world.ballotBoxes.find(id, round))?.cast ?? 0;
-    const name = boxName(id, round);
-    return cast === 0 ? [] : [{ kind: "box", id: name, count: cast, head: world.digester(name) }];
-  });
-  await sealHeads(world)(boxes.flat());
-};
+export const checkpointRecords =
+  (deps: DepsFrom<typeof dependencies>) => async (): Promise<void> => {
+    const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");
+    const boxes = await mapInBatches(open, async ({ id, round }): Promise<ChainHead[]> => {
+      const cast = (await deps.ballotBoxes.find(id, round))?.cast ?? 0;
+      const name = boxCheckpointId(id, round);
+      return cast === 0 ? [] : [{ kind: "box", id: name, count: cast, head: deps.digester(name) }];
+    });
+    await writeAuditCheckpoint(deps)(boxes.flat());
+  };
 
 export const handler = step({
   name: "seal-records",
   input: SealRecordsInput,
   output: SealRecordsOutput,
-  run: inject(dependencies, sealRecords),
+  run: inject(dependencies, checkpointRecords),
 });

@@ -1,56 +1,66 @@
 import type { Decision } from "../../schemas/decision.ts";
 import type { Session } from "../../schemas/session.ts";
-import type { Check } from "../../schemas/verification.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
 import { endedDecisionDigest } from "../../schemas/rules/decision-digest.rules.ts";
-import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
-import { endedDigest, openingDigest } from "../../schemas/rules/session-digests.rules.ts";
-import { olderOpeningDigest } from "../votes/count/check-ballots.rules.ts";
-import type { World } from "../ports/deps.ts";
+import { formatDecisionNumber } from "../../schemas/rules/decision-number.rules.ts";
 import {
-  checkBallotsLeft,
-  checkSealed,
-  readSealed,
-  type Sealed,
-  type StandingChain,
+  endedSessionDigest,
+  sessionOpeningDigest,
+} from "../../schemas/rules/session-digests.rules.ts";
+import { legacyOpeningDigest } from "../votes/count/check-ballots.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import {
+  checkNoBallotsRemoved,
+  checkChainHeads,
+  replayCheckpoints,
+  type CheckpointedHeads,
+  type CurrentChain,
 } from "./check-checkpoints.rules.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
-import { readable } from "./read-records.ts";
+import { tryRead } from "./read-records.ts";
 
-/** What was read of a subject, and is held against the checkpoints. */
-type Standing = {
+/** The loaded records to compare with the checkpoints. */
+type AuditedRecords = {
   readonly records?: readonly NominationRecord[];
   readonly sessions?: readonly Session[];
   readonly decisions?: readonly Decision[];
 };
 
-type Reading = Pick<World, "checkpoints" | "digester">;
+type CheckpointDeps = Pick<Deps, "checkpoints" | "digester">;
 
-/** Checks the checkpoints themselves, and that nothing they sealed was changed or taken away since. */
+/**
+ * Verifies the checkpoints themselves, and that nothing they recorded has been changed or removed.
+ */
 export const verifyCheckpoints =
-  (world: Reading & Pick<World, "seatChanges">) =>
-  async (standing: Standing): Promise<readonly Check[]> => {
-    const read = await readable("a checkpoint", () => world.checkpoints.all());
-    if (read.outcome === "spoilt") return [{ checked: "Checkpoints.", differences: [read.why] }];
-    const { check, sealed } = readSealed(read.found, world.digester);
-    const seats = await readable("the log of roles", () => world.seatChanges.log());
+  (deps: CheckpointDeps & Pick<Deps, "seatChanges">) =>
+  async (audited: AuditedRecords): Promise<readonly VerificationCheck[]> => {
+    const result = await tryRead("a checkpoint", () => deps.checkpoints.listAll());
+    if (result.outcome === "spoilt")
+      return [{ checked: "Checkpoints.", differences: [result.why] }];
+    const { check, sealed } = replayCheckpoints(result.found, deps.digester);
+    const seats = await tryRead("the log of roles", () => deps.seatChanges.listEvents());
     const chains = [
-      ...chainsOf(standing),
-      ...listsOf(standing, sealed, world.digester),
-      ...endedOf(standing, world.digester),
+      ...buildChains(audited),
+      ...buildOpeningChains(audited, sealed, deps.digester),
+      ...buildFinishedRecordChains(audited, deps.digester),
       ...(seats.outcome === "read" && seats.found.length > 0
         ? [{ kind: "seats", id: "seats", called: "log of roles", parts: seats.found } as const]
         : []),
     ];
-    const { sessions = [] } = standing;
+    const { sessions = [] } = audited;
     return [
       check,
-      checkSealed(chains, sealed),
-      ...(sessions.length > 0 ? [checkBallotsLeft(sessions, sealed)] : []),
+      checkChainHeads(chains, sealed),
+      ...(sessions.length > 0 ? [checkNoBallotsRemoved(sessions, sealed)] : []),
     ];
   };
 
-const chainsOf = ({ records = [], sessions = [], decisions = [] }: Standing): StandingChain[] => [
-  ...records.map(({ nomination, events }): StandingChain => ({
+const buildChains = ({
+  records = [],
+  sessions = [],
+  decisions = [],
+}: AuditedRecords): CurrentChain[] => [
+  ...records.map(({ nomination, events }): CurrentChain => ({
     kind: "nomination",
     id: nomination.id,
     parts: events,
@@ -58,75 +68,94 @@ const chainsOf = ({ records = [], sessions = [], decisions = [] }: Standing): St
   })),
   ...sessions
     .filter(({ results }) => results.length > 0)
-    .map(({ id, title, results }): StandingChain => ({
+    .map(({ id, title, results }): CurrentChain => ({
       kind: "session",
       id,
       called: title,
       parts: results.map(({ digest, countedAt }) => ({ hash: digest, at: countedAt })),
     })),
-  ...decisions.flatMap(({ id, number = 0, file }): StandingChain[] =>
+  ...decisions.flatMap(({ id, number = 0, file }): CurrentChain[] =>
     file
-      ? [{ kind: "decision", id, called: decisionNumber(number), parts: [{ hash: file.sha256 }] }]
+      ? [
+          {
+            kind: "decision",
+            id,
+            called: formatDecisionNumber(number),
+            parts: [{ hash: file.sha256 }],
+          },
+        ]
       : [],
   ),
 ];
 
-/** Sessions as they were opened. Those of before the first that was sealed so may be in no checkpoint. */
-const listsOf = (
-  { sessions = [] }: Standing,
-  { heads }: Sealed,
-  sha256: World["digester"],
-): StandingChain[] => {
+/**
+ * Builds a one-entry chain from each session's opening digest. Sessions older than the first
+ * checkpointed opening need not be in a checkpoint.
+ */
+const buildOpeningChains = (
+  { sessions = [] }: AuditedRecords,
+  { heads }: CheckpointedHeads,
+  sha256: Deps["digester"],
+): CurrentChain[] => {
   const first = heads.find(({ kind }) => kind === "list")?.by.at;
   return sessions.map((session) => {
     const { id, title, opensAt, calledAt: at = opensAt } = session;
-    const known = first !== undefined && first <= at;
-    const older = olderOpeningDigest(session, sha256);
-    const isOlder = heads.some((one) => one.kind === "list" && one.id === id && one.head === older);
+    const expectsCheckpoint = first !== undefined && first <= at;
+    const legacyDigest = legacyOpeningDigest(session, sha256);
+    const usesLegacyDigest = heads.some(
+      (item) => item.kind === "list" && item.id === id && item.head === legacyDigest,
+    );
     return {
       kind: "list",
       id,
-      called: `${title}, as it was opened`,
-      parts: [{ hash: isOlder ? older : openingDigest(session, sha256), ...(known && { at }) }],
+      called: `${title}, as opened`,
+      parts: [
+        {
+          hash: usesLegacyDigest ? legacyDigest : sessionOpeningDigest(session, sha256),
+          ...(expectsCheckpoint && { at }),
+        },
+      ],
     };
   });
 };
 
-/** Everything that sessions and decisions say which have ended. */
-const endedOf = (
-  { sessions = [], decisions = [] }: Standing,
-  sha256: World["digester"],
-): StandingChain[] =>
+/** Builds a one-entry chain from the full-record digest of each finished session and decision. */
+const buildFinishedRecordChains = (
+  { sessions = [], decisions = [] }: AuditedRecords,
+  sha256: Deps["digester"],
+): CurrentChain[] =>
   [
-    ...sessions.map((one) => ({
-      id: one.id,
-      name: one.title,
-      hash: endedDigest(one, sha256),
+    ...sessions.map((item) => ({
+      id: item.id,
+      name: item.title,
+      hash: endedSessionDigest(item, sha256),
     })),
-    ...decisions.map((one) => ({
-      id: one.id,
-      name: decisionNumber(one.number ?? 0),
-      hash: endedDecisionDigest(one, sha256),
+    ...decisions.map((item) => ({
+      id: item.id,
+      name: formatDecisionNumber(item.number ?? 0),
+      hash: endedDecisionDigest(item, sha256),
     })),
   ].flatMap(({ id, name, hash }) =>
     hash === undefined
       ? []
-      : [{ kind: "record", id, called: `${name}, all that is told of it`, parts: [{ hash }] }],
+      : [{ kind: "record", id, called: `${name}, full record`, parts: [{ hash }] }],
   );
 
-/** What the checkpoints know of a record that is not there any more; nothing when they never knew it. */
-export const verifyGone =
-  (world: Reading) =>
-  async (idOrName: string): Promise<readonly Check[] | undefined> => {
-    const { check, sealed } = readSealed(await world.checkpoints.all(), world.digester);
+/**
+ * Reports a missing record as removed if a checkpoint recorded it. Returns undefined if none did.
+ */
+export const verifyMissingRecord =
+  (deps: CheckpointDeps) =>
+  async (idOrName: string): Promise<readonly VerificationCheck[] | undefined> => {
+    const { check, sealed } = replayCheckpoints(await deps.checkpoints.listAll(), deps.digester);
     const last = sealed.heads.findLast(({ id, name }) => id === idOrName || name === idOrName);
     return (
       last && [
         check,
         {
-          checked: `The ${last.kind} ${idOrName}, as checkpoints know it.`,
+          checked: `The ${last.kind} ${idOrName}, as recorded by checkpoints.`,
           differences: [
-            `it is not there, and checkpoint ${last.by.number} of ${last.by.at} sealed it: the record was removed`,
+            `the record was removed: it is missing, but checkpoint ${last.by.number} of ${last.by.at} recorded it`,
           ],
         },
       ]

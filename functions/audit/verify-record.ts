@@ -1,17 +1,21 @@
-import type { Decision, DecisionHead } from "../../schemas/decision.ts";
-import { VerifyRecordInput, VerifyRecordOutput, type Check } from "../../schemas/verification.ts";
+import type { Decision, DecisionReference } from "../../schemas/decision.ts";
+import {
+  VerifyRecordInput,
+  VerifyRecordOutput,
+  type VerificationCheck,
+} from "../../schemas/verification.ts";
 import * as providers from "../adapters/providers.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
 import { step } from "../platform/step.ts";
 import { yearOf } from "../../schemas/rules/decision-number.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { readable } from "./read-records.ts";
-import { readSubject } from "./read-subject.rules.ts";
-import { verifyGone } from "./verify-checkpoints.ts";
+import type { Deps } from "../ports/deps.ts";
+import { tryRead } from "./read-records.ts";
+import { parseAuditSubject } from "./read-subject.rules.ts";
+import { verifyMissingRecord } from "./verify-checkpoints.ts";
 import { verifyNominations } from "./verify-nominations.ts";
 import { verifySeats } from "./verify-seats.ts";
-import { verifyLost } from "./verify-signed.ts";
-import { everyHead, verifyWholeDecision } from "./verify-whole-decision.ts";
+import { verifyMissingDecision } from "./verify-signed.ts";
+import { loadAllDecisionHeads, verifyWholeDecision } from "./verify-whole-decision.ts";
 
 const dependencies = [
   providers.archive,
@@ -35,87 +39,100 @@ const dependencies = [
   providers.signingKey,
 ];
 
-/** Proves a decision, a nomination or a session from what is stored. Writes nothing. */
+/**
+ * Audits a decision, nomination or session from its stored records, or checks the seat log or seal
+ * configuration. Read-only.
+ */
 const verifyRecord =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ asked }: VerifyRecordInput): Promise<VerifyRecordOutput> => {
-    const subject = readSubject(asked);
+    const subject = parseAuditSubject(asked);
     if (!subject) return { outcome: "unreadable" };
-    const { decisions, nominations, sessions } = world;
-    const verified = async (): Promise<readonly Check[] | undefined> => {
+    const { decisions, nominations, sessions } = deps;
+    const runChecks = async (): Promise<readonly VerificationCheck[] | undefined> => {
       switch (subject.kind) {
         case "number": {
-          const decision = await findNumbered(world, subject.number, subject.year);
+          const decision = await findDecisionByNumber(deps, subject.number, subject.year);
           return decision
-            ? verifyWholeDecision(world)(decision)
-            : ((await verifyLost(world)(subject.number, subject.year)) ??
-                (await verifyGone(world)(`${subject.number}/${subject.year}`)));
+            ? verifyWholeDecision(deps)(decision)
+            : ((await verifyMissingDecision(deps)(subject.number, subject.year)) ??
+                (await verifyMissingRecord(deps)(`${subject.number}/${subject.year}`)));
         }
         case "seal":
-          return [await sealed(world)];
+          return [await checkSealConfiguration(deps)];
         case "seats":
-          return verifySeats(world)();
+          return verifySeats(deps)();
         case "decision": {
           const decision = await decisions.find(subject.id);
-          return decision ? verifyWholeDecision(world)(decision) : verifyGone(world)(subject.id);
+          return decision
+            ? verifyWholeDecision(deps)(decision)
+            : verifyMissingRecord(deps)(subject.id);
         }
         case "nomination": {
           const nomination = await nominations.find(subject.id);
           return nomination
-            ? (await verifyNominations(world)([subject.id])).checks
-            : verifyGone(world)(subject.id);
+            ? (await verifyNominations(deps)([subject.id])).checks
+            : verifyMissingRecord(deps)(subject.id);
         }
         case "session": {
           const session = await sessions.find(subject.id);
           const ids = session?.candidates.map(({ nominationId }) => nominationId);
           return ids
-            ? (await verifyNominations(world)(ids, [subject.id])).checks
-            : verifyGone(world)(subject.id);
+            ? (await verifyNominations(deps)(ids, [subject.id])).checks
+            : verifyMissingRecord(deps)(subject.id);
         }
       }
     };
-    const read = await readable(`the ${subject.called}`, verified);
+    const result = await tryRead(`the ${subject.called}`, runChecks);
     const checks =
-      read.outcome === "read"
-        ? read.found
-        : [{ checked: `Record of the ${subject.called}.`, differences: [read.why] }];
+      result.outcome === "read"
+        ? result.found
+        : [{ checked: `Record of the ${subject.called}.`, differences: [result.why] }];
     if (!checks) return { outcome: "not-found", subject: subject.called };
     const differs = checks.some(({ differences }) => differences.length > 0);
     return {
       outcome: differs ? "differs" : "fits",
       subject: subject.called,
-      checks: [...checks, ...(subject.kind === "seal" ? [] : [await keysOf(world)])],
+      checks: [...checks, ...(subject.kind === "seal" ? [] : [await reportKeyFingerprints(deps)])],
     };
   };
 
-/** The decision that bears a number, even when the register of numbers leads elsewhere. */
-const findNumbered = async (
-  { decisions, registry }: Pick<World, "decisions" | "registry">,
+/** Finds the decision with a number, even if the number register points to another one. */
+const findDecisionByNumber = async (
+  { decisions, registry }: Pick<Deps, "decisions" | "registry">,
   number: number,
   year: number,
 ): Promise<Decision | undefined> => {
-  const bears = (one: DecisionHead) =>
-    one.number === number && one.date !== undefined && yearOf(one.date) === year;
-  const registered = await decisions.byNumber(number, year);
-  if (registered && bears(registered)) return registered;
-  const bearer = (await everyHead({ decisions, registry })).find(bears);
-  return bearer && decisions.find(bearer.id);
+  const hasNumber = (head: DecisionReference) =>
+    head.number === number && head.date !== undefined && yearOf(head.date) === year;
+  const registered = await decisions.findByNumber(number, year);
+  if (registered && hasNumber(registered)) return registered;
+  const match = (await loadAllDecisionHeads({ decisions, registry })).find(hasNumber);
+  return match && decisions.find(match.id);
 };
 
-/** Says by which keys all this holds, so that whoever has written them down can tell them from others. */
-const keysOf = async ({ provingKeys }: Pick<World, "provingKeys">): Promise<Check> => {
+/**
+ * Reports the fingerprints of the keys that the audit relies on, for comparison with an independent
+ * copy.
+ */
+const reportKeyFingerprints = async ({
+  provingKeys,
+}: Pick<Deps, "provingKeys">): Promise<VerificationCheck> => {
   const { decisions, stamps, checkpoints } = await provingKeys();
   return {
-    checked: `Keys, by the SHA-256 of their public halves: decisions ${decisions}; stamps of ballots ${stamps}; checkpoints ${checkpoints}.`,
+    checked: `SHA-256 fingerprints of the public keys: decisions ${decisions}; ballot signatures ${stamps}; checkpoints ${checkpoints}.`,
     differences: [],
   };
 };
 
-/** Whether decisions can be signed and sealed today as they are meant to be. */
-const sealed = async ({ sealCheck, clock }: Pick<World, "clock" | "sealCheck">): Promise<Check> =>
+/** Checks that the configured seal, signing key and certificates can be used today. */
+const checkSealConfiguration = async ({
+  sealCheck,
+  clock,
+}: Pick<Deps, "clock" | "sealCheck">): Promise<VerificationCheck> =>
   sealCheck
     ? {
-        checked: "Seal, signing key and certificates, as they are configured.",
+        checked: "Seal, signing key and certificates, as configured.",
         differences: [...(await sealCheck(clock.now()))],
       }
     : { checked: "Seal and certificate are samples without legal force.", differences: [] };

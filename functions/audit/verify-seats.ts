@@ -1,58 +1,61 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import type { Session } from "../../schemas/session.ts";
-import type { Check } from "../../schemas/verification.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
 import { signingSeat } from "../decisions/ask-signer.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { decides } from "../../schemas/rules/seat-log.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { checkCountedBy, checkRegulations } from "./check-regulations.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { isDecidingRole } from "../../schemas/rules/seat-log.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { checkAppliedRegulations, checkRegulations } from "./check-regulations.rules.ts";
 import { checkSeats, checkSigner, type SeatLog } from "./check-seats.rules.ts";
-import { readable } from "./read-records.ts";
+import { tryRead } from "./read-records.ts";
 
-/** Proves from its log who holds the seats that decide, and by which rules votes are counted. */
+/**
+ * Verifies the current holders of decision-making seats and the current voting regulations against
+ * the seat log.
+ */
 export const verifySeats =
-  (world: Pick<World, "clock" | "digester" | "registry" | "seatChanges">) =>
-  async (): Promise<readonly Check[]> => {
-    const today = dayOf(world.clock.now());
-    const log = await readLog(world);
-    const holders = await world.registry.holdersAt(nationalAllianceId, today);
+  (deps: Pick<Deps, "clock" | "digester" | "registry" | "seatChanges">) =>
+  async (): Promise<readonly VerificationCheck[]> => {
+    const today = toLocalDate(deps.clock.now());
+    const log = await loadSeatLog(deps);
+    const holders = await deps.registry.listHoldersByOrganisation(nationalAllianceId, today);
     const held = holders
-      .filter(({ role }) => decides(role.role))
+      .filter(({ role }) => isDecidingRole(role.role))
       .map(({ person, role }) => ({ ...role, email: person.email }));
-    const regulations = await world.registry.regulations();
+    const regulations = await deps.registry.listRegulations();
     return [
-      ...checkSeats(log, held, today, world.digester),
+      ...checkSeats(log, held, today, deps.digester),
       checkRegulations(regulations, log.events),
     ];
   };
 
-/** Proves that the rules entered by hand by which sessions were counted had been agreed to. */
-export const verifyCountedBy =
-  (world: Pick<World, "seatChanges">) =>
-  async (sessions: readonly Session[]): Promise<readonly Check[]> => {
+/** Verifies that the manually entered regulations used to count the sessions were approved. */
+export const verifyAppliedRegulations =
+  (deps: Pick<Deps, "seatChanges">) =>
+  async (sessions: readonly Session[]): Promise<readonly VerificationCheck[]> => {
     const regulations = sessions.flatMap((session) => session.regulations ?? []);
     if (regulations.length === 0) return [];
-    const read = await readable("the log of roles", () => readLog(world));
-    return read.outcome === "read"
-      ? [checkCountedBy(regulations, read.found.events)]
-      : [{ checked: "Rules of votes entered by hand.", differences: [read.why] }];
+    const result = await tryRead("the log of roles", () => loadSeatLog(deps));
+    return result.outcome === "read"
+      ? [checkAppliedRegulations(regulations, result.found.events)]
+      : [{ checked: "Manually entered voting rules.", differences: [result.why] }];
   };
 
-/** Proves that whoever signed a decision might. */
+/** Verifies that a decision's signer held the signing seat at the time. */
 export const verifySeatOfSigner =
-  (world: Pick<World, "seatChanges">) =>
-  async (decision: Decision): Promise<readonly Check[]> => {
-    const read = await readable("the log of roles", () => readLog(world));
-    return read.outcome === "read"
-      ? checkSigner(decision, read.found, signingSeat)
-      : [{ checked: "Signer.", differences: [read.why] }];
+  (deps: Pick<Deps, "seatChanges">) =>
+  async (decision: Decision): Promise<readonly VerificationCheck[]> => {
+    const result = await tryRead("the log of roles", () => loadSeatLog(deps));
+    return result.outcome === "read"
+      ? checkSigner(decision, result.found, signingSeat)
+      : [{ checked: "Signer.", differences: [result.why] }];
   };
 
-const readLog = async ({ seatChanges }: Pick<World, "seatChanges">): Promise<SeatLog> => {
-  const end = await seatChanges.end();
-  const events = await seatChanges.log();
-  // Somebody wrote in between: what was read is of two moments.
-  const same = (await seatChanges.end()).version === end.version;
-  return same ? { end, events } : readLog({ seatChanges });
+const loadSeatLog = async ({ seatChanges }: Pick<Deps, "seatChanges">): Promise<SeatLog> => {
+  const end = await seatChanges.getLogHead();
+  const events = await seatChanges.listEvents();
+  // Read again if a concurrent write made the head and the entries inconsistent.
+  const isUnchanged = (await seatChanges.getLogHead()).version === end.version;
+  return isUnchanged ? { end, events } : loadSeatLog({ seatChanges });
 };

@@ -1,28 +1,31 @@
-import type { Decision, DecisionHead } from "../../schemas/decision.ts";
+import type { Decision, DecisionReference } from "../../schemas/decision.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import type { Check } from "../../schemas/verification.ts";
+import type { VerificationCheck } from "../../schemas/verification.ts";
 import { composeDecision } from "../decisions/compose-decision.ts";
-import { digestChains } from "../decisions/listed-nominations.ts";
-import { shownDraft } from "../decisions/sign/shown-draft.rules.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { decisionNumber } from "../../schemas/rules/decision-number.rules.ts";
+import { digestAuditChains } from "../decisions/listed-nominations.ts";
+import { fingerprintDraft } from "../decisions/sign/shown-draft.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { formatDecisionNumber } from "../../schemas/rules/decision-number.rules.ts";
 import { finalResults } from "../votes/results.rules.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import { checkAmendments } from "./check-amendments.rules.ts";
-import { checkDecision, checkSeries } from "./check-decision.rules.ts";
-import { checkPaper, type FoundPaper } from "./check-paper.rules.ts";
-import { differing } from "./differing.rules.ts";
-import { readable, readRecords } from "./read-records.ts";
+import { checkDecision, checkNumberSeries } from "./check-decision.rules.ts";
+import { checkArchivedPdf, type InspectedPdf } from "./check-paper.rules.ts";
+import { listDifferences } from "./differing.rules.ts";
+import { tryRead, loadNominationRecords } from "./read-records.ts";
 import { verifyNominations } from "./verify-nominations.ts";
 import { verifySeatOfSigner } from "./verify-seats.ts";
-import { verifySigned } from "./verify-signed.ts";
+import { verifyAgainstSignedFile } from "./verify-signed.ts";
 
-/** Verifies a decision down to the ballots: paper, number, awardees, chains, dossiers, votes. */
+/**
+ * Verifies a decision and everything it is based on: PDF, number, awardees, audit chains, dossiers
+ * and ballots.
+ */
 export const verifyWholeDecision =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       | "archive"
       | "ballotBoxes"
       | "ballotKeys"
@@ -41,131 +44,140 @@ export const verifyWholeDecision =
       | "signingKey"
     >,
   ) =>
-  async (decision: Decision): Promise<readonly Check[]> => {
+  async (decision: Decision): Promise<readonly VerificationCheck[]> => {
     const ids = decision.awardees.map(({ nominationId }) => nominationId);
     const { sessionId, approval, openedAt } = decision;
-    const named = sessionId === undefined ? [] : [sessionId];
-    const below = await verifyNominations(world)(ids, named, [decision]);
-    const session = below.sessions.find(({ id }) => id === sessionId);
-    // Those who were chosen and are not honoured withdrew, or were frozen: their chains say so.
+    const sessionIds = sessionId === undefined ? [] : [sessionId];
+    const underlying = await verifyNominations(deps)(ids, sessionIds, [decision]);
+    const session = underlying.sessions.find(({ id }) => id === sessionId);
+    // Chosen nominees who are not awardees must have been withdrawn or frozen, so load their chains
+    // too.
     const others = (session ? finalResults(session) : [])
       .filter(({ nominationId, outcome }) => outcome === "chosen" && !ids.includes(nominationId))
       .map(({ nominationId }) => nominationId);
-    const { records } = await readRecords(world)(others);
+    const { records } = await loadNominationRecords(deps)(others);
     const nominations = {
-      events: (id: Id) =>
+      listEvents: (id: Id) =>
         Promise.resolve([
-          ...(below.records.find(({ nomination }) => nomination.id === id)?.events ?? []),
+          ...(underlying.records.find(({ nomination }) => nomination.id === id)?.events ?? []),
         ]),
     };
-    const own = checkDecision({
+    const decisionCheck = checkDecision({
       decision,
       session,
-      records: [...below.records, ...records],
-      chains: await digestChains({ nominations, digester: world.digester })(
+      records: [...underlying.records, ...records],
+      chains: await digestAuditChains({ nominations, digester: deps.digester })(
         ids,
         approval?.at ?? openedAt,
       ),
     });
     return [
-      own,
-      ...(await verifySeatOfSigner(world)(decision)),
-      ...(await verifyDraft(world)(decision)),
-      ...(await verifyPaper(world)(decision)),
-      ...(await verifySigned(world)(decision)),
-      ...(await verifySeries(world)(decision)),
-      ...(await verifyAmendments(world)(decision)),
-      ...below.checks,
+      decisionCheck,
+      ...(await verifySeatOfSigner(deps)(decision)),
+      ...(await verifyDraft(deps)(decision)),
+      ...(await verifyArchivedPdf(deps)(decision)),
+      ...(await verifyAgainstSignedFile(deps)(decision)),
+      ...(await verifyNumberSeries(deps)(decision)),
+      ...(await verifyAmendments(deps)(decision)),
+      ...underlying.checks,
     ];
   };
 
-/** Composes the draft again from the records and holds it against the one that the signer had read. */
+/**
+ * Rebuilds the draft from the records and compares its hash with that of the draft the signer
+ * approved.
+ */
 const verifyDraft =
-  (world: Pick<World, "digester" | "registry" | "sessions">) =>
-  async (decision: Decision): Promise<readonly Check[]> => {
+  (deps: Pick<Deps, "digester" | "registry" | "sessions">) =>
+  async (decision: Decision): Promise<readonly VerificationCheck[]> => {
     const { approval } = decision;
     if (!approval) return [];
     const { name, at, link, draft } = approval;
-    const checked = `Approval: ${name} at ${at}, by the link mailed to ${link.email}; the draft that was read, composed again from the records.`;
-    const read = await readable("the draft", async () => {
-      const composition = { signer: approval, day: dayOf(at), mode: "draft" } as const;
-      // A draft has no address to be checked at.
-      const paper = await composeDecision({ ...world, publicUrl: "" })(decision, composition);
-      return shownDraft(paper, world.digester).digest;
+    const checked = `Approval: ${name} at ${at}, through the link emailed to ${link.email}; the approved draft rebuilt from the records.`;
+    const result = await tryRead("the draft", async () => {
+      const composition = { signer: approval, day: toLocalDate(at), mode: "draft" } as const;
+      // A draft contains no verification URL.
+      const document = await composeDecision({ ...deps, publicUrl: "" })(decision, composition);
+      return fingerprintDraft(document, deps.digester).digest;
     });
     const differences =
-      read.outcome === "read"
-        ? differing([{ what: "SHA-256 of the draft", recorded: draft, found: read.found }])
-        : [read.why];
+      result.outcome === "read"
+        ? listDifferences([{ what: "SHA-256 of the draft", recorded: draft, found: result.found }])
+        : [result.why];
     return [{ checked, differences }];
   };
 
-/** Checks the archived PDF of a decision, its digest and its signature. */
-const verifyPaper =
-  (world: Pick<World, "archive" | "readSignature" | "signingKey">) =>
-  async (decision: Decision): Promise<readonly Check[]> => {
+/** Verifies the hash and signature of a decision's archived PDF. */
+const verifyArchivedPdf =
+  (deps: Pick<Deps, "archive" | "readSignature" | "signingKey">) =>
+  async (decision: Decision): Promise<readonly VerificationCheck[]> => {
     const { file, state } = decision;
     if (!file) {
-      const awaited = state === "issued" || state === "published";
+      const expectsPdf = state === "issued" || state === "published";
       return [
         {
           checked: `Archived PDF: the decision is ${state}.`,
-          differences: awaited ? ["the record names no PDF"] : [],
+          differences: expectsPdf ? ["the record refers to no PDF"] : [],
         },
       ];
     }
-    const read = await readable("the archived PDF", () => world.archive.read(file));
-    if (read.outcome === "spoilt") return [{ checked: "Archived PDF.", differences: [read.why] }];
-    return checkPaper(decision, await foundIn(world, read.found), await world.signingKey());
+    const result = await tryRead("the archived PDF", () => deps.archive.read(file));
+    if (result.outcome === "spoilt")
+      return [{ checked: "Archived PDF.", differences: [result.why] }];
+    return checkArchivedPdf(
+      decision,
+      await inspectPdf(deps, result.found),
+      await deps.signingKey(),
+    );
   };
 
-const foundIn = async (
-  { readSignature }: Pick<World, "readSignature">,
+const inspectPdf = async (
+  { readSignature }: Pick<Deps, "readSignature">,
   bytes: Uint8Array,
-): Promise<FoundPaper> => {
+): Promise<InspectedPdf> => {
   const { signer, ...found } = await readSignature(bytes);
   return { ...found, size: bytes.length, signedBy: signer?.publicKey };
 };
 
-/** Checks the numbers of a decision's year up to its own. */
-const verifySeries =
-  ({ decisions, registry }: Pick<World, "decisions" | "registry">) =>
-  async ({ number, date }: Decision): Promise<readonly Check[]> => {
+/** Verifies the decision numbers of the decision's year, up to its own. */
+const verifyNumberSeries =
+  ({ decisions, registry }: Pick<Deps, "decisions" | "registry">) =>
+  async ({ number, date }: Decision): Promise<readonly VerificationCheck[]> => {
     if (number === undefined || date === undefined) return [];
     const year = Number(date.slice(0, 4));
-    const read = await readable(`a decision of ${year}`, async () => {
+    const result = await tryRead(`a decision of ${year}`, async () => {
       const [ids, all] = await Promise.all([
-        decisions.numbered(year, number),
-        everyHead({ decisions, registry }),
+        decisions.listIdsByNumber(year, number),
+        loadAllDecisionHeads({ decisions, registry }),
       ]);
-      const known = new Map(all.map((one) => [one.id, one]));
-      const given = await fewAtOnce(ids, async (id) =>
-        id === undefined ? undefined : (known.get(id) ?? decisions.find(id)),
+      const headsById = new Map(all.map((item) => [item.id, item]));
+      const registered = await mapInBatches(ids, async (id) =>
+        id === undefined ? undefined : (headsById.get(id) ?? decisions.find(id)),
       );
-      return { year, given, all };
+      return { year, given: registered, all };
     });
-    return read.outcome === "read"
-      ? [checkSeries(read.found)]
-      : [{ checked: `Numbers of ${year}.`, differences: [read.why] }];
+    return result.outcome === "read"
+      ? [checkNumberSeries(result.found)]
+      : [{ checked: `Numbers of ${year}.`, differences: [result.why] }];
   };
 
-/** Every decision that is known, in whatever state. */
-export const everyHead = async ({
+/** Loads the summaries of all decisions in all seasons, in any state. */
+export const loadAllDecisionHeads = async ({
   decisions,
   registry,
-}: Pick<World, "decisions" | "registry">): Promise<readonly DecisionHead[]> => {
-  const seasons = await registry.seasons();
-  return (await fewAtOnce(seasons, ({ id }) => decisions.heads(id))).flat();
+}: Pick<Deps, "decisions" | "registry">): Promise<readonly DecisionReference[]> => {
+  const seasons = await registry.listSeasons();
+  return (await mapInBatches(seasons, ({ id }) => decisions.listSummaries(id))).flat();
 };
 
 /**
- * Checks that a decision and those that it amends, or that amend it, agree, and that their files are
- * still those that were issued: a record that was forged has no signature of ours behind it.
+ * Verifies that a decision is consistent with those it amends or is amended by, and that their PDFs
+ * are the issued ones. A forged record would have no PDF with the system's signature.
  */
 const verifyAmendments =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       | "archive"
       | "decisions"
       | "digester"
@@ -175,43 +187,46 @@ const verifyAmendments =
       | "signingKey"
     >,
   ) =>
-  async (decision: Decision): Promise<readonly Check[]> => {
-    const read = await readable("a decision that is bound to it", () => othersOf(world, decision));
-    if (read.outcome === "spoilt") return [{ checked: "Amendments.", differences: [read.why] }];
-    const others = read.found;
-    const named = namedBy(decision);
-    const bound = others.filter(
+  async (decision: Decision): Promise<readonly VerificationCheck[]> => {
+    const result = await tryRead("a related decision", () => loadRelatedDecisions(deps, decision));
+    if (result.outcome === "spoilt") return [{ checked: "Amendments.", differences: [result.why] }];
+    const others = result.found;
+    const referencedIds = referencedDecisionIds(decision);
+    const related = others.filter(
       ({ id, amends, state }) =>
-        named.includes(id) || (amends?.decisionId === decision.id && state === "published"),
+        referencedIds.includes(id) || (amends?.decisionId === decision.id && state === "published"),
     );
-    const papers = await fewAtOnce(bound, async (other) =>
-      [...(await verifyPaper(world)(other)), ...(await verifyDraft(world)(other))].map((check) =>
-        about(other, check),
+    const relatedChecks = await mapInBatches(related, async (other) =>
+      [...(await verifyArchivedPdf(deps)(other)), ...(await verifyDraft(deps)(other))].map(
+        (check) => prefixWithDecision(other, check),
       ),
     );
-    return [checkAmendments({ decision, others }), ...papers.flat()];
+    return [checkAmendments({ decision, others }), ...relatedChecks.flat()];
   };
 
-/** Those that amend a decision, and those that it names wherever they are. */
-const othersOf = async (
-  { decisions }: Pick<World, "decisions">,
+/** Loads the decisions that amend `decision` and those it refers to, in any season. */
+const loadRelatedDecisions = async (
+  { decisions }: Pick<Deps, "decisions">,
   decision: Decision,
 ): Promise<Decision[]> => {
-  const ofSeason = await decisions.heads(decision.seasonId);
+  const ofSeason = await decisions.listSummaries(decision.seasonId);
   const amending = ofSeason.filter(({ amends }) => amends?.decisionId === decision.id);
-  const ids = new Set([...amending.map(({ id }) => id), ...namedBy(decision)]);
+  const ids = new Set([...amending.map(({ id }) => id), ...referencedDecisionIds(decision)]);
   ids.delete(decision.id);
-  const found = await fewAtOnce([...ids], decisions.find);
-  return found.filter((one) => one !== undefined);
+  const found = await mapInBatches([...ids], decisions.find);
+  return found.filter((item) => item !== undefined);
 };
 
-const namedBy = ({ amends, amendedBy = [] }: Decision): string[] => [
+const referencedDecisionIds = ({ amends, amendedBy = [] }: Decision): string[] => [
   ...(amends ? [amends.decisionId] : []),
   ...amendedBy.map(({ by }) => by),
 ];
 
-const about = ({ id, number }: Decision, { checked, differences }: Check): Check => {
-  const name = number === undefined ? id : decisionNumber(number);
+const prefixWithDecision = (
+  { id, number }: Decision,
+  { checked, differences }: VerificationCheck,
+): VerificationCheck => {
+  const name = number === undefined ? id : formatDecisionNumber(number);
   return {
     checked: `${name}: ${checked}`,
     differences: differences.map((difference) => `${name}: ${difference}`),

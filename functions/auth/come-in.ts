@@ -1,29 +1,32 @@
 import type { Person } from "../../schemas/registry.ts";
-import type { Visit } from "../platform/page.ts";
-import { browserIn } from "../platform/browser.ts";
+import type { PageRequest } from "../platform/page.ts";
+import { readBrowserId } from "../platform/browser.ts";
 import { seeOther, type Reply } from "../platform/reply.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
 const sessionSeconds = 12 * 3600;
 
-/** Stands for every browser where somebody is remembered to have come in at all. */
+/** Placeholder browser id that records that an address has signed in from any browser. */
 const anyBrowser = "any";
 
-/** Whether somebody has come in by an address, within a year. */
-export const hasComeIn = (
-  { webSessions }: Pick<World, "webSessions">,
+/** Returns whether the person's email address has been used to sign in within the past year. */
+export const hasSignedIn = (
+  { webSessions }: Pick<Deps, "webSessions">,
   { email }: Pick<Person, "email">,
-): Promise<boolean> => webSessions.remembers(anyBrowser, email);
+): Promise<boolean> => webSessions.isKnownBrowser(anyBrowser, email);
 
-/** Starts the session of somebody who has proved who it is. */
-export const comeIn =
-  ({ webSessions }: Pick<World, "webSessions">) =>
-  async ({ cookies }: Visit, person: Person, returnTo: string): Promise<Reply> => {
-    // Whoever was signed in here before is no longer: one browser, one person.
+/**
+ * Starts a web session for an authenticated person and redirects to `returnTo` with the session
+ * cookie.
+ */
+export const startWebSession =
+  ({ webSessions }: Pick<Deps, "webSessions">) =>
+  async ({ cookies }: PageRequest, person: Person, returnTo: string): Promise<Reply> => {
+    // End any existing session: a browser is signed in as one person at a time.
     if (cookies["session"]) await webSessions.end(cookies["session"]);
-    for (const browser of [anyBrowser, browserIn(cookies)]) {
-      if (browser !== undefined) await webSessions.remember(browser, person.email);
+    for (const browser of [anyBrowser, readBrowserId(cookies)]) {
+      if (browser !== undefined) await webSessions.rememberBrowser(browser, person.email);
     }
-    const value = await webSessions.start(person);
-    return seeOther(returnTo, [{ name: "session", value, maxAge: sessionSeconds }]);
+    const sessionToken = await webSessions.start(person);
+    return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge: sessionSeconds }]);
   };

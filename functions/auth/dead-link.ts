@@ -1,29 +1,34 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { Frame } from "../platform/pure/page-context.ts";
-import { show, type Reply } from "../platform/reply.ts";
-import type { World } from "../ports/deps.ts";
-import type { DeadReason } from "./follow-link.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { PageContext } from "../platform/pure/page-context.ts";
+import { htmlReply, type Reply } from "../platform/reply.ts";
+import type { Deps } from "../ports/deps.ts";
+import type { DeadLinkReason } from "./follow-link.ts";
 import { LinkProblemPage } from "./link-problem.page.tsx";
 
-/** Tells whoever opened a mailed link why it does nothing any more, and whom to ask. */
+/**
+ * Responds 410 with a page that explains why an emailed link no longer works and whom to contact.
+ */
 export const showDeadLink =
-  (world: Pick<World, "clock" | "registry">) =>
-  async (frame: Frame, why: DeadReason): Promise<Reply> =>
-    show(LinkProblemPage({ frame, why, contact: await deskContact(world) }), 410);
+  (deps: Pick<Deps, "clock" | "registry">) =>
+  async (pageContext: PageContext, reason: DeadLinkReason): Promise<Reply> =>
+    htmlReply(
+      LinkProblemPage({ pageContext, why: reason, contact: await loadDeskContact(deps) }),
+      410,
+    );
 
-/** Somebody whom a reader may ask. */
+/** A person whom the link's recipient can contact for help. */
 type Contact = { readonly name: string; readonly organisation: string };
 
-/** Who sits at the appraisal desk today; undefined when the seat is empty. */
-export const deskContact = async ({
+/** Loads the current holder of the appraisal desk seat. Returns undefined if the seat is vacant. */
+export const loadDeskContact = async ({
   registry,
   clock,
-}: Pick<World, "clock" | "registry">): Promise<Contact | undefined> => {
+}: Pick<Deps, "clock" | "registry">): Promise<Contact | undefined> => {
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-  const [[first], body] = await Promise.all([
-    registry.holdersOf(seat, dayOf(clock.now())),
-    registry.organisation(nationalAllianceId),
+  const [[first], organisation] = await Promise.all([
+    registry.listSeatHolders(seat, toLocalDate(clock.now())),
+    registry.findOrganisation(nationalAllianceId),
   ]);
-  return first && body && { name: first.person.name, organisation: body.name };
+  return first && organisation && { name: first.person.name, organisation: organisation.name };
 };

@@ -1,78 +1,84 @@
-import type { Link, LinkPurpose, VoidReason } from "../../schemas/link.ts";
-import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import type { Link, LinkPurpose, LinkVoidReason } from "../../schemas/link.ts";
+import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { Clock } from "../ports/system.ts";
-import { linkReplaced } from "./link-replaced.mails.ts";
-
-/** Why a link that was once good does nothing any more; `own-matter`: its reader may not judge this. */
-export type DeadReason = VoidReason | "expired" | "own-matter";
-
-/** A link that may act, or one that was good once and why it is no longer. */
-export type FollowedLink =
-  | { readonly outcome: "live"; readonly link: Link }
-  | { readonly outcome: "dead"; readonly why: DeadReason; readonly link: Link };
-
-/** What it takes to follow links. Where mails can be sent, one without a stamp is replaced. */
-export type LinkWorld = Pick<World, "clock" | "links" | "registry"> &
-  Partial<Pick<World, "mailer" | "publicUrl">>;
+import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
 
 /**
- * What a mailed link is worth now. An unknown link, and one made for another purpose, are
- * `NotFound` alike, so that nobody learns which links exist.
+ * Why a previously valid emailed link no longer works. `own-matter` means that the recipient has a
+ * conflict of interest.
  */
-export const followLink =
-  (world: LinkWorld) =>
-  async (token: string, purpose: LinkPurpose): Promise<FollowedLink> => {
-    const { links, registry, clock } = world;
+export type DeadLinkReason = LinkVoidReason | "expired" | "own-matter";
+
+/** The result of `resolveLink`: a usable link, or an invalid one with the reason. */
+export type ResolvedLink =
+  | { readonly outcome: "live"; readonly link: Link }
+  | { readonly outcome: "dead"; readonly why: DeadLinkReason; readonly link: Link };
+
+/** Dependencies of `resolveLink`. With a `mailer`, an unsigned link is replaced by email. */
+export type LinkDeps = Pick<Deps, "clock" | "links" | "registry"> &
+  Partial<Pick<Deps, "mailer" | "publicUrl">>;
+
+/**
+ * Looks up an emailed link by its token and checks that it is still valid. An unknown token and a
+ * link for another purpose both throw `NotFound`, so a caller cannot discover which links exist.
+ */
+export const resolveLink =
+  (deps: LinkDeps) =>
+  async (token: string, purpose: LinkPurpose): Promise<ResolvedLink> => {
+    const { links, registry, clock } = deps;
     const link = await links.find(token);
-    if (link?.purpose !== purpose) throw new NotFound("link");
+    if (link?.purpose !== purpose)
+      throw new NotFound(`No link with purpose ${purpose} matches the token`);
     const why =
       link.void ??
-      (await holderChanged(registry, clock, link)) ??
-      expired(clock, link) ??
-      (link.stamp === undefined ? await replaced(world, link) : undefined);
+      (await checkHolder(registry, clock, link)) ??
+      checkExpiry(clock, link) ??
+      (link.stamp === undefined ? await reissueLink(deps, link) : undefined);
     return why === undefined ? { outcome: "live", link } : { outcome: "dead", why, link };
   };
 
 /**
- * Work belongs to the role: whoever no longer holds it, or its address, may not act. A deputy acts as
- * long as the member who named the deputy holds it. The head of a unit and other offices hold none.
+ * Work belongs to the role, so a link stops working when its recipient loses the seat or changes
+ * email address. A deputy's link works while the member who named the deputy holds the seat. Links
+ * for heads of units and other offices are not tied to a seat.
  */
-const holderChanged = async (
-  registry: World["registry"],
+const checkHolder = async (
+  registry: Deps["registry"],
   clock: Clock,
   { purpose, role, organisationId, personId, email, deputyFor }: Link,
-): Promise<DeadReason | undefined> => {
+): Promise<DeadLinkReason | undefined> => {
   if (purpose === "report" || purpose === "office") return undefined;
   const holderId = deputyFor ?? personId;
   const [seats, holder] = await Promise.all([
-    registry.seatsAt(organisationId),
-    registry.person(holderId),
+    registry.listSeatsByOrganisation(organisationId),
+    registry.findPerson(holderId),
   ]);
-  const today = dayOf(clock.now());
-  const holds = seats.some(
-    (seat) => seat.role === role && seat.personId === holderId && inForce(seat, today),
+  const today = toLocalDate(clock.now());
+  const holdsSeat = seats.some(
+    (seat) => seat.role === role && seat.personId === holderId && isInForce(seat, today),
   );
-  if (!holds || !holder) return "role-passed";
+  if (!holdsSeat || !holder) return "role-passed";
   if (deputyFor !== undefined) return undefined;
   return holder.email === email ? undefined : "address-changed";
 };
 
-const expired = (clock: Clock, { expires }: Link): DeadReason | undefined =>
+const checkExpiry = (clock: Clock, { expires }: Link): DeadLinkReason | undefined =>
   expires <= clock.now() ? "expired" : undefined;
 
 /**
- * Whoever can write the table can write a link without a stamp. It does nothing, but its reader, if it was
- * a true one, gets another at the own address. The same for one of before links were made as `now`.
+ * Emails a replacement for a link to the link's own address and returns why the old one no longer
+ * works. Used for unsigned links, which anyone with table access could forge, and for older links
+ * that lack the fields in `overrides`.
  */
-export const replaced = async (
-  { mailer, publicUrl = "", registry }: LinkWorld,
+export const reissueLink = async (
+  { mailer, publicUrl = "", registry }: LinkDeps,
   link: Link,
-  now: Partial<Link> = {},
-): Promise<DeadReason> => {
+  overrides: Partial<Link> = {},
+): Promise<DeadLinkReason> => {
   if (!mailer) return "expired";
-  const person = await registry.person(link.personId);
-  await mailer.send(linkReplaced({ ...link, ...now }, person, publicUrl));
+  const person = await registry.findPerson(link.personId);
+  await mailer.send(buildLinkReplacedMail({ ...link, ...overrides }, person, publicUrl));
   return "resent";
 };

@@ -1,11 +1,12 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Why a mailed link no longer works, and what its reader can do. */
-export const linkProblemWords = catalogue({
+/** Messages that explain why an emailed link no longer works and what to do next. */
+export const linkProblemMessages = defineMessages({
   vi: {
-    kept: "Mở đường dẫn này không làm thay đổi gì. Điều đã được ghi trước đó vẫn có hiệu lực.",
-    ask: (name: string, organisation: string) => `Cần hỏi, hãy liên hệ ${name}, ${organisation}.`,
-    askDesk: "Cần hỏi, hãy liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    unchanged: "Mở đường dẫn này không làm thay đổi gì. Điều đã được ghi trước đó vẫn có hiệu lực.",
+    contact: (name: string, organisation: string) =>
+      `Cần hỏi, hãy liên hệ ${name}, ${organisation}.`,
+    contactDesk: "Cần hỏi, hãy liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     reasons: {
       expired: {
         title: "Đường dẫn này đã hết hạn",
@@ -58,46 +59,46 @@ export const linkProblemWords = catalogue({
     },
   },
   en: {
-    kept: "Opening this link changes nothing. What was recorded before still stands.",
-    ask: (name: string, organisation: string) => `Questions? Ask ${name}, ${organisation}.`,
-    askDesk:
+    unchanged: "Opening this link changes nothing. Anything already recorded remains valid.",
+    contact: (name: string, organisation: string) => `Questions? Ask ${name}, ${organisation}.`,
+    contactDesk:
       "Questions? Ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
     reasons: {
       expired: {
         title: "This link has expired",
-        next: "The time to answer has passed. If your answer is still needed, a new mail with a new link will come.",
+        next: "The time to answer has passed. If your answer is still needed, you will receive an email with a new link.",
       },
       resent: {
-        title: "A newer mail has replaced this one",
-        next: "Find the newest mail in your mailbox and open the link in it.",
+        title: "A newer email has replaced this one",
+        next: "Find the latest email in your inbox and open the link in it.",
       },
       reassigned: {
-        title: "This was given to somebody else",
+        title: "This was reassigned to someone else",
         next: "There is nothing left for you to do.",
       },
       "address-changed": {
-        title: "The mail address of this role has changed",
+        title: "The email address for this role has changed",
         next: "A new link was sent to the new address.",
       },
       recused: {
-        title: "You take no part in this",
+        title: "You are recused from this matter",
         next: "You belong to the same unit or province as a nominee, so you neither review nor vote. The result will say so.",
       },
       "own-matter": {
-        title: "You do not review this nomination",
-        next: "You belong to the unit that nominates or is nominated, wrote the dossier, or judged it at an earlier stage, so somebody else has to review it: another holder of the role or, where there is none, whoever the appraisal desk gives it to. There is nothing left for you to do.",
+        title: "You cannot review this nomination",
+        next: "You belong to the nominating or nominated unit, wrote the dossier, or reviewed it at an earlier stage. Another holder of the role will review it or, if there is none, a person assigned by the appraisal desk. There is nothing left for you to do.",
       },
       withdrawn: {
         title: "This nomination was withdrawn",
-        next: "The unit that nominated has withdrawn it. There is nothing left for you to do.",
+        next: "The nominating unit has withdrawn it. There is nothing left for you to do.",
       },
       "new-version": {
         title: "The dossier has a new version",
-        next: "This link belongs to the old version. Open the newest mail to read and answer the new one.",
+        next: "This link belongs to the old version. Open the latest email to review the new one.",
       },
       "role-passed": {
-        title: "This role has passed to somebody else",
-        next: "Whoever holds it now will answer. There is nothing left for you to do.",
+        title: "This role has passed to someone else",
+        next: "The current holder will answer. There is nothing left for you to do.",
       },
       superseded: {
         title: "This step is over",
@@ -108,8 +109,8 @@ export const linkProblemWords = catalogue({
         next: "There is nothing left for you to do.",
       },
       "mandate-ended": {
-        title: "You are no longer asked to vote for somebody else",
-        next: "The member votes in person again, or has named another deputy. There is nothing left for you to do.",
+        title: "You are no longer voting as a deputy",
+        next: "The member is voting in person again, or has named another deputy. There is nothing left for you to do.",
       },
     },
   },

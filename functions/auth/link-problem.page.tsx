@@ -1,25 +1,31 @@
 import { HelpLine } from "../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
-import type { Frame } from "../platform/pure/page-context.ts";
-import { linkProblemWords } from "./link-problem.messages.ts";
+import type { PageContext } from "../platform/pure/page-context.ts";
+import { linkProblemMessages } from "./link-problem.messages.ts";
 
 type Props = {
-  readonly frame: Pick<Frame, "language" | "helpLine">;
-  readonly why: keyof (typeof linkProblemWords)["vi"]["reasons"];
-  /** Whom to ask; the desk when nobody nearer is known. */
+  readonly pageContext: Pick<PageContext, "language" | "helpLine">;
+  readonly why: keyof (typeof linkProblemMessages)["vi"]["reasons"];
+  /** Whom to contact. If undefined, the page names the appraisal desk's department. */
   readonly contact: { readonly name: string; readonly organisation: string } | undefined;
 };
 
-/** For whoever follows a mailed link that no longer works: why, what stands, whom to ask. */
-export const LinkProblemPage = ({ frame: { language, helpLine }, why, contact }: Props) => {
-  const words = linkProblemWords[language];
-  const { title, next } = words.reasons[why];
+/**
+ * Explains why an emailed link no longer works, that recorded data is unchanged, and whom to
+ * contact.
+ */
+export const LinkProblemPage = ({ pageContext: { language, helpLine }, why, contact }: Props) => {
+  const messages = linkProblemMessages[language];
+  const { title, next } = messages.reasons[why];
   return (
-    <Layout frame={{ language, path: "/", nonce: "", mock: false, helpLine }} title={title}>
+    <Layout
+      pageContext={{ language, path: "/", csrfToken: "", mock: false, helpLine }}
+      title={title}
+    >
       <PageHead title={title} lead={next} />
-      <p>{words.kept}</p>
+      <p>{messages.unchanged}</p>
       <p>
-        {contact ? words.ask(contact.name, contact.organisation) : words.askDesk}{" "}
+        {contact ? messages.contact(contact.name, contact.organisation) : messages.contactDesk}{" "}
         <HelpLine language={language} line={helpLine} />
       </p>
     </Layout>

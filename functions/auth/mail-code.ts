@@ -1,51 +1,59 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { WayIn } from "../../schemas/web-session.ts";
-import { after } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
-import { mostTries, shownCode } from "./sign-in/sign-in.rules.ts";
+import type { OneTimeCredential } from "../../schemas/web-session.ts";
+import { addSeconds } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
+import { codeRateLimits, formatCode } from "./sign-in/sign-in.rules.ts";
 
-/** Who asks for a code, and for which address. */
-type Asking = { readonly browser: string; readonly email: string; readonly network: string };
+/** The browser and network that request a code, and the address to send it to. */
+type CodeRequest = { readonly browser: string; readonly email: string; readonly network: string };
 
 /**
- * Whether one more code may be asked for. A stranger who uses up what an address may ask for keeps nobody
- * out: a browser by which its owner came in before is not counted, and every other network has a few of its
- * own. All of them together are too few to guess a code.
+ * Applies the rate limits on emailed codes and returns whether another may be sent. An attacker who
+ * exhausts an address's quota cannot lock its owner out: a browser that the owner has signed in
+ * from is exempt from that quota, and every other network has a small quota of its own. The total
+ * is too small to guess a code.
  */
-export const mayAskForCode = async (
-  { webSessions }: Pick<World, "webSessions">,
-  { browser, email, network }: Asking,
+export const canRequestCode = async (
+  { webSessions }: Pick<Deps, "webSessions">,
+  { browser, email, network }: CodeRequest,
 ): Promise<boolean> => {
-  if (!(await webSessions.allows(`codes by ${browser}`, mostTries.browser))) return false;
-  if (await webSessions.remembers(browser, email)) return true;
+  if (!(await webSessions.tryConsumeRateLimit(`codes by ${browser}`, codeRateLimits.browser)))
+    return false;
+  if (await webSessions.isKnownBrowser(browser, email)) return true;
   return (
-    (await webSessions.allows(`codes for ${email}`, mostTries.address)) ||
-    ((await webSessions.allows(`codes for ${email} from ${network}`, mostTries.network)) &&
-      (await webSessions.allows(`more codes for ${email}`, mostTries.networks)))
+    (await webSessions.tryConsumeRateLimit(`codes for ${email}`, codeRateLimits.address)) ||
+    ((await webSessions.tryConsumeRateLimit(
+      `codes for ${email} from ${network}`,
+      codeRateLimits.network,
+    )) &&
+      (await webSessions.tryConsumeRateLimit(`more codes for ${email}`, codeRateLimits.networks)))
   );
 };
 
-/** What a code opens, for how many seconds, and the mail that brings it. */
-type Code = {
-  readonly way: Omit<WayIn, "expires">;
-  readonly seconds: number;
+/** What a code grants, its lifetime in seconds, and the builder of its email. */
+type CodeSpec = {
+  readonly grant: Omit<OneTimeCredential, "expires">;
+  readonly ttlSeconds: number;
   readonly mail: (id: string, expires: Instant) => Mail;
 };
 
 /**
- * Mails a code that opens a way in; answers no when the mail service did not take it. Without the browser's own
- * word nobody can find out which code it is, not even from the table.
+ * Generates and emails a one-time code. Returns false if the mail service rejected it. The code is
+ * stored combined with the browser's secret, so it cannot be recovered from the table alone.
  */
-export const mailCode =
-  ({ clock, digester, mailer, random, webSessions }: Mailing) =>
-  async (browser: string, { way, seconds, mail }: Code): Promise<boolean> => {
+export const sendOneTimeCode =
+  ({ clock, digester, mailer, random, webSessions }: OneTimeCodeDeps) =>
+  async (browser: string, { grant, ttlSeconds, mail }: CodeSpec): Promise<boolean> => {
     const code = random.code();
-    const expires = after(clock.now(), seconds);
+    const expires = addSeconds(clock.now(), ttlSeconds);
     const secret = browser + code;
-    await webSessions.keepWay(secret, { ...way, expires });
-    return mailer.sendSecret(mail(digester(secret).slice(0, 16), expires), shownCode(code));
+    await webSessions.savePendingSignIn(secret, { ...grant, expires });
+    return mailer.sendSecret(mail(digester(secret).slice(0, 16), expires), formatCode(code));
   };
 
-/** What it takes to mail a code. */
-export type Mailing = Pick<World, "clock" | "digester" | "mailer" | "random" | "webSessions">;
+/** Dependencies for emailing a one-time code. */
+export type OneTimeCodeDeps = Pick<
+  Deps,
+  "clock" | "digester" | "mailer" | "random" | "webSessions"
+>;

@@ -1,10 +1,10 @@
-import { linkPlace, type Mail, type MailKind } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail, type MailKind } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import { letter } from "../platform/mails/letter.ts";
-import { dateAndTime } from "../../schemas/values/dates.ts";
+import { renderMailBody } from "../platform/mails/letter.ts";
+import { formatDateTime } from "../../schemas/values/dates.ts";
 
-/** What the mail says that is the same whatever an address is proven for. */
-const words = {
+/** Text shared by all address verification emails. */
+const messages = {
   hello: "Kính gửi ông/bà,",
   code: "Mã xác nhận",
   until: "Dùng được đến",
@@ -12,42 +12,42 @@ const words = {
   button: "Mở trang nhập mã",
 };
 
-type Proof = {
+type VerificationMailInput = {
   readonly kind: MailKind;
   readonly subject: string;
-  readonly tell: string;
-  readonly wrong: string;
-  /** Where the code is entered. */
+  readonly intro: string;
+  readonly ifUnexpected: string;
+  /** URL of the page where the code is entered. */
   readonly url: string;
   readonly expires: Instant;
 };
 
 /**
- * The mail with the code that proves an address; the code is put in when it leaves. It goes to an address that
- * anybody may have typed, so it repeats nothing.
+ * Builds the email with an address verification code. The code replaces a placeholder when the
+ * email is sent. The address is unverified, so the email repeats none of the form input.
  */
-export const proofMail = (
+export const verificationCodeMail = (
   id: string,
   email: string,
-  { kind, subject, tell, wrong, url, expires }: Proof,
+  { kind, subject, intro, ifUnexpected, url, expires }: VerificationMailInput,
 ): Mail => ({
   id,
   kind,
   subject,
   about: [],
   to: { personId: "applicant", name: email, email },
-  ...letter([
-    { kind: "paragraph", text: words.hello },
-    { kind: "paragraph", text: tell },
+  ...renderMailBody([
+    { kind: "paragraph", text: messages.hello },
+    { kind: "paragraph", text: intro },
     {
       kind: "facts",
       rows: [
-        { label: words.code, value: linkPlace },
-        { label: words.until, value: dateAndTime(expires, "vi") },
+        { label: messages.code, value: linkTokenPlaceholder },
+        { label: messages.until, value: formatDateTime(expires, "vi") },
       ],
     },
-    { kind: "paragraph", text: words.orLink },
-    { kind: "button", label: words.button, url: `${url}?code=${linkPlace}` },
-    { kind: "paragraph", text: wrong },
+    { kind: "paragraph", text: messages.orLink },
+    { kind: "button", label: messages.button, url: `${url}?code=${linkTokenPlaceholder}` },
+    { kind: "paragraph", text: ifUnexpected },
   ]),
 });

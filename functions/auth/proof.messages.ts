@@ -1,7 +1,7 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words of the page on which somebody proves a mail address by a code. */
-export const proofWords = catalogue({
+/** Messages for the page on which a user verifies an email address with a code. */
+export const verifyEmailMessages = defineMessages({
   vi: {
     codeTitle: "Nhập mã vừa gửi cho ông/bà",
     codeLead: (email: string) =>
@@ -28,23 +28,22 @@ export const proofWords = catalogue({
   en: {
     codeTitle: "Enter the code sent to you",
     codeLead: (email: string) =>
-      `A mail with a code of eight digits has just been sent to ${email}. Entering it sends what you filled in.`,
-    linkLead:
-      "The code of eight digits is in the mail sent to you. Entering it sends what you filled in.",
-    code: "Code from the mail",
-    codeHint: "For example 1234-5678. It works for an hour, in this browser.",
+      `An email with an eight-digit code has just been sent to ${email}. Enter the code to submit your form.`,
+    linkLead: "The eight-digit code is in the email sent to you. Enter it to submit your form.",
+    code: "Code from the email",
+    codeHint: "For example 1234-5678. It is valid for one hour, in this browser only.",
     send: "Send it",
-    missingTitle: "No mail?",
-    missing: "Wait a few minutes and look among the spam too. What you filled in is kept.",
+    missingTitle: "No email?",
+    missing: "Wait a few minutes and check your spam folder. What you entered has been kept.",
     another: "Send a new code",
     change: "Change what you filled in",
     startAgain: "Fill the form in again",
     errors: {
       tooOften:
-        "Too many codes were asked for, for this address or in this browser. What you filled in is below; try again in an hour",
+        "Too many codes have been requested for this address or from this browser. What you entered is shown below; try again in an hour",
       notSent:
-        "The mail service takes no mails at present, so no code was sent. What you filled in is below; press again in a few minutes",
-      code: "This code is wrong, was used before, has expired, or was asked for in another browser. Look at the newest mail, or send a new code",
+        "The email service is unavailable, so no code was sent. What you entered is shown below; try again in a few minutes",
+      code: "This code is wrong, already used, expired, or was requested in another browser. Check the latest email, or send a new code",
       codesTooOften: "Too many codes were entered in this browser. Try again in an hour",
     },
   },

@@ -1,58 +1,58 @@
 import { Button } from "../platform/components/button.tsx";
 import { ErrorSummary, TextField } from "../platform/components/field.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
-import type { Frame } from "../platform/pure/page-context.ts";
-import { proofWords } from "./proof.messages.ts";
+import type { PageContext } from "../platform/pure/page-context.ts";
+import { verifyEmailMessages } from "./proof.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** Where the form stands, and where the code is sent. */
-  readonly at: { readonly form: string; readonly code: string };
-  /** What was filled in; all empty for whoever comes by the link in the mail. */
-  readonly typed: Readonly<Record<string, string>> & { readonly email: string };
+  readonly pageContext: PageContext;
+  /** Path of the original form, and the path that the code is posted to. */
+  readonly paths: { readonly form: string; readonly code: string };
+  /** The original form's input; empty if the user arrived by the emailed link. */
+  readonly formInput: Readonly<Record<string, string>> & { readonly email: string };
   readonly code?: string;
   readonly refused?: "code" | "codesTooOften";
 };
 
-/** Takes the code that proves an address, and with it what was filled in. */
-export const ProofPage = ({ frame, at, typed, code = "", refused }: Props) => {
-  const { language } = frame;
-  const words = proofWords[language];
-  const errors = refused ? [{ field: "code", message: words.errors[refused] }] : [];
-  const lead = typed.email === "" ? words.linkLead : words.codeLead(typed.email);
+/** Renders the form for an email verification code, carrying the original form's input along. */
+export const VerifyEmailPage = ({ pageContext, paths, formInput, code = "", refused }: Props) => {
+  const { language } = pageContext;
+  const messages = verifyEmailMessages[language];
+  const errors = refused ? [{ field: "code", message: messages.errors[refused] }] : [];
+  const lead = formInput.email === "" ? messages.linkLead : messages.codeLead(formInput.email);
   return (
-    <Layout frame={frame} title={words.codeTitle}>
+    <Layout pageContext={pageContext} title={messages.codeTitle}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.codeTitle} lead={lead} />
-      <form method="post" action={at.code}>
-        <Kept typed={typed} />
+      <PageHead title={messages.codeTitle} lead={lead} />
+      <form method="post" action={paths.code}>
+        <PreservedInput formInput={formInput} />
         <TextField
           language={language}
           errors={errors}
           name="code"
-          label={words.code}
-          hint={words.codeHint}
+          label={messages.code}
+          hint={messages.codeHint}
           value={code}
           inputmode="numeric"
           autocomplete="one-time-code"
           width="medium"
         />
-        <Button>{words.send}</Button>
+        <Button>{messages.send}</Button>
       </form>
       <section aria-labelledby="no-mail">
-        <h2 id="no-mail">{words.missingTitle}</h2>
-        {typed.email === "" ? (
+        <h2 id="no-mail">{messages.missingTitle}</h2>
+        {formInput.email === "" ? (
           <p>
-            <a href={at.form}>{words.startAgain}</a>
+            <a href={paths.form}>{messages.startAgain}</a>
           </p>
         ) : (
-          <form method="post" action={at.form}>
-            <p>{words.missing}</p>
-            <Kept typed={typed} />
+          <form method="post" action={paths.form}>
+            <p>{messages.missing}</p>
+            <PreservedInput formInput={formInput} />
             <div class="acts">
-              <Button kind="secondary">{words.another}</Button>
+              <Button kind="secondary">{messages.another}</Button>
               <Button kind="secondary" name="change" value="yes">
-                {words.change}
+                {messages.change}
               </Button>
             </div>
           </form>
@@ -62,10 +62,10 @@ export const ProofPage = ({ frame, at, typed, code = "", refused }: Props) => {
   );
 };
 
-/** What a form has to bring back so that nobody types it twice. */
-const Kept = ({ typed }: Pick<Props, "typed">) => (
+/** Hidden fields that preserve the original form's input. */
+const PreservedInput = ({ formInput }: Pick<Props, "formInput">) => (
   <>
-    {Object.entries(typed).map(([name, value]) => (
+    {Object.entries(formInput).map(([name, value]) => (
       <input type="hidden" name={name} value={value} />
     ))}
   </>

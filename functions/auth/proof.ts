@@ -1,52 +1,66 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { WayIn } from "../../schemas/web-session.ts";
-import { browserCookie, browserIn } from "../platform/browser.ts";
-import type { Visit } from "../platform/page.ts";
+import type { OneTimeCredential } from "../../schemas/web-session.ts";
+import { buildBrowserCookie, readBrowserId } from "../platform/browser.ts";
+import type { PageRequest } from "../platform/page.ts";
 import type { SetCookie } from "../platform/reply.ts";
-import type { World } from "../ports/deps.ts";
-import { mailCode, type Mailing, mayAskForCode } from "./mail-code.ts";
-import { mostTries, readCode } from "./sign-in/sign-in.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { sendOneTimeCode, type OneTimeCodeDeps, canRequestCode } from "./mail-code.ts";
+import { codeRateLimits, parseCode } from "./sign-in/sign-in.rules.ts";
 
-/** For what an address is proven: a code for the one does nothing for the other, and signs nobody in. */
-type Purpose = "join" | "object";
+/**
+ * What an address is verified for. A code is valid only for its own purpose and does not work as a
+ * sign-in code.
+ */
+type VerificationPurpose = "join" | "object";
 
-/** How long the code works: longer than one to sign in, for there is more to lose. */
-const secondsToProve = 3600;
+/** Longer than a sign-in code's lifetime, because the user has a filled-in form to lose. */
+const verificationCodeTtlSeconds = 3600;
 
-type Asked =
+type SendCodeResult =
   | { readonly outcome: "sent"; readonly cookies: readonly SetCookie[] }
   | { readonly outcome: "notSent" | "tooOften" };
 
-/** Mails a code to an address that a stranger typed. Whoever enters it gets what `way` says. */
-export const askForProof =
-  (world: Mailing) =>
+/**
+ * Emails a verification code to an address entered by an unauthenticated user, subject to rate
+ * limits. Entering the code redeems `grant`.
+ */
+export const sendVerificationCode =
+  (deps: OneTimeCodeDeps) =>
   async (
-    purpose: Purpose,
-    { cookies, network }: Pick<Visit, "cookies" | "network">,
-    way: Omit<WayIn, "email" | "expires"> & { readonly email: string },
+    purpose: VerificationPurpose,
+    { cookies, network }: Pick<PageRequest, "cookies" | "network">,
+    grant: Omit<OneTimeCredential, "email" | "expires"> & { readonly email: string },
     mail: (id: string, expires: Instant) => Mail,
-  ): Promise<Asked> => {
-    const browser = browserIn(cookies) ?? world.random.token();
-    const asking = { browser, email: way.email, network };
-    if (!(await mayAskForCode(world, asking))) return { outcome: "tooOften" };
-    const code = { way, seconds: secondsToProve, mail };
-    const sent = await mailCode(world)(`${purpose} ${browser}`, code);
-    return sent ? { outcome: "sent", cookies: [browserCookie(browser)] } : { outcome: "notSent" };
+  ): Promise<SendCodeResult> => {
+    const browser = readBrowserId(cookies) ?? deps.random.token();
+    const codeRequest = { browser, email: grant.email, network };
+    if (!(await canRequestCode(deps, codeRequest))) return { outcome: "tooOften" };
+    const code = { grant, ttlSeconds: verificationCodeTtlSeconds, mail };
+    const sent = await sendOneTimeCode(deps)(`${purpose} ${browser}`, code);
+    return sent
+      ? { outcome: "sent", cookies: [buildBrowserCookie(browser)] }
+      : { outcome: "notSent" };
   };
 
-/** What a typed code opens, once; or why it opens nothing. */
-export const proven =
-  ({ webSessions }: Pick<World, "webSessions">) =>
+/**
+ * Redeems a posted verification code, once. Returns its grant, `code` if it is invalid, or
+ * `codesTooOften` if the rate limit is exceeded.
+ */
+export const redeemVerificationCode =
+  ({ webSessions }: Pick<Deps, "webSessions">) =>
   async (
-    purpose: Purpose,
-    { form, cookies }: Pick<Visit, "cookies" | "form">,
-  ): Promise<(WayIn & { readonly email: string }) | "code" | "codesTooOften"> => {
-    const browser = browserIn(cookies);
-    const read = readCode(form.get("code") ?? "", browser);
-    if ("refused" in read || !read.guessable) return "code";
-    const mayTry = await webSessions.allows(`codes typed by ${browser ?? ""}`, mostTries.code);
-    if (!mayTry) return "codesTooOften";
-    const way = await webSessions.takeWay(`${purpose} ${read.secret}`);
-    return way?.email === undefined ? "code" : { ...way, email: way.email };
+    purpose: VerificationPurpose,
+    { form, cookies }: Pick<PageRequest, "cookies" | "form">,
+  ): Promise<(OneTimeCredential & { readonly email: string }) | "code" | "codesTooOften"> => {
+    const browser = readBrowserId(cookies);
+    const parsed = parseCode(form.get("code") ?? "", browser);
+    if ("refused" in parsed || !parsed.guessable) return "code";
+    const isWithinLimit = await webSessions.tryConsumeRateLimit(
+      `codes typed by ${browser ?? ""}`,
+      codeRateLimits.code,
+    );
+    if (!isWithinLimit) return "codesTooOften";
+    const grant = await webSessions.consumePendingSignIn(`${purpose} ${parsed.secret}`);
+    return grant?.email === undefined ? "code" : { ...grant, email: grant.email };
   };

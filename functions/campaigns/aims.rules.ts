@@ -1,12 +1,14 @@
-import { awardOf, isAwardCode } from "../../schemas/catalogue/awards.ts";
+import { getAward, isAwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import type { Pledge, Target } from "../../schemas/pledge.ts";
-import { figureText } from "../platform/pure/typed-numbers.ts";
+import type { Pledge, PledgeTarget } from "../../schemas/pledge.ts";
+import { formatFigure } from "../platform/pure/typed-numbers.ts";
 
-/** The awards that a unit aims at, by name. */
-export const titleNames = ({ titles }: Pick<Pledge, "titles">, language: Language): string[] =>
-  titles.filter(isAwardCode).map((code) => awardOf(code).name[language]);
+/** Returns the display names of the titles that a unit pledged to aim for. */
+export const pledgedTitleNames = (
+  { titles }: Pick<Pledge, "titles">,
+  language: Language,
+): string[] => titles.filter(isAwardCode).map((code) => getAward(code).name[language]);
 
-/** `Doanh thu: 2.500 triệu đồng`. */
-export const targetText = ({ name, unit, figure }: Target, language: Language): string =>
-  `${name}: ${figureText(figure, language)} ${unit}`.trim();
+/** Formats a pledged target, for example `Doanh thu: 2.500 triệu đồng`. */
+export const formatTarget = ({ name, unit, figure }: PledgeTarget, language: Language): string =>
+  `${name}: ${formatFigure(figure, language)} ${unit}`.trim();

@@ -1,38 +1,42 @@
-import { linkPlace, type Mail } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { CampaignYear } from "../../schemas/pledge.ts";
-import { after, dayOf, endOfDay } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
-import { type Occasion, pledgeAsked } from "./pledge.mails.ts";
-
-/** Afterwards a link still shows what was signed. */
-const secondsToLook = 60 * 86_400;
+import { addSeconds, toLocalDate, endOfDay } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
+import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 
 /**
- * Asks every alliance of the year's clusters that has not pledged, each by one link: to who votes for it, or
- * else to who reviews there.
+ * How long a link stays valid after registration closes, so that it still shows the signed pledge.
  */
-export const askAlliances =
-  ({ registry, clock, publicUrl }: Pick<World, "clock" | "publicUrl" | "registry">) =>
-  async (year: CampaignYear, occasion: Occasion): Promise<readonly Mail[]> => {
-    const clusters = await registry.clusters(year.year);
+const linkGraceSeconds = 60 * 86_400;
+
+/**
+ * Builds one email with a pledge link for each alliance in the year's clusters that has not signed.
+ * The recipient is the alliance's cluster voter or, failing that, a reviewer.
+ */
+export const buildPledgeInvitations =
+  ({ registry, clock, publicUrl }: Pick<Deps, "clock" | "publicUrl" | "registry">) =>
+  async (year: CampaignYear, round: InvitationRound): Promise<readonly Mail[]> => {
+    const clusters = await registry.listClusters(year.year);
     const ids = [...new Set(clusters.flatMap(({ members }) => members))];
     const [units, pledges, holders] = await Promise.all([
-      registry.organisations(ids),
-      registry.pledges(year, ids),
-      registry.holdersOfOffice(dayOf(clock.now())),
+      registry.findOrganisations(ids),
+      registry.findPledges(year, ids),
+      registry.listNonOfficerHolders(toLocalDate(clock.now())),
     ]);
-    const signed = new Set(pledges.flatMap((one) => (one.signed ? [one.organisationId] : [])));
+    const signedUnitIds = new Set(
+      pledges.flatMap((pledge) => (pledge.signed ? [pledge.organisationId] : [])),
+    );
     return units.flatMap((unit) => {
-      const there = holders.filter(({ role }) => role.organisationId === unit.id);
-      const asked =
-        there.find(({ role }) => role.role === "cluster-voter") ??
-        there.find(({ role }) => role.role === "reviewer");
-      if (!asked || signed.has(unit.id)) return [];
-      const { person: to, role } = asked;
-      const link = `${publicUrl}/pledge/${linkPlace}`;
+      const unitHolders = holders.filter(({ role }) => role.organisationId === unit.id);
+      const recipient =
+        unitHolders.find(({ role }) => role.role === "cluster-voter") ??
+        unitHolders.find(({ role }) => role.role === "reviewer");
+      if (!recipient || signedUnitIds.has(unit.id)) return [];
+      const { person: to, role } = recipient;
+      const link = `${publicUrl}/pledge/${linkTokenPlaceholder}`;
       return [
         {
-          ...pledgeAsked(year, { unit, to, link, publicUrl, occasion }),
+          ...pledgeInvitationMail(year, { unit, to, link, publicUrl, round }),
           link: {
             purpose: "pledge",
             subjectId: year.id,
@@ -41,7 +45,7 @@ export const askAlliances =
             organisationId: unit.id,
             personId: to.id,
             email: to.email,
-            expires: after(endOfDay(year.until), secondsToLook),
+            expires: addSeconds(endOfDay(year.until), linkGraceSeconds),
           },
         },
       ];

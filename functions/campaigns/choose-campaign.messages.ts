@@ -1,7 +1,7 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words of the fields by which a campaign is chosen or named. */
-export const campaignWords = catalogue({
+/** Messages for the form fields that choose or create a campaign. */
+export const campaignMessages = defineMessages({
   vi: {
     campaign: "Phong trào thi đua",
     otherCampaign: "Phong trào khác",
@@ -20,14 +20,14 @@ export const campaignWords = catalogue({
     campaign: "Campaign",
     otherCampaign: "Another campaign",
     newCampaign: "A new campaign",
-    campaignName: "Name of the campaign",
+    campaignName: "Campaign name",
     campaignFrom: "Runs from",
     campaignUntil: "Until the end of",
     errors: {
       campaign: "Choose the campaign",
-      campaignName: "Name the new campaign, unlike those that are known",
-      campaignFrom: "Give the day on which the campaign begins",
-      campaignUntil: "Give the day on which the campaign ends, after its first",
+      campaignName: "Enter a name that no other campaign uses",
+      campaignFrom: "Enter the campaign's start date",
+      campaignUntil: "Enter the campaign's end date, on or after its start date",
     },
   },
 });

@@ -3,23 +3,26 @@ import type { Campaign } from "../../schemas/registry.ts";
 import { RadioGroup } from "../platform/components/choices.tsx";
 import { type FieldError, TextField } from "../platform/components/field.tsx";
 import type { CampaignForm } from "./choose-campaign.rules.ts";
-import { campaignWords } from "./choose-campaign.messages.ts";
+import { campaignMessages } from "./choose-campaign.messages.ts";
 
 type Props = {
   readonly language: Language;
   readonly campaigns: readonly Campaign[];
   readonly form: CampaignForm;
-  readonly mistakes: readonly FieldError[];
+  readonly fieldErrors: readonly FieldError[];
 };
 
-/** One of the campaigns that are known, or a new one with its name and days. */
-export const ChooseCampaign = ({ language, campaigns, form, mistakes }: Props) => {
-  const words = campaignWords[language];
+/**
+ * Renders the form fields for choosing an existing campaign or entering the name and dates of a new
+ * one.
+ */
+export const ChooseCampaign = ({ language, campaigns, form, fieldErrors }: Props) => {
+  const messages = campaignMessages[language];
   const field = (name: keyof CampaignForm) => ({
     language,
     name,
-    label: words[name],
-    errors: mistakes,
+    label: messages[name],
+    errors: fieldErrors,
     value: form[name],
   });
   return (
@@ -29,7 +32,7 @@ export const ChooseCampaign = ({ language, campaigns, form, mistakes }: Props) =
         ...campaigns.map(({ id, name }) => ({ value: id, label: name })),
         {
           value: "new",
-          label: campaigns.length > 0 ? words.otherCampaign : words.newCampaign,
+          label: campaigns.length > 0 ? messages.otherCampaign : messages.newCampaign,
           more: (
             <>
               <TextField {...field("campaignName")} maxlength={200} />

@@ -1,68 +1,83 @@
 import { Line, LocalDate } from "../../schemas/primitives.ts";
 import type { Campaign } from "../../schemas/registry.ts";
-import { slugOf } from "../../schemas/values/plain-text.ts";
+import { slugify } from "../../schemas/values/plain-text.ts";
 
-const newCampaign = ["campaignName", "campaignFrom", "campaignUntil"] as const;
+const newCampaignFields = ["campaignName", "campaignFrom", "campaignUntil"] as const;
 
-/** A field by which a campaign is chosen or named. */
-export type CampaignField = "campaign" | (typeof newCampaign)[number];
+/** Name of a form field used to choose or create a campaign. */
+export type CampaignField = "campaign" | (typeof newCampaignFields)[number];
 
-/** The fields as they were filled in; `campaign` is the id of a known one, or `new`. */
+/** Raw input of the campaign fields. `campaign` is the id of an existing campaign, or `new`. */
 export type CampaignForm = Readonly<Record<CampaignField, string>>;
 
-/** Takes the fields out of what was posted. */
-export const typedCampaign = (form: URLSearchParams): CampaignForm => ({
+/** Reads the campaign fields from a posted form, without validating them. */
+export const readCampaignForm = (form: URLSearchParams): CampaignForm => ({
   campaign: form.get("campaign") ?? "",
   campaignName: form.get("campaignName") ?? "",
   campaignFrom: form.get("campaignFrom") ?? "",
   campaignUntil: form.get("campaignUntil") ?? "",
 });
 
-/** The fields with a campaign chosen, or a new one still to be named. */
-export const campaignForm = (campaign = "new"): CampaignForm => ({
+/**
+ * Returns the campaign fields with the given campaign selected (by default a new one) and the rest
+ * empty.
+ */
+export const initialCampaignForm = (campaign = "new"): CampaignForm => ({
   campaign,
   campaignName: "",
   campaignFrom: "",
   campaignUntil: "",
 });
 
-/** A day as somebody typed it. */
-export const dayIn = (text: string): LocalDate | undefined => LocalDate.safeParse(text).data;
+/** Parses a `YYYY-MM-DD` date from form input. Returns undefined if it is invalid. */
+export const parseDateInput = (text: string): LocalDate | undefined =>
+  LocalDate.safeParse(text).data;
 
-/** The campaign that was chosen among the known ones, or the new one that was named. */
-export const campaignIn = (
-  typed: CampaignForm,
+/**
+ * Returns the existing campaign that the form selects, or the new one that it describes. Returns
+ * undefined if the input is invalid.
+ */
+export const resolveCampaign = (
+  formInput: CampaignForm,
   campaigns: readonly Campaign[],
 ): Campaign | undefined => {
-  if (typed.campaign !== "new") return campaigns.find(({ id }) => id === typed.campaign);
-  const name = Line.parse(typed.campaignName);
-  const [from, until] = [dayIn(typed.campaignFrom), dayIn(typed.campaignUntil)];
-  const id = slugOf(name);
-  if (id === "" || !from || !until || until < from || isTaken(typed, campaigns)) return undefined;
+  if (formInput.campaign !== "new") return campaigns.find(({ id }) => id === formInput.campaign);
+  const name = Line.parse(formInput.campaignName);
+  const [from, until] = [
+    parseDateInput(formInput.campaignFrom),
+    parseDateInput(formInput.campaignUntil),
+  ];
+  const id = slugify(name);
+  if (id === "" || !from || !until || until < from || isNameTaken(formInput, campaigns))
+    return undefined;
   return { id, name, from, until };
 };
 
-/** Whether a known campaign of other days has the name that was typed; the same form may come twice. */
-const isTaken = (typed: CampaignForm, campaigns: readonly Campaign[]): boolean => {
-  const id = slugOf(Line.parse(typed.campaignName));
-  const known = campaigns.find((one) => one.id === id);
+/**
+ * Returns whether an existing campaign has the entered name but different dates. Identical dates
+ * are allowed, because the form may be submitted twice.
+ */
+const isNameTaken = (formInput: CampaignForm, campaigns: readonly Campaign[]): boolean => {
+  const id = slugify(Line.parse(formInput.campaignName));
+  const existing = campaigns.find((campaign) => campaign.id === id);
   return (
-    known !== undefined &&
-    (known.from !== typed.campaignFrom || known.until !== typed.campaignUntil)
+    existing !== undefined &&
+    (existing.from !== formInput.campaignFrom || existing.until !== formInput.campaignUntil)
   );
 };
 
-/** The fields that keep a campaign from being known. */
-export const campaignErrors = (
-  typed: CampaignForm,
+/** Lists the fields at fault when `resolveCampaign` returned no campaign. */
+export const invalidCampaignFields = (
+  formInput: CampaignForm,
   campaigns: readonly Campaign[],
 ): readonly CampaignField[] => {
-  if (typed.campaign !== "new") return ["campaign"];
-  const until = dayIn(typed.campaignUntil);
-  const named = slugOf(Line.parse(typed.campaignName)) !== "" && !isTaken(typed, campaigns);
+  if (formInput.campaign !== "new") return ["campaign"];
+  const until = parseDateInput(formInput.campaignUntil);
+  const hasValidName =
+    slugify(Line.parse(formInput.campaignName)) !== "" && !isNameTaken(formInput, campaigns);
   return [
-    ...(named ? [] : (["campaignName"] as const)),
-    ...(dayIn(typed.campaignFrom) ? [] : (["campaignFrom"] as const)),
-    ...(until && until >= typed.campaignFrom ? [] : (["campaignUntil"] as const)),
+    ...(hasValidName ? [] : (["campaignName"] as const)),
+    ...(parseDateInput(formInput.campaignFrom) ? [] : (["campaignFrom"] as const)),
+    ...(until && until >= formInput.campaignFrom ? [] : (["campaignUntil"] as const)),
   ];
 };

@@ -1,34 +1,38 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Organisation } from "../../schemas/registry.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
-import { heirsOn } from "../../schemas/rules/successors.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
+import { successorsOn } from "../../schemas/rules/successors.rules.ts";
 
-/** The alliance that looks after what an organisation nominates today, and its province. */
-export const homeOf =
-  (world: Pick<World, "clock" | "registry">) =>
+/**
+ * Loads the alliance currently responsible for an organisation's nominations, and that alliance's
+ * province.
+ */
+export const findResponsibleAlliance =
+  (deps: Pick<Deps, "clock" | "registry">) =>
   async (owner: Organisation): Promise<Pick<Nomination, "allianceId" | "province"> | undefined> => {
-    const alliance = await allianceFor(world, owner);
+    const alliance = await findAlliance(deps, owner);
     return alliance && { allianceId: alliance.id, province: alliance.province };
   };
 
-const allianceFor = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+const findAlliance = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
   owner: Organisation,
 ): Promise<Pick<Organisation, "id" | "province"> | undefined> => {
   const { kind, province } = owner;
   if (kind === "provincial-alliance") return owner;
-  // A national unit has no province of its own; the Alliance itself looks after it.
+  // A national unit belongs to no provincial alliance; the national Alliance is responsible for it.
   if (kind === "unit" || kind === "national-alliance") return { id: nationalAllianceId, province };
-  const today = dayOf(clock.now());
-  const alliance = await registry.allianceOf(province, today);
+  const today = toLocalDate(clock.now());
+  const alliance = await registry.findAllianceByProvince(province, today);
   if (alliance) return alliance;
-  // Since last night the province may be part of another one, which its cooperatives do not know yet.
-  const alliances = await registry.alliances();
-  const heirs = heirsOn(alliances, today);
+  // The province may have just been merged into another, before its cooperatives' records were
+  // updated.
+  const alliances = await registry.listAlliances();
+  const successors = successorsOn(alliances, today);
   return alliances
-    .filter((one) => one.province === province)
-    .map((one) => heirs.get(one.id))
-    .find((heir) => heir !== undefined);
+    .filter((candidate) => candidate.province === province)
+    .map((candidate) => successors.get(candidate.id))
+    .find((successor) => successor !== undefined);
 };

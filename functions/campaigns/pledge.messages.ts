@@ -1,7 +1,7 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words of what a unit pledged, beside its nomination. */
-export const pledgeWords = catalogue({
+/** Messages for the pledge summary shown with a nomination. */
+export const pledgeMessages = defineMessages({
   vi: {
     title: "Giao ước thi đua đầu năm",
     target: "Chỉ tiêu",
@@ -19,11 +19,11 @@ export const pledgeWords = catalogue({
     target: "Target",
     pledged: "Pledged",
     reached: "Reached",
-    share: "Of the pledge",
+    share: "Share of target",
     percent: (percent: number) => `${percent}%`,
     signed: (name: string, position: string, day: string) =>
       `Signed by ${name}, ${position}, on ${day}.`,
     late: (reason: string, by: string) =>
-      `The unit registered after the last day, with the consent of ${by}. Reason: ${reason}`,
+      `The unit registered after the deadline, with the approval of ${by}. Reason: ${reason}`,
   },
 });

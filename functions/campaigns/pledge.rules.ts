@@ -1,10 +1,13 @@
-import { type AwardCode, awardOf } from "../../schemas/catalogue/awards.ts";
+import { type AwardCode, getAward } from "../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../schemas/pledge.ts";
 import type { Season } from "../../schemas/registry.ts";
 
-/** What a unit misses that has not registered for the year's campaign; it still can, was admitted late, or is too late. */
-export type NotPledged = {
+/**
+ * Reason that a unit cannot be nominated: it has not signed the year's pledge. `state` says whether
+ * registration is open, allowed late for this unit, or over.
+ */
+export type MissingPledgeObstacle = {
   readonly kind: "not-pledged";
   readonly year: CampaignYear;
   readonly unitId: string;
@@ -12,10 +15,10 @@ export type NotPledged = {
 };
 
 /**
- * Whether a unit can register for a campaign's year, or change what it registered, on a day: until the last one,
- * or once if it was admitted late.
+ * Returns whether a unit can register, or change its registration, on `today`: `open` through the
+ * deadline, `late` if it was admitted late and has not signed yet, otherwise `over`.
  */
-export const registration = (
+export const registrationState = (
   { until }: Pick<CampaignYear, "until">,
   pledge: Pick<Pledge, "late" | "signed"> | undefined,
   today: LocalDate,
@@ -25,14 +28,14 @@ export const registration = (
 };
 
 /**
- * The year for which a unit must have pledged to be nominated for an award of a season: where units could
- * register for its campaign, and only for what is given each year.
+ * Returns the campaign year whose pledge a unit must have signed to be nominated for an award.
+ * Undefined unless the season is annual, the award requires a pledge and registration was opened.
  */
-export const yearToPledge = (
+export const requiredPledgeYear = (
   years: readonly CampaignYear[],
   { kind, campaignId, year }: Pick<Season, "campaignId" | "kind" | "year">,
   award: AwardCode,
 ): CampaignYear | undefined =>
-  kind === "annual" && awardOf(award).pledged
-    ? years.find((one) => one.campaignId === campaignId && one.year === year)
+  kind === "annual" && getAward(award).pledged
+    ? years.find((candidate) => candidate.campaignId === campaignId && candidate.year === year)
     : undefined;

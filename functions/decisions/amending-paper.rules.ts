@@ -1,41 +1,56 @@
-import type { Amendment, Decision, LineChange } from "../../schemas/decision.ts";
-import type { Article, DecisionPaper, PaperAwardee } from "../../schemas/papers/paper.ts";
+import type { Amendment, Decision, AwardeeLineChange } from "../../schemas/decision.ts";
+import type { Article, DecisionDocument, PrintedAwardee } from "../../schemas/papers/paper.ts";
 import type { SeasonKind } from "../../schemas/registry.ts";
-import { counted, granted, honoured } from "../nominations/letter/grant.rules.ts";
-import { citedInFull, decisionSubject } from "./decision-names.rules.ts";
+import {
+  formatAwardeeCount,
+  formatGrantPhrase,
+  formatAwardeeKinds,
+} from "../nominations/letter/grant.rules.ts";
+import { formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
 
-type Parts = Pick<DecisionPaper, "subject" | "bases" | "articles" | "appendix">;
+type AmendmentText = Pick<DecisionDocument, "subject" | "bases" | "articles" | "appendix">;
 
-/** What is needed besides the record: the grounds of any decision of the day, and what still fits inline. */
-type Around = {
+/**
+ * Inputs that are not in the decision record, such as the standard legal bases and layout limits.
+ */
+type AmendmentTextContext = {
   readonly season: SeasonKind;
   readonly bases: readonly string[];
   readonly decidedBy: string;
-  /** What stands over the names of a list. */
+  /** Heading of the name column in the appendix. */
   readonly nameColumn: string;
-  readonly mostInline: number;
+  readonly maxInlineAwardees: number;
 };
 
-/** The text of a decision that corrects, changes or revokes another: what it rests on, what it does. */
-export const amendingParts = (decision: Decision, amends: Amendment, around: Around): Parts => {
-  const { season, decidedBy, nameColumn, mostInline } = around;
+/**
+ * Builds the subject, legal bases, articles and appendix of a decision that corrects, changes or
+ * revokes another.
+ */
+export const buildAmendmentText = (
+  decision: Decision,
+  amends: Amendment,
+  context: AmendmentTextContext,
+): AmendmentText => {
+  const { season, decidedBy, nameColumn, maxInlineAwardees } = context;
   const { act, lines } = amends;
-  const listed = act === "revoke" && lines.length > mostInline;
+  const usesAppendix = act === "revoke" && lines.length > maxInlineAwardees;
   return {
     subject: decisionSubject(decision, season),
-    bases: basesOf(decision, amends, around.bases),
+    bases: buildLegalBases(decision, amends, context.bases),
     articles: [
-      act === "revoke" ? revocation(decision, amends, season, listed) : changesOf(decision, amends),
-      { paragraphs: consequences(decision, amends) },
+      act === "revoke"
+        ? buildRevocationArticle(decision, amends, season, usesAppendix)
+        : buildChangesArticle(decision, amends),
+      { paragraphs: buildEffectParagraphs(decision, amends) },
       {
         paragraphs: [
-          `Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và các ${honoured(decision.awardees)} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
+          `Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và các ${formatAwardeeKinds(decision.awardees)} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
         ],
       },
     ],
-    ...(listed && {
+    ...(usesAppendix && {
       appendix: {
-        title: `Danh sách ${honoured(decision.awardees)} bị hủy bỏ khen thưởng`,
+        title: `Danh sách ${formatAwardeeKinds(decision.awardees)} bị hủy bỏ khen thưởng`,
         decidedBy,
         columns: { name: nameColumn },
         rows: [...lines],
@@ -44,75 +59,85 @@ export const amendingParts = (decision: Decision, amends: Amendment, around: Aro
   };
 };
 
-/** The provision and the decision itself come after the law; who asked, before who proposes. */
-const basesOf = (decision: Decision, amends: Amendment, bases: readonly string[]): string[] => [
+/**
+ * Inserts the provision, the original decision and the requester after the laws and before the
+ * proposer, who comes last.
+ */
+const buildLegalBases = (
+  decision: Decision,
+  amends: Amendment,
+  bases: readonly string[],
+): string[] => [
   ...bases.slice(0, -1),
-  `Căn cứ ${unprefixed(amends.basis)}`,
-  `Căn cứ ${citedInFull(amends, decision)} ${withSmallStart(amends.subject)}`,
-  `Xét đề nghị của ${unended(amends.askedBy)}`,
+  `Căn cứ ${stripBasisPrefix(amends.basis)}`,
+  `Căn cứ ${formatFullCitation(amends, decision)} ${lowerFirst(amends.subject)}`,
+  `Xét đề nghị của ${trimEndPunctuation(amends.askedBy)}`,
   ...bases.slice(-1),
 ];
 
-const changesOf = (decision: Decision, { act, changes, ...amends }: Amendment): Article => {
-  const cited = citedInFull(amends, decision);
+const buildChangesArticle = (
+  decision: Decision,
+  { act, changes, ...amends }: Amendment,
+): Article => {
+  const cited = formatFullCitation(amends, decision);
   const verb = act === "correct" ? "Đính chính" : "Sửa đổi, bổ sung";
   return {
     paragraphs: [
-      `${verb} nội dung ghi tại ${cited} ${withSmallStart(amends.subject)} như sau:`,
-      ...changes.map((change, index) => `${index + 1}. ${changeInWords(decision, change, act)}`),
+      `${verb} nội dung ghi tại ${cited} ${lowerFirst(amends.subject)} như sau:`,
+      ...changes.map((change, index) => `${index + 1}. ${formatChange(decision, change, act)}`),
     ],
   };
 };
 
-const parts = { name: "Tên", kind: "Chức vụ", place: "Đơn vị, địa phương" } as const;
+const partLabels = { name: "Tên", kind: "Chức vụ", place: "Đơn vị, địa phương" } as const;
 
-const changeInWords = (
+const formatChange = (
   { awardees }: Decision,
-  { nominationId, part, from, to }: LineChange,
+  { nominationId, part, from, to }: AwardeeLineChange,
   act: Amendment["act"],
 ): string => {
   const nominee = awardees.find((awardee) => awardee.nominationId === nominationId)?.nominee;
   const kind = nominee?.kind === "individual" ? "cá nhân" : "tập thể";
-  const what = `${parts[part]} của ${kind}`;
-  const whose = part === "name" ? what : `${what} “${nominee?.name ?? ""}”`;
-  if (from === "") return `${whose}: chưa ghi; nay bổ sung là “${to}”.`;
+  const partLabel = `${partLabels[part]} của ${kind}`;
+  const label = part === "name" ? partLabel : `${partLabel} “${nominee?.name ?? ""}”`;
+  if (from === "") return `${label}: chưa ghi; nay bổ sung là “${to}”.`;
   return act === "correct"
-    ? `${whose}: đã ghi là “${from}”; nay đính chính là “${to}”.`
-    : `${whose}: “${from}” được sửa đổi thành “${to}”.`;
+    ? `${label}: đã ghi là “${from}”; nay đính chính là “${to}”.`
+    : `${label}: “${from}” được sửa đổi thành “${to}”.`;
 };
 
-const revocation = (
+const buildRevocationArticle = (
   decision: Decision,
   { whole, lines, ...amends }: Amendment,
   season: SeasonKind,
-  listed: boolean,
+  usesAppendix: boolean,
 ): Article => {
-  const cited = citedInFull(amends, decision);
-  const what = whole
-    ? `Hủy bỏ ${cited} ${withSmallStart(amends.subject)}`
-    : `Hủy bỏ việc ${granted(decision, season)} tại ${cited} đối với ${counted(decision.awardees)}`;
-  return listed
-    ? { paragraphs: [`${what} (có danh sách kèm theo).`] }
-    : { paragraphs: [`${what}, gồm:`], awardees: lines.map(bare) };
+  const cited = formatFullCitation(amends, decision);
+  const clause = whole
+    ? `Hủy bỏ ${cited} ${lowerFirst(amends.subject)}`
+    : `Hủy bỏ việc ${formatGrantPhrase(decision, season)} tại ${cited} đối với ${formatAwardeeCount(decision.awardees)}`;
+  return usesAppendix
+    ? { paragraphs: [`${clause} (có danh sách kèm theo).`] }
+    : { paragraphs: [`${clause}, gồm:`], awardees: lines.map(withoutNote) };
 };
 
-const bare = ({ name, kind, place }: PaperAwardee): PaperAwardee => ({
+const withoutNote = ({ name, kind, place }: PrintedAwardee): PrintedAwardee => ({
   name,
   ...(kind !== undefined && { kind }),
   ...(place !== undefined && { place }),
 });
 
-const consequences = (decision: Decision, amends: Amendment): string[] => {
+const buildEffectParagraphs = (decision: Decision, amends: Amendment): string[] => {
   const { act, whole, reason } = amends;
-  const why = `Lý do: ${unended(reason)}.`;
-  const from = "Quyết định này có hiệu lực kể từ ngày ký.";
-  const rest = `Các nội dung khác của ${citedInFull(amends, decision)} không thay đổi. ${from}`;
-  if (act !== "revoke") return [why, rest];
-  const back = `Thu hồi hiện vật khen thưởng và tiền thưởng đã trao cho các ${honoured(decision.awardees)} nêu tại Điều 1; Ban Tổ chức cán bộ chủ trì, phối hợp với các đơn vị có liên quan thực hiện.`;
-  return [why, back, whole ? from : rest];
+  const reasonClause = `Lý do: ${trimEndPunctuation(reason)}.`;
+  const effectiveClause = "Quyết định này có hiệu lực kể từ ngày ký.";
+  const unchangedClause = `Các nội dung khác của ${formatFullCitation(amends, decision)} không thay đổi. ${effectiveClause}`;
+  if (act !== "revoke") return [reasonClause, unchangedClause];
+  const recoveryClause = `Thu hồi hiện vật khen thưởng và tiền thưởng đã trao cho các ${formatAwardeeKinds(decision.awardees)} nêu tại Điều 1; Ban Tổ chức cán bộ chủ trì, phối hợp với các đơn vị có liên quan thực hiện.`;
+  return [reasonClause, recoveryClause, whole ? effectiveClause : unchangedClause];
 };
 
-const withSmallStart = (text: string): string =>
-  text.charAt(0).toLocaleLowerCase("vi") + text.slice(1);
-const unended = (text: string): string => text.replace(/[\s.;,]+$/u, "");
-const unprefixed = (text: string): string => unended(text).replace(/^căn cứ\s+/iu, "");
+const lowerFirst = (text: string): string => text.charAt(0).toLocaleLowerCase("vi") + text.slice(1);
+const trimEndPunctuation = (text: string): string => text.replace(/[\s.;,]+$/u, "");
+const stripBasisPrefix = (text: string): string =>
+  trimEndPunctuation(text).replace(/^căn cứ\s+/iu, "");

@@ -1,44 +1,51 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../schemas/decision.ts";
-import { linkPlace, type Mail } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import { after, dayOf } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
+import { addSeconds, toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
-import { signAsked } from "./decision.mails.ts";
-import { nobodyMaySign } from "./own-awardees.mails.ts";
-import { ownAwardees } from "./own-awardees.ts";
+import { signatureRequestEmail } from "./decision.mails.ts";
+import { noEligibleSignerEmail } from "./own-awardees.mails.ts";
+import { findConflictingAwardees } from "./own-awardees.ts";
 
 /** The seat that signs every decision of the Alliance. */
 export const signingSeat: Seat = { role: "chairman", organisationId: nationalAllianceId };
 
-/** Links outlive the due date: a signature that comes late is better than none. */
+/**
+ * How long a signing link stays valid after the due date, so that a late signature is still
+ * possible.
+ */
 const graceSeconds = 60 * 86_400;
 
 /**
- * Asks whoever holds the chairman's seat today, with a link: one mail for each due date, so that a
- * repeat asks nobody twice, and a prolonged or inherited decision is asked for anew. So is one of which
- * somebody reminds by hand; `reminder` tells one such asking from the next. Nobody is asked to honour the
- * own organisation; where nobody else signs, the desk learns of it.
+ * Builds the emails that send a signing link to the current holders of the chairman's seat. Email
+ * ids include the due date and recipient, so a retry sends no duplicate, while a new due date or a
+ * new holder gets a new email. `reminder` makes the id of a manual reminder unique. Holders with a
+ * conflict of interest are skipped; if that leaves no signer, the emails go to the desk instead.
  */
-export const askingSigner =
-  (world: Pick<World, "clock" | "nominations" | "publicUrl" | "registry">) =>
-  async (decision: Decision, again: boolean, reminder?: string): Promise<Mail[]> => {
-    const { registry, clock, publicUrl } = world;
+export const buildSignatureRequestEmails =
+  (deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">) =>
+  async (decision: Decision, isReminder: boolean, reminder?: string): Promise<Mail[]> => {
+    const { registry, clock, publicUrl } = deps;
     const due = decision.due ?? decision.openedAt;
-    const occasion = [dayOf(due), reminder].filter((part) => part !== undefined).join("-");
-    const found = await registry.season(decision.seasonId);
-    const season = { name: found?.name ?? decision.seasonId };
-    const { may, own } = await signersOf(world)(decision);
-    if (own.length > 0) {
+    const occasion = [toLocalDate(due), reminder].filter((part) => part !== undefined).join("-");
+    const storedSeason = await registry.findSeason(decision.seasonId);
+    const season = { name: storedSeason?.name ?? decision.seasonId };
+    const { eligible, conflictingNames } = await loadEligibleSigners(deps)(decision);
+    if (conflictingNames.length > 0) {
       const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-      const desk = await registry.holdersOf(seat, dayOf(clock.now()));
+      const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
       return desk.map(({ person: to }) =>
-        nobodyMaySign({ decision, season, to }, publicUrl, own, occasion),
+        noEligibleSignerEmail({ decision, season, to }, publicUrl, conflictingNames, occasion),
       );
     }
-    return may.map(({ person: to }) => ({
-      ...signAsked({ decision, season, to }, `${publicUrl}/sign/${linkPlace}`, { occasion, again }),
+    return eligible.map(({ person: to }) => ({
+      ...signatureRequestEmail(
+        { decision, season, to },
+        `${publicUrl}/sign/${linkTokenPlaceholder}`,
+        { occasion, again: isReminder },
+      ),
       link: {
         ...signingSeat,
         purpose: "sign",
@@ -46,22 +53,28 @@ export const askingSigner =
         occasion: 1,
         personId: to.id,
         email: to.email,
-        expires: after(due, graceSeconds),
+        expires: addSeconds(due, graceSeconds),
       },
     }));
   };
 
-/** Who may sign a decision today; where nobody may, the names on its list that forbid it. */
-export const signersOf =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
+/**
+ * Loads the seat holders who may sign a decision today. If all have a conflict of interest, also
+ * returns the names of the awardees who cause it.
+ */
+export const loadEligibleSigners =
+  (deps: Pick<Deps, "clock" | "nominations" | "registry">) =>
   async (
     decision: Decision,
-  ): Promise<{ readonly may: readonly SeatHolder[]; readonly own: readonly string[] }> => {
-    const holders = await world.registry.holdersOf(signingSeat, dayOf(world.clock.now()));
-    const own = await Promise.all(
-      holders.map(({ person }) => ownAwardees(world)(decision, person)),
+  ): Promise<{
+    readonly eligible: readonly SeatHolder[];
+    readonly conflictingNames: readonly string[];
+  }> => {
+    const holders = await deps.registry.listSeatHolders(signingSeat, toLocalDate(deps.clock.now()));
+    const conflictsByHolder = await Promise.all(
+      holders.map(({ person }) => findConflictingAwardees(deps)(decision, person)),
     );
-    const may = holders.filter((_, at) => own[at]?.length === 0);
-    const names = own.flat().map(({ nominee }) => nominee.name);
-    return { may, own: may.length > 0 ? [] : [...new Set(names)] };
+    const eligible = holders.filter((_, index) => conflictsByHolder[index]?.length === 0);
+    const names = conflictsByHolder.flat().map(({ nominee }) => nominee.name);
+    return { eligible, conflictingNames: eligible.length > 0 ? [] : [...new Set(names)] };
   };

@@ -1,68 +1,79 @@
-import type { Amended, Awardee, Decision } from "../../schemas/decision.ts";
-import type { PaperAwardee } from "../../schemas/papers/paper.ts";
+import type { AmendmentSummary, Awardee, Decision } from "../../schemas/decision.ts";
+import type { PrintedAwardee } from "../../schemas/papers/paper.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Organisation } from "../../schemas/registry.ts";
 
-/** An awardee's line as it reads today, and the decision that took the award back, if one did. */
-export type CurrentLine = {
+/**
+ * An awardee's line with all amendments applied, and the id of the decision that revoked the award,
+ * if any.
+ */
+export type CurrentAwardeeLine = {
   readonly nominationId: Id;
-  readonly line: PaperAwardee;
+  readonly line: PrintedAwardee;
   readonly revokedBy: Id | undefined;
 };
 
-/** The list of a decision as it reads after everything that amended it, in its own order. */
-export const currentLines = (
+/** Returns a decision's awardee lines in their original order, with all amendments applied. */
+export const currentAwardeeLines = (
   { awardees, amends, amendedBy = [] }: Pick<Decision, "awardees" | "amends" | "amendedBy">,
   organisations: readonly Pick<Organisation, "id" | "place">[],
-): CurrentLine[] => {
-  const printed = amends?.lines ?? awardeeLines(awardees, organisations);
+): CurrentAwardeeLine[] => {
+  const printed = amends?.lines ?? formatAwardeeLines(awardees, organisations);
   const ids = awardees.map(({ nominationId }) => nominationId);
-  return amendedLines(ids, printed, amendedBy);
+  return applyAmendmentsToLines(ids, printed, amendedBy);
 };
 
-/** Printed lines, and whose they are, as they read after everything that amended them. */
-export const amendedLines = (
+/**
+ * Applies amendments to a decision's printed lines. `ids` holds the nomination id of each line, in
+ * the same order.
+ */
+export const applyAmendmentsToLines = (
   ids: readonly Id[],
-  printed: readonly PaperAwardee[],
-  amendedBy: readonly Amended[],
-): CurrentLine[] =>
+  printed: readonly PrintedAwardee[],
+  amendedBy: readonly AmendmentSummary[],
+): CurrentAwardeeLine[] =>
   ids.flatMap((nominationId, index) => {
     const line = printed[index];
     if (!line) return [];
-    const own = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
+    const amendments = amendedBy.filter(({ nominationIds }) =>
+      nominationIds.includes(nominationId),
+    );
     return {
       nominationId,
-      line: own
+      line: amendments
         .flatMap(({ changes }) => changes)
         .filter((change) => change.nominationId === nominationId)
-        .reduce((now, { part, to }) => ({ ...now, [part]: to }), line),
-      revokedBy: own.find(({ act }) => act === "revoke")?.by,
+        .reduce((amended, { part, to }) => ({ ...amended, [part]: to }), line),
+      revokedBy: amendments.find(({ act }) => act === "revoke")?.by,
     };
   });
 
-/** Awardees as the lines of a paper: a place is left out where the name says it already. */
-export const awardeeLines = (
+/**
+ * Formats awardees as lines of a decision document. The place is omitted if the name already
+ * contains the province.
+ */
+export const formatAwardeeLines = (
   awardees: readonly Awardee[],
   organisations: readonly Pick<Organisation, "id" | "place">[],
-): PaperAwardee[] =>
+): PrintedAwardee[] =>
   awardees.map((awardee) =>
-    lineOf(
+    formatAwardeeLine(
       awardee,
       organisations.find(({ id }) => id === awardee.nominee.organisationId),
     ),
   );
 
-const lineOf = (
+const formatAwardeeLine = (
   { nominee, organisationName, province }: Awardee,
   organisation: Pick<Organisation, "place"> | undefined,
-): PaperAwardee => {
-  const where = organisation?.place ?? provinceInWords(province);
+): PrintedAwardee => {
+  const location = organisation?.place ?? formatProvince(province);
   const parts =
     nominee.kind === "individual"
-      ? [organisationName, ...(says(organisationName, province) ? [] : [where])]
-      : says(nominee.name, province)
+      ? [organisationName, ...(includesIgnoreCase(organisationName, province) ? [] : [location])]
+      : includesIgnoreCase(nominee.name, province)
         ? []
-        : [where];
+        : [location];
   return {
     name: nominee.name,
     ...(nominee.kind === "individual" && nominee.position && { kind: nominee.position }),
@@ -70,11 +81,11 @@ const lineOf = (
   };
 };
 
-/** Under the central government; every other province is a `tỉnh`. */
-const cities = ["Hà Nội", "Hồ Chí Minh", "Hải Phòng", "Đà Nẵng", "Cần Thơ", "Huế"];
+/** Centrally governed cities (`thành phố`). Every other province is a `tỉnh`. */
+const centralCities = ["Hà Nội", "Hồ Chí Minh", "Hải Phòng", "Đà Nẵng", "Cần Thơ", "Huế"];
 
-const provinceInWords = (province: string): string =>
-  `${cities.includes(province) ? "thành phố" : "tỉnh"} ${province}`;
+const formatProvince = (province: string): string =>
+  `${centralCities.includes(province) ? "thành phố" : "tỉnh"} ${province}`;
 
-const says = (text: string, part: string): boolean =>
+const includesIgnoreCase = (text: string, part: string): boolean =>
   text.toLocaleLowerCase("vi").includes(part.toLocaleLowerCase("vi"));

@@ -1,47 +1,53 @@
-import type { Decision, IssuedPaper } from "../../schemas/decision.ts";
-import type { PaperMode } from "../../schemas/papers/paper.ts";
+import type { Decision, IssuedDocument } from "../../schemas/decision.ts";
+import type { DocumentMode } from "../../schemas/papers/paper.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { CouncilResult } from "../nominations/letter/bases.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { decisionPaper } from "./decision-paper.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { buildDecisionDocument } from "./decision-paper.rules.ts";
 import type { Signer } from "./signer.rules.ts";
 
-/** Who signs, the day whose regulations are cited, and whether it is still a draft. */
-type Composition = {
+/**
+ * The signer, the day that determines which regulations are cited, and whether the document is a
+ * draft.
+ */
+type ComposeOptions = {
   readonly signer: Signer;
   readonly day: LocalDate;
-  readonly mode: PaperMode;
+  readonly mode: DocumentMode;
 };
 
-/** The text of a decision, from its record and what the record names. */
+/**
+ * Loads a decision's season, organisations and council result, and builds the decision document
+ * from them.
+ */
 export const composeDecision =
-  ({ registry, sessions, publicUrl }: Pick<World, "publicUrl" | "registry" | "sessions">) =>
-  async (decision: Decision, composition: Composition): Promise<IssuedPaper> => {
-    const season = await registry.season(decision.seasonId);
+  ({ registry, sessions, publicUrl }: Pick<Deps, "publicUrl" | "registry" | "sessions">) =>
+  async (decision: Decision, options: ComposeOptions): Promise<IssuedDocument> => {
+    const season = await registry.findSeason(decision.seasonId);
     if (!season) throw new NotFound(decision.seasonId);
     const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
-    return decisionPaper({
-      ...composition,
+    return buildDecisionDocument({
+      ...options,
       decision,
       season,
       publicUrl,
-      organisations: await registry.organisations(ids),
-      council: await councilOf(sessions, decision),
+      organisations: await registry.findOrganisations(ids),
+      council: await loadCouncilResult(sessions, decision),
     });
   };
 
-const councilOf = async (
-  sessions: World["sessions"],
+const loadCouncilResult = async (
+  sessions: Deps["sessions"],
   { sessionId, award }: Decision,
 ): Promise<CouncilResult | undefined> => {
   const session = sessionId === undefined ? undefined : await sessions.find(sessionId);
-  const counted = session?.results.at(-1);
-  return session && counted
+  const latestResult = session?.results.at(-1);
+  return session && latestResult
     ? {
         bodyName: session.bodyName,
-        day: dayOf(counted.countedAt),
+        day: toLocalDate(latestResult.countedAt),
         regulations: (session.regulations ?? []).filter(({ awards }) => awards.includes(award)),
       }
     : undefined;

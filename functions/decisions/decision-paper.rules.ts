@@ -1,75 +1,75 @@
-import { awardOf } from "../../schemas/catalogue/awards.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../schemas/catalogue/signing-forms.ts";
-import type { Decision, IssuedPaper } from "../../schemas/decision.ts";
+import type { Decision, IssuedDocument } from "../../schemas/decision.ts";
 import type {
   Article,
-  DecisionPaper,
-  PaperAwardee,
-  PaperMode,
+  DecisionDocument,
+  PrintedAwardee,
+  DocumentMode,
 } from "../../schemas/papers/paper.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "../../schemas/registry.ts";
 import {
-  counted,
-  granted,
-  honoured,
-  merits,
-  subjectOf,
+  formatAwardeeCount,
+  formatGrantPhrase,
+  formatAwardeeKinds,
+  formatMerits,
+  formatGrantSubject,
 } from "../nominations/letter/grant.rules.ts";
-import { basesFor, type CouncilResult } from "../nominations/letter/bases.rules.ts";
+import { decisionLegalBases, type CouncilResult } from "../nominations/letter/bases.rules.ts";
 import { decisionCode, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
-import { amendingParts } from "./amending-paper.rules.ts";
-import { awardeeLines } from "./awardee-lines.rules.ts";
-import { signedRecord } from "./signed-record.rules.ts";
+import { buildAmendmentText } from "./amending-paper.rules.ts";
+import { formatAwardeeLines } from "./awardee-lines.rules.ts";
+import { buildSignedRecord } from "./signed-record.rules.ts";
 import { signatureBlock, type Signer } from "./signer.rules.ts";
 
-/** Everything that the text of a decision follows from. */
+/** The data from which a decision document is built. */
 export type DecisionFacts = {
   readonly decision: Decision;
   readonly season: { readonly kind: SeasonKind };
-  /** Organisations of the awardees, for their places. */
+  /** The awardees' organisations, which supply their locations. */
   readonly organisations: readonly Organisation[];
   readonly council: CouncilResult | undefined;
-  /** Who signs, or is asked to. */
+  /** The signer, or the intended signer of a draft. */
   readonly signer: Signer;
-  /** The day whose regulations are cited: of the signature, or today for a draft. */
+  /** The day that determines which regulations are cited: the signing day, or today for a draft. */
   readonly day: LocalDate;
-  readonly mode: PaperMode;
+  readonly mode: DocumentMode;
   readonly publicUrl: string;
 };
 
-/** More than these stand in an appendix of their own. */
-const mostInline = 6;
+/** Longer lists of awardees go into an appendix. */
+const maxInlineAwardees = 6;
 
 /**
- * The decision as a paper. A draft has neither number, date nor anything to check it by. One that
- * amends another shares all of it but its own words.
+ * Builds the content of a decision document. A draft has no number, date or verification data. An
+ * amending decision has its own subject, legal bases, articles and appendix, and shares the rest.
  */
-export const decisionPaper = (facts: DecisionFacts): IssuedPaper => {
+export const buildDecisionDocument = (facts: DecisionFacts): IssuedDocument => {
   const { decision, season, day, mode } = facts;
   const { amends } = decision;
-  const printed = amends?.lines ?? awardeeLines(decision.awardees, facts.organisations);
-  const record = mode === "draft" ? undefined : signedRecord(decision, printed);
-  const { appendix, ...text } = grantingPaper(facts);
-  const paper = { ...text, ...(record && { record }) };
-  if (!amends) return { ...paper, ...(appendix && { appendix }) };
-  const { decidedBy } = signingBodies[awardOf(decision.award).signedFor];
-  const around = {
+  const printed = amends?.lines ?? formatAwardeeLines(decision.awardees, facts.organisations);
+  const record = mode === "draft" ? undefined : buildSignedRecord(decision, printed);
+  const { appendix, ...text } = buildGrantingDocument(facts);
+  const base = { ...text, ...(record && { record }) };
+  if (!amends) return { ...base, ...(appendix && { appendix }) };
+  const { decidedBy } = signingBodies[getAward(decision.award).signedFor];
+  const context = {
     season: season.kind,
-    bases: basesFor(day, undefined),
+    bases: decisionLegalBases(day, undefined),
     decidedBy,
-    mostInline,
-    nameColumn: nameColumn(decision),
+    maxInlineAwardees,
+    nameColumn: nameColumnHeading(decision),
   };
-  return { ...paper, ...amendingParts(decision, amends, around) };
+  return { ...base, ...buildAmendmentText(decision, amends, context) };
 };
 
-const grantingPaper = (facts: DecisionFacts): DecisionPaper => {
+const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
   const { decision, season, council, signer, day, mode, publicUrl } = facts;
-  const { authority, decidedBy } = signingBodies[awardOf(decision.award).signedFor];
+  const { authority, decidedBy } = signingBodies[getAward(decision.award).signedFor];
   const { number, date, tallyDigest, chainHead } = decision;
-  const rows = awardeeLines(decision.awardees, facts.organisations);
-  const grant = granted(decision, season.kind);
+  const rows = formatAwardeeLines(decision.awardees, facts.organisations);
+  const grant = formatGrantPhrase(decision, season.kind);
 
   return {
     mode,
@@ -87,11 +87,11 @@ const grantingPaper = (facts: DecisionFacts): DecisionPaper => {
           },
         }
       : { number: null, date: null }),
-    subject: subjectOf(decision, season.kind),
+    subject: formatGrantSubject(decision, season.kind),
     authority,
-    bases: basesFor(day, council),
+    bases: decisionLegalBases(day, council),
     articles: [
-      firstArticle(facts, grant, rows),
+      buildFirstArticle(facts, grant, rows),
       {
         paragraphs: [
           "Quyết định này có hiệu lực kể từ ngày ký. Tiền thưởng kèm theo được trích từ Quỹ Thi đua, khen thưởng của Liên minh Hợp tác xã Việt Nam.",
@@ -99,45 +99,47 @@ const grantingPaper = (facts: DecisionFacts): DecisionPaper => {
       },
       {
         paragraphs: [
-          `Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và các ${honoured(decision.awardees)} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
+          `Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và các ${formatAwardeeKinds(decision.awardees)} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
         ],
       },
     ],
     recipients: ["Như Điều 3", "Thường trực Liên minh HTXVN", "Lưu: VT, TCCB"],
     signature: signatureBlock(decision.award, signer),
-    ...(rows.length > mostInline && {
+    ...(rows.length > maxInlineAwardees && {
       appendix: {
-        title: `Danh sách ${honoured(decision.awardees)} được ${grant}`,
+        title: `Danh sách ${formatAwardeeKinds(decision.awardees)} được ${grant}`,
         decidedBy,
-        columns: { name: nameColumn(decision) },
+        columns: { name: nameColumnHeading(decision) },
         rows,
       },
     }),
   };
 };
 
-const capital = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
+const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
 
-/** Whom the first article honours: the only one by name, others by their count. */
-const firstArticle = (
+/**
+ * Builds Article 1. A single awardee is named in the sentence; several are counted and then listed.
+ */
+const buildFirstArticle = (
   { decision, season }: DecisionFacts,
   grant: string,
-  rows: readonly PaperAwardee[],
+  rows: readonly PrintedAwardee[],
 ): Article => {
-  const why = merits(decision, season.kind);
+  const meritText = formatMerits(decision, season.kind);
   const [only] = rows;
   if (only && rows.length === 1) {
     const { name, kind, place } = only;
-    const who = [name, kind, place].filter((part) => part !== undefined).join(", ");
-    return { paragraphs: [`${capital(grant)} cho ${who}, ${why}.`] };
+    const awardeeText = [name, kind, place].filter((part) => part !== undefined).join(", ");
+    return { paragraphs: [`${upperFirst(grant)} cho ${awardeeText}, ${meritText}.`] };
   }
-  const act = `${capital(grant)} cho ${counted(decision.awardees)} ${why}`;
-  return rows.length <= mostInline
+  const act = `${upperFirst(grant)} cho ${formatAwardeeCount(decision.awardees)} ${meritText}`;
+  return rows.length <= maxInlineAwardees
     ? { paragraphs: [`${act}, gồm:`], awardees: [...rows] }
     : { paragraphs: [`${act} (có danh sách kèm theo).`] };
 };
 
-const nameColumn = ({ awardees }: Decision): string => {
+const nameColumnHeading = ({ awardees }: Decision): string => {
   const kinds = new Set(awardees.map(({ nominee }) => nominee.kind));
   if (kinds.size > 1) return "Tên tập thể, họ và tên cá nhân";
   return kinds.has("individual") ? "Họ và tên" : "Tên tập thể";

@@ -1,18 +1,18 @@
-import type { DecisionPaper, PaperAwardee } from "../../schemas/papers/paper.ts";
-import { paperWords } from "../platform/messages/paper.messages.ts";
+import type { DecisionDocument, PrintedAwardee } from "../../schemas/papers/paper.ts";
+import { decisionDocumentText } from "../platform/messages/paper.messages.ts";
 
-/** The words of a decision from top to bottom, as they will stand on paper; always Vietnamese. */
-export const DecisionText = ({ paper }: { readonly paper: DecisionPaper }) => (
+/** Renders the full text of a decision document as HTML, always in Vietnamese. */
+export const DecisionText = ({ paper }: { readonly paper: DecisionDocument }) => (
   <div class="paper" lang="vi">
     <p>
       <strong>{paper.issuer.join(" ")}</strong>
       <br />
-      {paperWords.number(paper.code)}
+      {decisionDocumentText.number(paper.code)}
       <br />
-      <em>{paperWords.placeAndDate(paper.place)}</em>
+      <em>{decisionDocumentText.placeAndDate(paper.place)}</em>
     </p>
     <p class="centred">
-      <strong>{paperWords.decision}</strong>
+      <strong>{decisionDocumentText.decision}</strong>
       <br />
       <strong>{paper.subject}</strong>
     </p>
@@ -25,20 +25,20 @@ export const DecisionText = ({ paper }: { readonly paper: DecisionPaper }) => (
       </p>
     ))}
     <p class="centred">
-      <strong>{paperWords.decides}</strong>
+      <strong>{decisionDocumentText.decides}</strong>
     </p>
     {paper.articles.map(({ paragraphs, awardees }, index) => (
       <>
-        {paragraphs.map((text, at) => (
+        {paragraphs.map((text, paragraphIndex) => (
           <p>
-            {at === 0 && <strong>{paperWords.article(index + 1)}</strong>}
+            {paragraphIndex === 0 && <strong>{decisionDocumentText.article(index + 1)}</strong>}
             {text}
           </p>
         ))}
         {awardees && (
           <ol>
             {awardees.map((awardee) => (
-              <li>{lineOf(awardee)}</li>
+              <li>{renderAwardee(awardee)}</li>
             ))}
           </ol>
         )}
@@ -57,17 +57,17 @@ export const DecisionText = ({ paper }: { readonly paper: DecisionPaper }) => (
       <strong>{paper.signature.title}</strong>
       <strong>{paper.signature.name}</strong>
     </p>
-    <p class="hint">{paperWords.recipients(paper.recipients)}</p>
+    <p class="hint">{decisionDocumentText.recipients(paper.recipients)}</p>
     {paper.appendix && (
       <>
         <p class="centred">
-          <strong>{paperWords.appendix}</strong>
+          <strong>{decisionDocumentText.appendix}</strong>
           <br />
           <strong>{paper.appendix.title}</strong>
         </p>
         <ol>
           {paper.appendix.rows.map((awardee) => (
-            <li>{lineOf(awardee)}</li>
+            <li>{renderAwardee(awardee)}</li>
           ))}
         </ol>
       </>
@@ -75,7 +75,7 @@ export const DecisionText = ({ paper }: { readonly paper: DecisionPaper }) => (
   </div>
 );
 
-const lineOf = ({ name, kind, place, note }: PaperAwardee) => (
+const renderAwardee = ({ name, kind, place, note }: PrintedAwardee) => (
   <>
     <strong>{name}</strong>
     {[kind, place, note].flatMap((part) => (part === undefined ? [] : [`, ${part}`])).join("")}

@@ -1,18 +1,22 @@
-import { awardOf } from "../../schemas/catalogue/awards.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
 import type { Amendment, Decision } from "../../schemas/decision.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
-import { type Block, letter } from "../platform/mails/letter.ts";
-import { dayOf, longDate, shortDate } from "../../schemas/values/dates.ts";
-import { counted } from "../nominations/letter/grant.rules.ts";
-import type { NominationMailFacts } from "../nominations/nomination.mails.ts";
-import { decisionNumber, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
-import { citedShort } from "../../schemas/rules/decision-citation.rules.ts";
-import { nameOfDecision } from "./decision-names.rules.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/letter.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { formatAwardeeCount } from "../nominations/letter/grant.rules.ts";
+import type { NominationMailContext } from "../nominations/nomination.mails.ts";
+import {
+  formatDecisionNumber,
+  verifyPath,
+  yearOf,
+} from "../../schemas/rules/decision-number.rules.ts";
+import { formatShortCitation } from "../../schemas/rules/decision-citation.rules.ts";
+import { decisionLabel } from "./decision-names.rules.ts";
 import type { NumberedDecision } from "../../schemas/rules/issued-award.rules.ts";
 
-/** Mails go out in Vietnamese: most readers have chosen no language. */
-const words = {
+/** Emails are in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
   award: "Hình thức khen thưởng",
   season: "Đợt xét",
@@ -38,22 +42,22 @@ const words = {
   },
   decided: {
     subject: (number: string, award: string) => `Đã ban hành Quyết định số ${number}: ${award}`,
-    tell: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị. Ông/bà không cần làm gì thêm.",
+    body: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị. Ông/bà không cần làm gì thêm.",
     wrong:
       "Quyết định này được ký bằng tên ông/bà. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
     button: "Xem quyết định",
   },
-  /** A signed decision that was held, because somebody on its list was frozen. */
+  /** For a signed decision that was not issued because a listed nomination was frozen. */
   held: {
     subject: (award: string) => `Quyết định chưa ban hành: ${award}`,
-    tell: "Quyết định dưới đây đã được ký, nhưng trước khi cấp số thì trong danh sách có hồ sơ được tạm dừng xét. Quyết định không được ban hành, không có số nào được cấp, và dự thảo đã hủy.",
+    body: "Quyết định dưới đây đã được ký, nhưng trước khi cấp số thì trong danh sách có hồ sơ được tạm dừng xét. Quyết định không được ban hành, không có số nào được cấp, và dự thảo đã hủy.",
     next: "Xin lập lại quyết định cho các hồ sơ còn lại và trình Chủ tịch ký.",
     button: "Mở trang Quyết định",
   },
 };
 
-/** Words of the mails about a decision that amends or revokes another. */
-const amending = {
+/** Messages for emails about a decision that amends or revokes another. */
+const amendmentMessages = {
   amended: "Quyết định được sửa",
   act: "Nội dung",
   concerned: "Đối tượng",
@@ -64,7 +68,7 @@ const amending = {
     change: (nominee: string) => `Đã sửa đổi quyết định khen thưởng: ${nominee}`,
     revoke: (nominee: string) => `Đã thu hồi khen thưởng: ${nominee}`,
   },
-  tell: {
+  body: {
     correct: (number: string) =>
       `Quyết định số ${number} đính chính nội dung ghi về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được đính chính. Ông/bà không cần làm gì thêm.`,
     change: (number: string) =>
@@ -79,112 +83,124 @@ const amending = {
   button: "Xem quyết định",
 };
 
-const { held } = words;
+const { held } = messages;
 
-/** What every mail about a decision is made from. */
+/** The data that every email about a decision is built from. */
 export type DecisionMailFacts = {
   readonly decision: Decision;
   readonly season: Pick<Season, "name">;
   readonly to: Person;
 };
 
-/** Asks for the signature. `occasion` tells one asking from the next; `again` makes it a reminder. */
-export const signAsked = (
+/**
+ * Builds the email that requests a signature. `occasion` makes the email id unique per request;
+ * `again` words it as a reminder.
+ */
+export const signatureRequestEmail = (
   facts: DecisionMailFacts,
   link: string,
   { occasion, again }: { readonly occasion: string; readonly again: boolean },
 ): Mail => {
   const { decision, to } = facts;
-  const due = dayOf(decision.due ?? decision.openedAt);
-  return mailOf(
+  const due = toLocalDate(decision.due ?? decision.openedAt);
+  return buildDecisionEmail(
     "sign-asked",
     `sign-asked-${decision.id}-${occasion}-${to.id}`.slice(0, 120),
     facts,
-    askedSubject(decision, shortDate(due), again),
+    signatureRequestSubject(decision, formatShortDate(due), again),
     [
-      paragraph(again ? words.asked.late : words.asked.ask),
-      factsOf(facts, [{ label: words.due, value: longDate(due, "vi") }]),
-      { kind: "button", label: words.asked.button, url: link },
-      paragraph(words.asked.consequence),
-      paragraph(words.asked.silence),
+      paragraph(again ? messages.asked.late : messages.asked.ask),
+      decisionFactsBlock(facts, [{ label: messages.due, value: formatLongDate(due, "vi") }]),
+      { kind: "button", label: messages.asked.button, url: link },
+      paragraph(messages.asked.consequence),
+      paragraph(messages.asked.silence),
     ],
   );
 };
 
-/** Tells the desk that a decision was published, and whoever signed it: somebody else may have used the link. */
-export const published = (facts: DecisionMailFacts, publicUrl: string): Mail => {
+/**
+ * Builds the email that announces a published decision to the desk or the signer. The signer's copy
+ * warns about misuse, since another person may have used the signing link.
+ */
+export const decisionPublishedEmail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
   const { decision, to } = facts;
   const { number = 0, date = "", approval } = decision;
   const isSigner = approval?.personId === to.id;
-  const mail = mailOf(
+  const mail = buildDecisionEmail(
     "decided",
     `decided-${decision.id}-${to.id}`.slice(0, 120),
     facts,
-    words.decided.subject(decisionNumber(number), awardName(decision)),
+    messages.decided.subject(formatDecisionNumber(number), decisionEmailLabel(decision)),
     [
-      paragraph(words.decided.tell),
-      factsOf(facts, [
-        { label: words.number, value: decisionNumber(number) },
-        { label: words.date, value: longDate(date, "vi") },
-        ...(approval ? [{ label: words.signer, value: approval.name }] : []),
+      paragraph(messages.decided.body),
+      decisionFactsBlock(facts, [
+        { label: messages.number, value: formatDecisionNumber(number) },
+        { label: messages.date, value: formatLongDate(date, "vi") },
+        ...(approval ? [{ label: messages.signer, value: approval.name }] : []),
       ]),
       {
         kind: "button",
-        label: words.decided.button,
+        label: messages.decided.button,
         url: `${publicUrl}${verifyPath(number, yearOf(date))}`,
       },
-      ...(isSigner ? [paragraph(words.decided.wrong)] : []),
+      ...(isSigner ? [paragraph(messages.decided.wrong)] : []),
     ],
   );
   return isSigner ? mail : { ...mail, mayWait: true };
 };
 
-/** Tells the desk that a signed decision was held, because somebody on its list was frozen. */
-export const notIssued = (facts: DecisionMailFacts, publicUrl: string): Mail => {
+/**
+ * Builds the email that notifies the desk that a signed decision was not issued because a listed
+ * nomination was frozen.
+ */
+export const decisionNotIssuedEmail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
   const { decision, to } = facts;
-  return mailOf(
+  return buildDecisionEmail(
     "frozen",
     `not-issued-${decision.id}-${to.id}`.slice(0, 120),
     facts,
-    held.subject(awardName(decision)),
+    held.subject(decisionEmailLabel(decision)),
     [
-      paragraph(held.tell),
-      factsOf(facts, []),
+      paragraph(held.body),
+      decisionFactsBlock(facts, []),
       paragraph(held.next),
       { kind: "button", label: held.button, url: `${publicUrl}/decisions` },
     ],
   );
 };
 
-/** Tells an officer that the decision on an award was corrected, changed, or the award taken back. */
-export const awardAmended = (
-  { nomination, to, publicUrl }: NominationMailFacts,
+/** Builds the email that notifies an officer that an award was corrected, changed or revoked. */
+export const awardAmendedEmail = (
+  { nomination, to, publicUrl }: NominationMailContext,
   { id, number, date }: NumberedDecision,
   amends: Amendment,
 ): Mail => {
   const { act, reason } = amends;
-  const subject = amending.subjects[act](nomination.nominee.name);
+  const subject = amendmentMessages.subjects[act](nomination.nominee.name);
   return {
     id: `amended-${id}-${nomination.id}-${to.id}`.slice(0, 120),
     kind: "amended",
     to: { personId: to.id, name: to.name, email: to.email },
     subject: subject.slice(0, 200),
-    ...letter([
-      { kind: "paragraph", text: amending.hello(to.name) },
-      { kind: "paragraph", text: amending.tell[act](citedShort({ number, date })) },
+    ...renderMailBody([
+      { kind: "paragraph", text: amendmentMessages.hello(to.name) },
+      {
+        kind: "paragraph",
+        text: amendmentMessages.body[act](formatShortCitation({ number, date })),
+      },
       {
         kind: "facts",
         rows: [
-          { label: amending.nominee, value: nomination.nominee.name },
-          { label: amending.award, value: awardOf(nomination.award).name.vi },
-          { label: amending.old, value: citedShort(amends) },
-          { label: amending.number, value: decisionNumber(number) },
-          { label: amending.reason, value: reason },
+          { label: amendmentMessages.nominee, value: nomination.nominee.name },
+          { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
+          { label: amendmentMessages.old, value: formatShortCitation(amends) },
+          { label: amendmentMessages.number, value: formatDecisionNumber(number) },
+          { label: amendmentMessages.reason, value: reason },
         ],
       },
       {
         kind: "button",
-        label: amending.button,
+        label: amendmentMessages.button,
         url: `${publicUrl}${verifyPath(number, yearOf(date))}`,
       },
     ]),
@@ -193,51 +209,56 @@ export const awardAmended = (
   };
 };
 
-const askedSubject = (decision: Decision, due: string, again: boolean): string => {
+const signatureRequestSubject = (decision: Decision, due: string, again: boolean): string => {
   if (decision.amends) {
-    const name = awardName(decision);
-    return again ? words.asked.amendingAgain(due, name) : words.asked.amending(due, name);
+    const name = decisionEmailLabel(decision);
+    return again ? messages.asked.amendingAgain(due, name) : messages.asked.amending(due, name);
   }
-  const subject = again ? words.asked.again : words.asked.subject;
-  return subject(due, awardName(decision), counted(decision.awardees));
+  const subject = again ? messages.asked.again : messages.asked.subject;
+  return subject(due, decisionEmailLabel(decision), formatAwardeeCount(decision.awardees));
 };
 
-/** What a decision is called in a mail. */
-export const awardName = (decision: Decision): string => nameOfDecision(decision, "vi");
+/** Returns a decision's Vietnamese label for use in emails. */
+export const decisionEmailLabel = (decision: Decision): string => decisionLabel(decision, "vi");
 
-/** Plain words in a mail. */
-export const paragraph = (text: string): Block => ({ kind: "paragraph", text });
+/** Builds a plain paragraph block for an email. */
+export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
-/** Which decision a mail is about, and more facts. */
-export const factsOf = (
+/** Builds the email block that identifies a decision, followed by any extra rows. */
+export const decisionFactsBlock = (
   { decision, season }: DecisionMailFacts,
-  more: readonly { readonly label: string; readonly value: string }[],
-): Block => ({
+  extraRows: readonly { readonly label: string; readonly value: string }[],
+): MailBlock => ({
   kind: "facts",
   rows: [
-    { label: decision.amends ? amending.act : words.award, value: awardName(decision) },
-    { label: words.season, value: season.name },
     {
-      label: decision.amends ? amending.concerned : words.honoured,
-      value: counted(decision.awardees),
+      label: decision.amends ? amendmentMessages.act : messages.award,
+      value: decisionEmailLabel(decision),
     },
-    ...(decision.amends ? [{ label: amending.reason, value: decision.amends.reason }] : []),
-    ...more,
+    { label: messages.season, value: season.name },
+    {
+      label: decision.amends ? amendmentMessages.concerned : messages.honoured,
+      value: formatAwardeeCount(decision.awardees),
+    },
+    ...(decision.amends
+      ? [{ label: amendmentMessages.reason, value: decision.amends.reason }]
+      : []),
+    ...extraRows,
   ],
 });
 
-/** A mail about a decision, with its greeting. */
-export const mailOf = (
+/** Builds an email about a decision, starting with the greeting. */
+export const buildDecisionEmail = (
   kind: MailKind,
   id: string,
   { decision, to }: DecisionMailFacts,
   subject: string,
-  blocks: readonly Block[],
+  blocks: readonly MailBlock[],
 ): Mail => ({
   id,
   kind,
   to: { personId: to.id, name: to.name, email: to.email },
   subject: subject.slice(0, 200),
-  ...letter([paragraph(words.hello(to.name)), ...blocks]),
+  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
   about: [decision.id],
 });

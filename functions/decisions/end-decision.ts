@@ -1,87 +1,92 @@
-import type { Cancellation, Decision } from "../../schemas/decision.ts";
+import type { DecisionCancellation, Decision } from "../../schemas/decision.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import { reportResumeFailure } from "../platform/report-failure.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
-import type { World } from "../ports/deps.ts";
-
-/** `signed`: somebody was faster, and what is signed is issued. */
-type Cancelled = "cancelled" | "already" | "signed";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * Ends a decision that nobody has signed: its links die, its workflow ends, its nominees are free for
- * another one, and a decision that it was to amend stands as before. Safe to repeat.
+ * `already`: cancelled earlier. `signed`: the signature came first, so the decision will be issued.
  */
-export const endDecision =
-  (world: Pick<World, "decisions" | "executions" | "links">) =>
-  async (id: Id, cancellation: Cancellation): Promise<Cancelled> => {
-    const { outcome, decision } = await recorded(world.decisions, id, cancellation);
+type CancelOutcome = "cancelled" | "already" | "signed";
+
+/**
+ * Cancels an unsigned decision: voids its links, ends its workflow, and releases its nominations
+ * and any decision it was to amend. Idempotent.
+ */
+export const cancelUnsignedDecision =
+  (deps: Pick<Deps, "decisions" | "executions" | "links">) =>
+  async (id: Id, cancellation: DecisionCancellation): Promise<CancelOutcome> => {
+    const { outcome, decision } = await saveCancellation(deps.decisions, id, cancellation);
     if (outcome === "signed") return outcome;
-    await world.links.void(id, "cancelled");
-    await resumeDecision(world)(decision);
+    await deps.links.revoke(id, "cancelled");
+    await resumeDecisionWorkflow(deps)(decision);
     return outcome;
   };
 
-const recorded = (
-  decisions: World["decisions"],
+const saveCancellation = (
+  decisions: Deps["decisions"],
   id: Id,
-  cancelled: Cancellation,
-): Promise<{ readonly outcome: Cancelled; readonly decision: Decision }> =>
+  cancelled: DecisionCancellation,
+): Promise<{ readonly outcome: CancelOutcome; readonly decision: Decision }> =>
   retryOnConflict(async () => {
     const decision = await decisions.find(id);
-    if (!decision) throw new NotFound("decision");
+    if (!decision) throw new NotFound(`Decision ${id} was not found`);
     if (decision.state === "cancelled") return { outcome: "already", decision };
     if (decision.state !== "waiting") return { outcome: "signed", decision };
     const ended: Decision = { ...decision, state: "cancelled", cancelled };
-    await decisions.saveTogether([ended, ...(await released(decisions, decision))]);
+    await decisions.saveMany([ended, ...(await loadReleasedOriginal(decisions, decision))]);
     return { outcome: "cancelled", decision: ended };
   });
 
-/** The decision that was to be amended, free for another amendment. */
-const released = async (
-  { find }: World["decisions"],
+/**
+ * Returns the decision that this one was to amend, with `pending` cleared; empty if there is none.
+ */
+const loadReleasedOriginal = async (
+  { find }: Deps["decisions"],
   { id, amends }: Decision,
 ): Promise<Decision[]> => {
   const original = amends && (await find(amends.decisionId));
   if (original?.pending !== id) return [];
-  const { pending: _pending, ...free } = original;
-  return [free];
+  const { pending: _pending, ...withoutPending } = original;
+  return [withoutPending];
 };
 
 /**
- * Wakes the workflow of a decision that was approved or cancelled. What fails here heals by itself: an
- * approval stays unresumed until `Issue decision`, whose running proves the resumption, notes it and
- * the sweep repeats it until then; the workflow of a cancelled one ends when its clock runs out.
+ * Resumes the workflow of an approved or cancelled decision. Failures are only reported, because
+ * both cases recover: the sweep retries an approval until the `Issue decision` step marks it
+ * resumed, and a cancelled decision's workflow ends on its timeout.
  */
-export const resumeDecision =
-  ({ executions }: Pick<World, "executions">) =>
+export const resumeDecisionWorkflow =
+  ({ executions }: Pick<Deps, "executions">) =>
   async ({ id, state, resumed, taskToken }: Decision): Promise<void> => {
     if (resumed || taskToken === undefined) return;
     if (state !== "approved" && state !== "cancelled") return;
     try {
       await executions.resume(taskToken, { outcome: state });
     } catch (error) {
-      // What was recorded is safe; nothing is lost but time.
+      // The state is already saved, so a failure only causes a delay.
       reportResumeFailure(error, id);
     }
   };
 
 /**
- * Cancels a decision that waits for its signature when every nomination on its list has ended, so that
- * nobody is reminded of signing nothing. A decision that amends another concerns ended ones always.
+ * Cancels an unsigned decision whose nominations have all closed, so that the signer is not
+ * reminded of an empty list. Amendments are exempt, since their nominations are always closed.
+ * Returns whether it cancelled the decision.
  */
-export const cancelIfNobodyLeft =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
+export const cancelIfNoAwardeesLeft =
+  (deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
   async (id: Id): Promise<boolean> => {
-    const decision = await world.decisions.find(id);
-    if (!decision || !(await nobodyLeft(world, decision))) return false;
-    const at = world.clock.now();
+    const decision = await deps.decisions.find(id);
+    if (!decision || !(await hasNoAwardeesLeft(deps, decision))) return false;
+    const at = deps.clock.now();
     const cancellation = { at, why: "nobody-left", by: { kind: "system" } } as const;
-    return (await endDecision(world)(id, cancellation)) === "cancelled";
+    return (await cancelUnsignedDecision(deps)(id, cancellation)) === "cancelled";
   };
 
-const nobodyLeft = async (
-  { nominations }: Pick<World, "nominations">,
+const hasNoAwardeesLeft = async (
+  { nominations }: Pick<Deps, "nominations">,
   { state, amends, awardees }: Decision,
 ): Promise<boolean> => {
   if (state !== "waiting" || amends) return false;

@@ -3,20 +3,23 @@ import { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 import { Forbidden, NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import { deskSeat } from "../platform/pure/permissions.ts";
-import type { World } from "../ports/deps.ts";
+import { findDeskSeat } from "../platform/pure/permissions.ts";
+import type { Deps } from "../ports/deps.ts";
 
-/** A decision for the desk, by the id of an address; anybody else is refused, found or not. */
-export const findDecision =
-  ({ decisions }: Pick<World, "decisions">) =>
+/**
+ * Loads the decision with the id from a URL, along with the viewer's desk seat. Throws `Forbidden`
+ * for other viewers, whether or not the decision exists.
+ */
+export const loadDecisionForDesk =
+  ({ decisions }: Pick<Deps, "decisions">) =>
   async (
     viewer: Viewer,
     id: string | undefined,
   ): Promise<{ readonly decision: Decision; readonly seat: PersonRole }> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const known = Id.safeParse(id);
-    const decision = known.success ? await decisions.find(known.data) : undefined;
-    if (!decision) throw new NotFound("decision");
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may open a decision");
+    const parsedId = Id.safeParse(id);
+    const decision = parsedId.success ? await decisions.find(parsedId.data) : undefined;
+    if (!decision) throw new NotFound("The decision named in the URL was not found");
     return { decision, seat };
   };

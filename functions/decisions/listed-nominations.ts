@@ -2,59 +2,62 @@ import type { Awardee, Decision } from "../../schemas/decision.ts";
 import type { NewEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import { canonical } from "../../schemas/values/audit-chain.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { canonicalJson } from "../../schemas/values/audit-chain.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
-/** What a decision means for a nomination; its facts name the decision. */
-type DecisionNote = Pick<NewEvent, "kind" | "actor" | "facts">;
+/** A nomination event caused by a decision. `facts.decision` holds the decision's id. */
+type DecisionEvent = Pick<NewEvent, "kind" | "actor" | "facts">;
 
 /**
- * Writes into a nomination's story what a decision means for it, once for each kind and decision.
- * `alter` says how the nomination itself changes, or by `undefined` that nothing is to be noted.
+ * Appends a decision's event to a nomination's history, at most once per event kind and decision.
+ * `alter` returns the updated nomination, or undefined to skip the write.
  */
-export const noteDecision =
-  ({ nominations, clock }: Pick<World, "clock" | "nominations">) =>
+export const recordDecisionEvent =
+  ({ nominations, clock }: Pick<Deps, "clock" | "nominations">) =>
   (
     nominationId: Id,
-    note: DecisionNote,
+    event: DecisionEvent,
     alter: (nomination: Nomination) => Nomination | undefined,
   ): Promise<void> =>
     retryOnConflict(async () => {
       const before = await nominations.find(nominationId);
       const after = before && alter(before);
-      if (!after || (await noted(nominations, nominationId, note))) return;
+      if (!after || (await hasEvent(nominations, nominationId, event))) return;
       const at = clock.now();
       await nominations.save({
         before,
         after: { ...after, updatedAt: at },
-        events: [{ ...note, at }],
+        events: [{ ...event, at }],
       });
     });
 
-const noted = async (
-  { events }: World["nominations"],
+const hasEvent = async (
+  { listEvents }: Deps["nominations"],
   nominationId: Id,
-  note: DecisionNote,
+  event: DecisionEvent,
 ): Promise<boolean> =>
-  (await events(nominationId)).some(
-    ({ kind, facts }) => kind === note.kind && facts["decision"] === note.facts["decision"],
+  (await listEvents(nominationId)).some(
+    ({ kind, facts }) => kind === event.kind && facts["decision"] === event.facts["decision"],
   );
 
-/** The decision on whose list a nomination stands, unless it was cancelled. */
-export const decisionOver =
-  ({ decisions }: Pick<World, "decisions">) =>
+/** Loads the decision that lists a nomination, unless that decision was cancelled. */
+export const findActiveDecision =
+  ({ decisions }: Pick<Deps, "decisions">) =>
   async ({ id, decisionId }: Nomination): Promise<Decision | undefined> => {
     const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
     if (!decision || decision.state === "cancelled") return undefined;
     return decision.awardees.some(({ nominationId }) => nominationId === id) ? decision : undefined;
   };
 
-/** Those on a decision's list who are frozen now; one that amends another concerns ended ones alone. */
-export const frozenIn =
-  ({ nominations }: Pick<World, "nominations">) =>
+/**
+ * Loads the awardees of a decision whose nominations are currently frozen. Empty for an amendment,
+ * whose nominations are all closed.
+ */
+export const loadFrozenAwardees =
+  ({ nominations }: Pick<Deps, "nominations">) =>
   async ({ awardees, amends }: Decision): Promise<Awardee[]> => {
     if (amends) return [];
     const found = await nominations.findMany(awardees.map(({ nominationId }) => nominationId));
@@ -63,21 +66,21 @@ export const frozenIn =
   };
 
 /**
- * One digest over the audit chains of nominations as they stood at a moment: the hash of the last
- * event of each until then. Whoever has the events can compute it again at any time.
+ * Computes one digest over the nominations' audit chains at a point in time, from the hash of each
+ * chain's last event up to `until`. It can be recomputed from the events at any time.
  */
-export const digestChains =
+export const digestAuditChains =
   ({
     nominations,
     digester,
   }: {
-    readonly nominations: Pick<World["nominations"], "events">;
-    readonly digester: World["digester"];
+    readonly nominations: Pick<Deps["nominations"], "listEvents">;
+    readonly digester: Deps["digester"];
   }) =>
   async (ids: readonly Id[], until: Instant): Promise<string> => {
-    const heads = await fewAtOnce([...ids].sort(), async (id) => {
-      const events = await nominations.events(id);
+    const heads = await mapInBatches([...ids].sort(), async (id) => {
+      const events = await nominations.listEvents(id);
       return [id, events.findLast(({ at }) => at <= until)?.hash ?? ""];
     });
-    return digester(canonical(heads));
+    return digester(canonicalJson(heads));
   };

@@ -2,26 +2,27 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { Awardee, Decision } from "../../schemas/decision.ts";
 import type { Actor } from "../../schemas/event.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { maybeOnePerson } from "../platform/pure/same-person.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mayBeSamePerson } from "../platform/pure/same-person.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { isNominee } from "../nominations/review/recusal.rules.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * Those on a decision's list whom somebody may not honour by the own signature: the person, and whoever
- * is of a body where the person has a role, was nominated by it, or was appraised by the person. The
- * national alliance, whose seat signs for the whole country, counts only for those who nominate there.
+ * Returns the awardees for whom a signer has a conflict of interest: the signer personally,
+ * awardees that belong to or were nominated by an organisation where the signer has a role, and
+ * those the signer appraised. The national alliance signs for the whole country, so a role there
+ * counts only if it is that of an officer.
  */
-export const ownAwardees =
-  ({ registry, nominations, clock }: Pick<World, "clock" | "nominations" | "registry">) =>
+export const findConflictingAwardees =
+  ({ registry, nominations, clock }: Pick<Deps, "clock" | "nominations" | "registry">) =>
   async ({ awardees }: Pick<Decision, "awardees">, person: Person): Promise<Awardee[]> => {
     const { id, name } = person;
-    const [seats, office] = await Promise.all([
-      registry.seatsOf(id, dayOf(clock.now())),
-      registry.seatsAt(nationalAllianceId),
+    const [seats, nationalSeats] = await Promise.all([
+      registry.listSeatsByPerson(id, toLocalDate(clock.now())),
+      registry.listSeatsByOrganisation(nationalAllianceId),
     ]);
-    const bodies = new Set(
+    const organisationIds = new Set(
       seats
         .filter(
           ({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId,
@@ -29,35 +30,37 @@ export const ownAwardees =
         .map(({ organisationId }) => organisationId),
     );
     const found =
-      bodies.size === 0
+      organisationIds.size === 0
         ? []
         : await nominations.findMany(awardees.map(({ nominationId }) => nominationId));
     const nominated = new Set(
-      found.filter(({ ownerId }) => bodies.has(ownerId)).map((one) => one.id),
+      found.filter(({ ownerId }) => organisationIds.has(ownerId)).map((entry) => entry.id),
     );
-    const held = [...seats, ...office];
-    const appraising = held.filter(({ role }) => role === "desk" || role === "reviewer");
-    const appraisers = await registry.people(appraising.map(({ personId }) => personId));
-    // By whatever account.
-    const ids = new Set(appraisers.flatMap((one) => (maybeOnePerson(one, person) ? [one.id] : [])));
-    const appraised =
-      ids.size > 0
-        ? await fewAtOnce(awardees, ({ nominationId }) => nominations.events(nominationId))
+    const allSeats = [...seats, ...nationalSeats];
+    const appraiserSeats = allSeats.filter(({ role }) => role === "desk" || role === "reviewer");
+    const appraisers = await registry.findPeople(appraiserSeats.map(({ personId }) => personId));
+    // Match every account that may belong to the same person.
+    const accountIds = new Set(
+      appraisers.flatMap((entry) => (mayBeSamePerson(entry, person) ? [entry.id] : [])),
+    );
+    const events =
+      accountIds.size > 0
+        ? await mapInBatches(awardees, ({ nominationId }) => nominations.listEvents(nominationId))
         : [];
-    const passedOn = new Set(
-      appraised
+    const appraisedIds = new Set(
+      events
         .flat()
-        .filter(({ kind, actor }) => kind === "stage-approved" && isOne(actor, ids))
+        .filter(({ kind, actor }) => kind === "stage-approved" && isActorIn(actor, accountIds))
         .map(({ nominationId }) => nominationId),
     );
     return awardees.filter(
       ({ nominee, nominationId }) =>
-        passedOn.has(nominationId) ||
-        bodies.has(nominee.organisationId) ||
+        appraisedIds.has(nominationId) ||
+        organisationIds.has(nominee.organisationId) ||
         nominated.has(nominationId) ||
         isNominee({ nominee }, { name, seats }),
     );
   };
 
-const isOne = (actor: Actor, ids: ReadonlySet<string>): boolean =>
-  actor.kind === "person" && ids.has(actor.personId);
+const isActorIn = (actor: Actor, accountIds: ReadonlySet<string>): boolean =>
+  actor.kind === "person" && accountIds.has(actor.personId);

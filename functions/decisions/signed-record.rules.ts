@@ -1,12 +1,20 @@
-import type { Amended, Decision, IssuedPaper, SignedRecord } from "../../schemas/decision.ts";
-import type { PaperAwardee } from "../../schemas/papers/paper.ts";
-import { canonical } from "../../schemas/values/audit-chain.ts";
-import { awardeeLines } from "./awardee-lines.rules.ts";
+import type {
+  AmendmentSummary,
+  Decision,
+  IssuedDocument,
+  SignedRecord,
+} from "../../schemas/decision.ts";
+import type { PrintedAwardee } from "../../schemas/papers/paper.ts";
+import { canonicalJson } from "../../schemas/values/audit-chain.ts";
+import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 
-/** What is signed with a decision of its record, beside its printed lines; nothing before the approval. */
-export const signedRecord = (
+/**
+ * Builds the record that is embedded in a decision's PDF and signed with it. Returns undefined
+ * before approval.
+ */
+export const buildSignedRecord = (
   decision: Decision,
-  printed: readonly PaperAwardee[],
+  printed: readonly PrintedAwardee[],
 ): SignedRecord | undefined => {
   const { id, award, year, sessionId, approval, awardees, amends } = decision;
   if (!approval) return undefined;
@@ -23,8 +31,8 @@ export const signedRecord = (
       draft,
       ...(signsAs !== undefined && { signsAs }),
     },
-    awardees: awardees.map(({ nominationId, nominee }, at) => ({
-      ...(printed[at] ?? { name: nominee.name }),
+    awardees: awardees.map(({ nominationId, nominee }, index) => ({
+      ...(printed[index] ?? { name: nominee.name }),
       nominationId,
       nominee: nominee.kind,
     })),
@@ -40,30 +48,41 @@ export const signedRecord = (
   };
 };
 
-/** A decision's file whose signature holds: what is printed, and the record behind it. */
-export type SignedPaper = IssuedPaper & {
+/** The content of a decision file with a valid signature: the printed text and its record. */
+export type SignedDocument = IssuedDocument & {
   readonly number: number;
   readonly date: string;
   readonly record: SignedRecord;
 };
 
-/** A fact of the record beside the same fact of the signed file. */
-type Pair = { readonly what: string; readonly recorded: unknown; readonly found: unknown };
+/** One fact as stored in the database (`recorded`) and as read from the signed file (`found`). */
+type FactComparison = {
+  readonly what: string;
+  readonly recorded: unknown;
+  readonly found: unknown;
+};
 
-/** The record of a decision beside what its signed file says; whoever changed the one cannot change the other. */
-export const besideSigned = (
+/**
+ * Compares a stored decision with its signed file and returns the facts that differ. This exposes
+ * database tampering, since the file cannot be altered without breaking its signature.
+ */
+export const findSignedMismatches = (
   decision: Decision,
-  { number, date, signature, audit, record }: SignedPaper,
-): Pair[] => {
+  { number, date, signature, audit, record }: SignedDocument,
+): FactComparison[] => {
   const { amends, awardees } = decision;
-  const own = signedRecord(decision, amends?.lines ?? awardeeLines(awardees, []));
-  // Places are left out: the registry tells them, and may tell them anew.
-  const people = (all: SignedRecord["awardees"] = []) =>
-    all.map(({ place: _place, ...one }) => one);
+  const stored = buildSignedRecord(decision, amends?.lines ?? formatAwardeeLines(awardees, []));
+  // Places are ignored, because they come from the registry and may have changed.
+  const withoutPlaces = (all: SignedRecord["awardees"] = []) =>
+    all.map(({ place: _place, ...awardee }) => awardee);
   return [
     { what: "number", recorded: decision.number, found: number },
     { what: "date", recorded: decision.date, found: date },
-    { what: "awardees", recorded: people(own?.awardees), found: people(record.awardees) },
+    {
+      what: "awardees",
+      recorded: withoutPlaces(stored?.awardees),
+      found: withoutPlaces(record.awardees),
+    },
     { what: "signer", recorded: decision.approval?.name, found: signature.name },
     { what: "tally digest", recorded: decision.tallyDigest, found: audit?.tally },
     { what: "audit digest", recorded: decision.chainHead, found: audit?.chain },
@@ -76,12 +95,19 @@ export const besideSigned = (
         "approval",
         "amends",
       ] as const satisfies (keyof SignedRecord)[]
-    ).map((what) => ({ what, recorded: own?.[what], found: record[what] })),
-  ].filter(({ recorded, found }) => canonical(recorded) !== canonical(found));
+    ).map((what) => ({ what, recorded: stored?.[what], found: record[what] })),
+  ].filter(({ recorded, found }) => canonicalJson(recorded) !== canonicalJson(found));
 };
 
-/** What an amending decision's signed file does to the one that it amends. */
-export const signedMark = ({ number, date, record }: SignedPaper): Amended | undefined =>
+/**
+ * Derives the `formatAmendedBy` entry for the original decision from an amendment's signed file. Returns
+ * undefined if the file is not an amendment.
+ */
+export const amendmentFromSignedDocument = ({
+  number,
+  date,
+  record,
+}: SignedDocument): AmendmentSummary | undefined =>
   record.amends && {
     by: record.decisionId,
     act: record.amends.act,

@@ -1,24 +1,27 @@
-import { type AwardCode, awardOf } from "../../schemas/catalogue/awards.ts";
+import { type AwardCode, getAward } from "../../schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import {
   signingBodies,
-  type SigningForm,
-  signingForms,
+  type SigningCapacity,
+  signingCapacities,
 } from "../../schemas/catalogue/signing-forms.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import type { Actor } from "../../schemas/event.ts";
 import type { SignatureBlock } from "../../schemas/papers/paper.ts";
 
-/** Somebody who signs, and by what right; in the own name where it does not say. */
-export type Signer = { readonly name: string; readonly signsAs?: SigningForm | undefined };
+/** A signer's name and signing capacity. Without `signsAs`, the person signs in their own name. */
+export type Signer = { readonly name: string; readonly signsAs?: SigningCapacity | undefined };
 
-/** Title and name under a decision: `TM. BAN CHẤP HÀNH / KT. CHỦ TỊCH / PHÓ CHỦ TỊCH / Trần Thị B`. */
+/**
+ * Builds the signature block of a decision, such as `TM. BAN CHẤP HÀNH / KT. CHỦ TỊCH / PHÓ CHỦ
+ * TỊCH / Trần Thị B`.
+ */
 export const signatureBlock = (
   award: AwardCode,
   { name, signsAs = "own" }: Signer,
 ): SignatureBlock => {
-  const { above } = signingBodies[awardOf(award).signedFor];
-  const { line, title } = signingForms[signsAs];
+  const { above } = signingBodies[getAward(award).signedFor];
+  const { line, title } = signingCapacities[signsAs];
   return {
     ...(above !== undefined && { above }),
     ...(line !== undefined && { instead: line }),
@@ -27,14 +30,17 @@ export const signatureBlock = (
   };
 };
 
-/** `Trần Thị B (Phó Chủ tịch, ký thay Chủ tịch)`; the name alone where the chairman signed. */
-export const signerInWords = ({ name, signsAs = "own" }: Signer): string => {
-  const { said } = signingForms[signsAs];
+/**
+ * Formats a signer as `Trần Thị B (Phó Chủ tịch, ký thay Chủ tịch)`, or as the name alone for the
+ * chairman.
+ */
+export const formatSigner = ({ name, signsAs = "own" }: Signer): string => {
+  const { said } = signingCapacities[signsAs];
   return said === undefined ? name : `${name} (${said})`;
 };
 
-/** Who signed a decision, as events name somebody; the system itself while nobody has. */
-export const signerOf = ({ approval }: Pick<Decision, "approval">): Actor =>
+/** Returns a decision's signer as an event actor, or the system actor if it is unsigned. */
+export const signerActor = ({ approval }: Pick<Decision, "approval">): Actor =>
   approval
     ? {
         kind: "person",

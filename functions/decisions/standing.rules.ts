@@ -1,40 +1,45 @@
-import { type Amended, type Amendment, type Awardee, Decision } from "../../schemas/decision.ts";
+import {
+  type AmendmentSummary,
+  type Amendment,
+  type Awardee,
+  Decision,
+} from "../../schemas/decision.ts";
 import { type NumberedDecision } from "../../schemas/rules/issued-award.rules.ts";
 
-/** What an issued decision is worth today, after the decisions that amended or revoked it. */
-export type Standing = "in-force" | "amended" | "partly-revoked" | "revoked";
+/** The legal status of an issued decision after any amendments and revocations. */
+export type DecisionLegalStatus = "in-force" | "amended" | "partly-revoked" | "revoked";
 
-type Honoured = Pick<Awardee, "nominationId">;
-type Honouring<One> = {
-  readonly awardees: readonly One[];
-  readonly amendedBy?: readonly Amended[] | undefined;
+type AwardeeRef = Pick<Awardee, "nominationId">;
+type AwardeeList<Entry> = {
+  readonly awardees: readonly Entry[];
+  readonly amendedBy?: readonly AmendmentSummary[] | undefined;
 };
 
-/** Those whom a decision still honours: everybody but those whose award was taken back. */
-export const stillHonoured = <One extends Honoured>({
+/** Returns the awardees of a decision whose award has not been revoked. */
+export const unrevokedAwardees = <Entry extends AwardeeRef>({
   awardees,
   amendedBy = [],
-}: Honouring<One>): One[] => {
-  const gone = new Set(
+}: AwardeeList<Entry>): Entry[] => {
+  const revokedIds = new Set(
     amendedBy.flatMap(({ act, nominationIds }) => (act === "revoke" ? nominationIds : [])),
   );
-  return awardees.filter(({ nominationId }) => !gone.has(nominationId));
+  return awardees.filter(({ nominationId }) => !revokedIds.has(nominationId));
 };
 
-/** How a decision stands; one that only takes awards back is in force itself. */
-export const standingOf = (decision: Honouring<Honoured>): Standing => {
+/** Returns a decision's legal status. A decision that revokes awards is itself in force. */
+export const decisionLegalStatus = (decision: AwardeeList<AwardeeRef>): DecisionLegalStatus => {
   const { amendedBy = [], awardees } = decision;
   if (amendedBy.length === 0) return "in-force";
-  const left = stillHonoured(decision).length;
-  if (left === 0) return "revoked";
-  return left < awardees.length ? "partly-revoked" : "amended";
+  const remaining = unrevokedAwardees(decision).length;
+  if (remaining === 0) return "revoked";
+  return remaining < awardees.length ? "partly-revoked" : "amended";
 };
 
-/** What an amended decision keeps of the one that amends it. */
-export const markOf = (
+/** Builds the entry that an amendment adds to the original decision's `formatAmendedBy`. */
+export const buildAmendmentEntry = (
   { id, awardees, number, date }: NumberedDecision,
   { act, changes }: Pick<Amendment, "act" | "changes">,
-): Amended => ({
+): AmendmentSummary => ({
   by: id,
   act,
   changes,
@@ -44,15 +49,15 @@ export const markOf = (
 });
 
 /**
- * Why a decision cannot be amended now: it is not published yet, amends another itself (that one is
- * to be amended again), honours nobody any more, or is being amended at this moment.
+ * Why a decision cannot be amended: it is not published yet, is itself an amendment (amend the
+ * original instead), is fully revoked, or already has a pending amendment.
  */
-export type Unamendable = "not-published" | "amends-another" | "revoked" | "pending";
+export type AmendmentBlocker = "not-published" | "amends-another" | "revoked" | "pending";
 
-/** What stands against amending a decision; undefined when nothing does. */
-export const whyNotAmend = (decision: Decision): Unamendable | undefined => {
+/** Returns the reason why a decision cannot be amended, or undefined if it can. */
+export const findAmendmentBlocker = (decision: Decision): AmendmentBlocker | undefined => {
   if (decision.state !== "published") return "not-published";
   if (decision.amends) return "amends-another";
-  if (stillHonoured(decision).length === 0) return "revoked";
+  if (unrevokedAwardees(decision).length === 0) return "revoked";
   return decision.pending === undefined ? undefined : "pending";
 };

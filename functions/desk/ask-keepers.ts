@@ -1,60 +1,68 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
-import { linkPlace, type Mail } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../schemas/registry.ts";
-import { after, dayOf } from "../../schemas/values/dates.ts";
-import { maybeOnePerson } from "../platform/pure/same-person.ts";
-import type { World } from "../ports/deps.ts";
+import { addSeconds, toLocalDate } from "../../schemas/values/dates.ts";
+import { mayBeSamePerson } from "../platform/pure/same-person.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
-import { unitAsked } from "./joining.mails.ts";
+import { joinRequestEmail } from "./joining.mails.ts";
 
-type Knowing = Pick<World, "clock" | "registry">;
+type ApproverDeps = Pick<Deps, "clock" | "registry">;
 
-/** Links outlive the due date: an answer that comes late is better than none. */
+/** How long a link stays valid after the due date, so that a late answer is still possible. */
 const graceSeconds = 60 * 86_400;
 
 /**
- * Asks those who keep a province about a cooperative that wants to be on record, each by a link of the own.
- * Once the answer is overdue the desk is asked too. `occasion` tells one asking from the next.
+ * Builds the emails, each with a personal link, that ask a province's reviewers to confirm a
+ * cooperative's request to join the registry. Once the answer is overdue the desk is asked too.
+ * `occasion` makes the email ids unique per request.
  */
-export const askKeepers =
-  (world: Knowing & Pick<World, "publicUrl">) =>
-  async (unit: Organisation, asker: Person, occasion: string): Promise<Mail[]> => {
+export const buildJoinApprovalEmails =
+  (deps: ApproverDeps & Pick<Deps, "publicUrl">) =>
+  async (unit: Organisation, requester: Person, occasion: string): Promise<Mail[]> => {
     const { joining } = unit;
     if (!joining) return [];
-    const late = joining.due < world.clock.now();
-    const link = `${world.publicUrl}/unit/${linkPlace}`;
-    return (await keepersOf(world, unit, asker, late)).map(({ person, role }) => ({
-      ...unitAsked({ unit, joining, asker }, person, { link, occasion, late }),
+    const late = joining.due < deps.clock.now();
+    const link = `${deps.publicUrl}/unit/${linkTokenPlaceholder}`;
+    return (await loadJoinApprovers(deps, unit, requester, late)).map(({ person, role }) => ({
+      ...joinRequestEmail({ unit, joining, asker: requester }, person, { link, occasion, late }),
       link: {
         purpose: "unit",
         subjectId: unit.id,
         occasion: joining.version,
         personId: person.id,
         email: person.email,
-        expires: after(joining.due, graceSeconds),
+        expires: addSeconds(joining.due, graceSeconds),
         role: role.role,
         organisationId: role.organisationId,
       },
     }));
   };
 
-/** The province's reviewers, or the first others who are there; never whoever asks, by whatever account. */
-const keepersOf = async (
-  { registry, clock }: Knowing,
+/**
+ * Loads the province's reviewers, adding the desk (or else the administrators) if there are none or
+ * the answer is late. Excludes every account of the requester.
+ */
+const loadJoinApprovers = async (
+  { registry, clock }: ApproverDeps,
   { province }: Organisation,
-  asker: Person,
+  requester: Person,
   late: boolean,
 ): Promise<readonly SeatHolder[]> => {
-  const today = dayOf(clock.now());
-  const apart = async (role: RoleName, organisationId: string | undefined) =>
+  const today = toLocalDate(clock.now());
+  const loadOtherHolders = async (role: RoleName, organisationId: string | undefined) =>
     organisationId === undefined
       ? []
-      : (await registry.holdersOf({ role, organisationId }, today)).filter(
-          ({ person }) => !maybeOnePerson(person, asker),
+      : (await registry.listSeatHolders({ role, organisationId }, today)).filter(
+          ({ person }) => !mayBeSamePerson(person, requester),
         );
-  const reviewers = await apart("reviewer", (await registry.allianceOf(province, today))?.id);
+  const reviewers = await loadOtherHolders(
+    "reviewer",
+    (await registry.findAllianceByProvince(province, today))?.id,
+  );
   if (reviewers.length > 0 && !late) return reviewers;
-  const desk = await apart("desk", nationalAllianceId);
-  const others = desk.length > 0 ? desk : await apart("administrator", nationalAllianceId);
-  return [...reviewers, ...others];
+  const desk = await loadOtherHolders("desk", nationalAllianceId);
+  const fallback =
+    desk.length > 0 ? desk : await loadOtherHolders("administrator", nationalAllianceId);
+  return [...reviewers, ...fallback];
 };

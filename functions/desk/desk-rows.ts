@@ -2,24 +2,27 @@ import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import { unreachedBy } from "../platform/mails/unreached.rules.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { findUnreachedRecipients } from "../platform/mails/unreached.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
-import { mayReassign } from "../nominations/follow/desk-acts.rules.ts";
-import { waitsForDraft } from "../nominations/waiting/waiting.rules.ts";
-import type { World } from "../ports/deps.ts";
-import type { MailsInVain } from "../ports/mail.ts";
+import { canReassignStage } from "../nominations/follow/desk-acts.rules.ts";
+import { needsDecisionDraft } from "../nominations/waiting/waiting.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import type { UndeliveredMails } from "../ports/mail.ts";
 import { isOverdue } from "./board/desk-filter.rules.ts";
-import { nobodyMayReview, seatKey, type DeskRow } from "./desk.rules.ts";
+import { areAllHoldersRecused, seatKey, type DeskRow } from "./desk.rules.ts";
 
-/** Nominations as the desk sees them, with whom the mails of `inVain` have not reached. */
-export const rowsOf = async <Listed extends ListedNomination>(
-  { registry, ...world }: Pick<World, "nominations" | "registry">,
-  nominations: readonly Listed[],
-  inVain: MailsInVain,
+/**
+ * Builds the desk's rows for nominations, loading each one's holders and noting those whom emails
+ * have not reached.
+ */
+export const buildDeskRows = async <Item extends ListedNomination>(
+  { registry, ...deps }: Pick<Deps, "nominations" | "registry">,
+  nominations: readonly Item[],
+  undelivered: UndeliveredMails,
   now: Instant,
-): Promise<(DeskRow & { readonly nomination: Listed })[]> => {
+): Promise<(DeskRow & { readonly nomination: Item })[]> => {
   const seats = new Map(
     nominations.flatMap((nomination) => {
       const holder = awaitedSeat(nomination);
@@ -27,44 +30,52 @@ export const rowsOf = async <Listed extends ListedNomination>(
     }),
   );
   const officers = [...seats.values()].filter(({ role }) => role === "officer");
-  const offices = (await registry.offices(dayOf(now))).filter((seat) => seats.has(seatKey(seat)));
-  const [organisations, known, own, stages] = await Promise.all([
-    registry.organisations([...seats.values()].map(({ organisationId }) => organisationId)),
-    registry.people(offices.map(({ personId }) => personId)),
-    fewAtOnce(officers, (seat) => registry.holdersOf(seat, dayOf(now))),
-    world.nominations.stagesOf(nominations.filter(({ id }) => inVain.has(id))),
+  const offices = (await registry.listNonOfficerSeats(toLocalDate(now))).filter((seat) =>
+    seats.has(seatKey(seat)),
+  );
+  const [organisations, officePeople, officerHolders, stages] = await Promise.all([
+    registry.findOrganisations([...seats.values()].map(({ organisationId }) => organisationId)),
+    registry.findPeople(offices.map(({ personId }) => personId)),
+    mapInBatches(officers, (seat) => registry.listSeatHolders(seat, toLocalDate(now))),
+    deps.nominations.findCurrentStages(nominations.filter(({ id }) => undelivered.has(id))),
   ]);
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
-  const office = offices.flatMap((role) => {
-    const person = known.find(({ id }) => id === role.personId);
+  const officeHolders = offices.flatMap((role) => {
+    const person = officePeople.find(({ id }) => id === role.personId);
     return person ? [{ person, role }] : [];
   });
-  const holders = [...office, ...own.flat()];
+  const holders = [...officeHolders, ...officerHolders.flat()];
   const people = Map.groupBy(holders, ({ role }) => seatKey(role));
   return nominations.map((nomination) => {
     const { id, due } = nomination;
     const holder = awaitedSeat(nomination);
     const stage = stages.find(({ nominationId }) => nominationId === id);
-    const here = (holder && people.get(seatKey(holder))) ?? [];
-    const ids = here.map(({ person }) => person.id);
-    // The mail of the day stands for all that waits for its reader.
-    const mails = [id, ...ids].flatMap((one) => inVain.get(one) ?? []);
+    const seatHolders = (holder && people.get(seatKey(holder))) ?? [];
+    const ids = seatHolders.map(({ person }) => person.id);
+    // Include emails recorded under the holder's id: the daily digest covers all of that person's
+    // nominations.
+    const mails = [id, ...ids].flatMap((key) => undelivered.get(key) ?? []);
     return {
       nomination,
       holder: {
         organisation: (holder && names.get(holder.organisationId)) ?? "",
-        people: here.map(({ person }) => person.name),
+        people: seatHolders.map(({ person }) => person.name),
       },
       overdue: isOverdue(nomination, now),
       daysLeft: due === undefined ? undefined : workingDaysBetween(now, due),
-      unreached: unreachedBy(mails, now).filter(({ personId }) => ids.includes(personId)),
-      nobodyMayReview: mayReassign(nomination) && nobodyMayReview(stage, ids),
+      unreached: findUnreachedRecipients(mails, now).filter(({ personId }) =>
+        ids.includes(personId),
+      ),
+      allRecused: canReassignStage(nomination) && areAllHoldersRecused(stage, ids),
     };
   });
 };
 
-/** Whose turn it is: nobody can sign what the desk has not drawn up. */
+/**
+ * Returns the seat that must act next. Until the decision is drafted, that is the desk rather than
+ * the signer.
+ */
 const awaitedSeat = (nomination: ListedNomination): Seat | undefined =>
-  waitsForDraft(nomination)
+  needsDecisionDraft(nomination)
     ? { role: "desk", organisationId: nationalAllianceId }
     : nomination.holder;

@@ -1,7 +1,7 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words of choosing who reviews from now on. */
-export const giveToWords = catalogue({
+/** Messages for the fields that choose a new reviewer. */
+export const reassignFieldMessages = defineMessages({
   vi: {
     to: "Giao cho",
     toHint: "Chỉ có nơi đang có người giữ vai trò; đơn vị đề nghị không tự thẩm định.",
@@ -16,13 +16,14 @@ export const giveToWords = catalogue({
   },
   en: {
     to: "Give to",
-    toHint: "Only where somebody holds the role; whoever nominates does not review itself.",
-    choose: "Choose a place",
+    toHint:
+      "Only roles that are currently held are listed. A nominator cannot review its own nomination.",
+    choose: "Choose an organisation",
     reason: "Reason",
     reasonHint: "For example: the reviewer is away until the end of the month.",
     seat: (organisation: string, people: string) => `${organisation} – ${people}`,
     errors: {
-      to: "Choose a place from the list",
+      to: "Choose an organisation from the list",
       reason: "Give the reason, at most 500 characters",
     },
   },

@@ -1,43 +1,43 @@
 import type { Language } from "../../schemas/primitives.ts";
 import { SelectField, TextField } from "../platform/components/field.tsx";
-import { giveToWords } from "./give-to.messages.ts";
-import { longestGiveReason, type SeatChoice } from "./reassign/reassign.rules.ts";
+import { reassignFieldMessages } from "./give-to.messages.ts";
+import { maxReassignReasonChars, type SeatChoice } from "./reassign/reassign.rules.ts";
 
 type Props = {
   readonly language: Language;
   readonly choices: readonly SeatChoice[];
-  readonly typed: { readonly to: string; readonly reason: string } | undefined;
+  readonly formInput: { readonly to: string; readonly reason: string } | undefined;
   readonly errors: readonly { readonly field: string; readonly message: string }[];
 };
 
-/** Who shall review from now on, and why. */
-export const GiveTo = ({ language, choices, typed, errors }: Props) => {
-  const words = giveToWords[language];
+/** Renders the form fields for choosing a new reviewing seat and giving the reason. */
+export const ReassignFields = ({ language, choices, formInput, errors }: Props) => {
+  const messages = reassignFieldMessages[language];
   return (
     <>
       <SelectField
         language={language}
         name="to"
-        label={words.to}
-        hint={words.toHint}
-        value={typed?.to}
+        label={messages.to}
+        hint={messages.toHint}
+        value={formInput?.to}
         errors={errors}
         options={[
-          { value: "", label: words.choose },
+          { value: "", label: messages.choose },
           ...choices.map(({ value, organisation, people }) => ({
             value,
-            label: words.seat(organisation, people.join(", ")),
+            label: messages.seat(organisation, people.join(", ")),
           })),
         ]}
       />
       <TextField
         language={language}
         name="reason"
-        label={words.reason}
-        hint={words.reasonHint}
-        value={typed?.reason}
+        label={messages.reason}
+        hint={messages.reasonHint}
+        value={formInput?.reason}
         errors={errors}
-        maxlength={longestGiveReason}
+        maxlength={maxReassignReasonChars}
       />
     </>
   );

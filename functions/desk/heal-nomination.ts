@@ -1,57 +1,65 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { after } from "../../schemas/values/dates.ts";
-import { resumeAnswered } from "../nominations/answer-stage.ts";
-import type { World } from "../ports/deps.ts";
+import { addSeconds } from "../../schemas/values/dates.ts";
+import { resumeWorkflow } from "../nominations/answer-stage.ts";
+import type { Deps } from "../ports/deps.ts";
 
-/** What was done to bring a nomination and its workflow together. */
-export type Healed = "resumed" | "started" | "restarted" | "sound";
+/**
+ * The action taken to reconcile a nomination with its workflow. `sound` means that none was needed.
+ */
+export type ReconcileOutcome = "resumed" | "started" | "restarted" | "sound";
 
-/** Where a nomination stands, and whether its workflow is known to have given up. */
-export type Standing = {
+/** A nomination, its current stage, and whether its workflow is known to have failed. */
+export type NominationWorkflowState = {
   readonly nomination: Nomination;
   readonly stage: StageRecord | undefined;
-  readonly gaveUp: boolean;
+  readonly hasFailed: boolean;
 };
 
-/** Seconds within which a workflow does what is its turn to do. */
-const secondsToMove = 600;
+/** Time within which a healthy workflow takes its next step. */
+const idleThresholdSeconds = 600;
 
 /**
- * Whether a workflow has left undone what it does by itself: open the stage, take an answer, prolong what is
- * overdue. Of all others the records say that they run, and nobody has to ask.
+ * Returns whether the workflow is late in opening the stage, processing an answer or extending an
+ * overdue stage. Other workflows are assumed to be running, which saves a status call.
  */
 const isIdle = (
-  { nomination, stage }: Pick<Standing, "nomination" | "stage">,
+  { nomination, stage }: Pick<NominationWorkflowState, "nomination" | "stage">,
   now: Instant,
 ): boolean => {
-  const turn = !stage ? nomination.since : stage.answer ? stage.answeredAt : stage.due;
-  return (turn ?? "") <= after(now, -secondsToMove);
+  const expectedAt = !stage ? nomination.since : stage.answer ? stage.answeredAt : stage.due;
+  return (expectedAt ?? "") <= addSeconds(now, -idleThresholdSeconds);
 };
 
 /**
- * Brings a nomination and its workflow together again: an answer that was saved and not passed on
- * is passed on; a nomination without a workflow gets one, and so does one whose workflow gave up, from
- * where it stands. Answers nothing by itself, and throws where it could not help.
+ * Reconciles a nomination with its workflow: delivers a saved answer, starts a missing execution,
+ * or restarts an ended one from the current stage. Never answers a stage itself. Throws if it
+ * cannot recover the workflow.
  */
-export const healNomination =
-  ({ clock, nominations, executions }: Pick<World, "clock" | "executions" | "nominations">) =>
-  async (standing: Standing): Promise<Healed> => {
-    const { nomination, stage, gaveUp } = standing;
-    const told = stage && (await resumeAnswered({ executions })(stage));
-    const doubtful = gaveUp || isIdle(standing, clock.now());
-    const there = doubtful ? await executions.look("nomination", nomination) : "running";
-    switch (there) {
+export const reconcileNomination =
+  ({ clock, nominations, executions }: Pick<Deps, "clock" | "executions" | "nominations">) =>
+  async (state: NominationWorkflowState): Promise<ReconcileOutcome> => {
+    const { nomination, stage, hasFailed } = state;
+    const resumeResult = stage && (await resumeWorkflow({ executions })(stage));
+    const needsCheck = hasFailed || isIdle(state, clock.now());
+    const executionStatus = needsCheck
+      ? await executions.getStatus("nomination", nomination)
+      : "running";
+    switch (executionStatus) {
       case "running":
-        if (told === "unheard") throw new Error("a workflow could not be told of an answer");
-        return told === "resumed" ? "resumed" : "sound";
+        if (resumeResult === "unheard")
+          throw new Error(
+            `The workflow of nomination ${nomination.id} could not be resumed with the saved answer`,
+          );
+        return resumeResult === "resumed" ? "resumed" : "sound";
       case "absent":
         await executions.startNomination(nomination);
         return "started";
       case "ended": {
         const next = { ...nomination, runs: (nomination.runs ?? 1) + 1 };
-        // Counted first: a start that fails is found absent by the next sweep.
+        // Save the run count first: if the start fails, the next sweep finds the execution absent
+        // and starts it.
         await executions.startNomination(
           await nominations.save({ before: nomination, after: next, events: [] }),
         );

@@ -1,22 +1,22 @@
 import type { Mail, MailRecord } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
-import type { SessionHead } from "../../schemas/session.ts";
+import type { SessionSummary } from "../../schemas/session.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { actorIn } from "../platform/pure/permissions.ts";
-import { askingAgain } from "../nominations/ask/ask-again.ts";
-import { urged, urgedIds } from "../nominations/daily.mails.ts";
-import { recusedAt } from "../nominations/recusals.ts";
-import { askingForReviewer, mayAnswer } from "../nominations/tell-people.ts";
-import type { Waiting } from "../nominations/waiting/waiting.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { mayRemind } from "./desk.rules.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { actorFromSeat } from "../platform/pure/permissions.ts";
+import { buildQuestionReminders } from "../nominations/ask/ask-again.ts";
+import { manualReminderMail, manualReminderIds } from "../nominations/daily.mails.ts";
+import { loadRecusedHolders } from "../nominations/recusals.ts";
+import { buildNoReviewerAlerts, loadEligibleResponders } from "../nominations/tell-people.ts";
+import type { PendingStage } from "../nominations/waiting/waiting.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { canRemindHolder } from "./desk.rules.ts";
 
-type Reminding = Pick<
-  World,
+type RemindDeps = Pick<
+  Deps,
   | "clock"
   | "links"
   | "mailer"
@@ -27,97 +27,125 @@ type Reminding = Pick<
   | "sessions"
 >;
 
-/** What became of a reminder. */
-type Reminded = {
-  /** Of how many nominations somebody was reminded just now. */
+/** The result of sending reminders. */
+type RemindResult = {
+  /** Number of nominations for which a reminder was sent. */
   readonly count: number;
-  /** By which mails of today everybody had been reminded of the others. */
+  /**
+   * Today's earlier reminder emails, for nominations whose recipients had all been reminded
+   * already.
+   */
   readonly earlier: readonly MailRecord[];
 };
 
 /**
- * Asks whoever holds these nominations again, each person by one mail and once a day, and beside them whoever was
- * asked something about one and has not answered. The event is written first, on the condition that nothing has
- * changed since a nomination was read; a mail that is cut off after that comes as the mail of the next day. Where a
- * page shows them no longer as they are, not `current`, it only learns who was reminded today.
+ * Reminds the holders of the given nominations, with at most one email per person per day, and
+ * anyone consulted who has not answered. The `reminded` event is saved first, on condition that the
+ * nomination is unchanged; if sending then fails, the next daily digest covers it. With `isCurrent`
+ * false (a stale form), it sends nothing and only returns today's earlier reminders.
  */
-export const remind =
-  (world: Reminding) =>
-  async (asked: readonly Nomination[], seat: PersonRole, current = true): Promise<Reminded> => {
-    const sessions = await votesOver(world)(asked);
-    const open = asked.filter((nomination) => mayRemind(nomination, sessions));
-    const wanted = (await fewAtOnce(open, (nomination) => wantedFor(world, nomination))).flat();
-    const { idFor, recordsOf } = await sentToday(world, wanted);
-    const left = wanted.filter((one) => recordsOf(one).includes(undefined));
-    const noted = current ? (await fewAtOnce(left, (one) => note(world, one, seat))).flat() : [];
-    const people = new Map(noted.flatMap((one) => one.people.map((person) => [person.id, person])));
-    const urging = [...people.values()].map((to) =>
-      urged(
-        { id: idFor(to), to, publicUrl: world.publicUrl },
-        noted.filter((one) => one.people.some(({ id }) => id === to.id)),
+export const sendReminders =
+  (deps: RemindDeps) =>
+  async (
+    nominations: readonly Nomination[],
+    seat: PersonRole,
+    isCurrent = true,
+  ): Promise<RemindResult> => {
+    const sessions = await loadRelatedSessions(deps)(nominations);
+    const remindable = nominations.filter((nomination) => canRemindHolder(nomination, sessions));
+    const plans = (
+      await mapInBatches(remindable, (nomination) => planReminder(deps, nomination))
+    ).flat();
+    const { idFor, recordsOf } = await loadTodaysReminders(deps, plans);
+    const unsent = plans.filter((plan) => recordsOf(plan).includes(undefined));
+    const recorded = isCurrent
+      ? (await mapInBatches(unsent, (plan) => recordReminder(deps, plan, seat))).flat()
+      : [];
+    const people = new Map(
+      recorded.flatMap((plan) => plan.people.map((person) => [person.id, person])),
+    );
+    const reminderEmails = [...people.values()].map((to) =>
+      manualReminderMail(
+        { id: idFor(to), to, publicUrl: deps.publicUrl },
+        recorded.filter((plan) => plan.people.some(({ id }) => id === to.id)),
       ),
     );
-    await world.mailer.send(...urging, ...noted.flatMap(({ others }) => others));
-    const done = wanted.filter((one) => !left.includes(one)).flatMap(recordsOf);
-    return { count: noted.length, earlier: done.filter((record) => record !== undefined) };
+    await deps.mailer.send(...reminderEmails, ...recorded.flatMap(({ others }) => others));
+    const earlierRecords = plans.filter((plan) => !unsent.includes(plan)).flatMap(recordsOf);
+    return {
+      count: recorded.length,
+      earlier: earlierRecords.filter((record) => record !== undefined),
+    };
   };
 
-/** What waits, who is asked for it, and the mails to those who were asked something about it. */
-type Wanted = Waiting & { readonly people: readonly Person[]; readonly others: readonly Mail[] };
+/** A waiting nomination, the people to remind, and the emails to those consulted about it. */
+type ReminderPlan = PendingStage & {
+  readonly people: readonly Person[];
+  readonly others: readonly Mail[];
+};
 
-/** None when it was answered. */
-const wantedFor = async (world: Reminding, nomination: Nomination): Promise<Wanted[]> => {
-  const found = await world.nominations.stage(nomination.id, nomination.visit);
+/** Plans the reminder for one nomination. Empty if its stage is missing or answered. */
+const planReminder = async (deps: RemindDeps, nomination: Nomination): Promise<ReminderPlan[]> => {
+  const found = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (!found || found.answer) return [];
-  const stage = await asOfToday(world, nomination, found);
-  const day = dayOf(world.clock.now()).replaceAll("-", "");
+  const stage = await refreshRecusals(deps, nomination, found);
+  const day = toLocalDate(deps.clock.now()).replaceAll("-", "");
   const [people, ...others] = await Promise.all([
-    mayAnswer(world)({ nomination, stage }),
-    askingForReviewer(world)(nomination, stage, day),
-    askingAgain(world)(nomination, stage, day),
+    loadEligibleResponders(deps)({ nomination, stage }),
+    buildNoReviewerAlerts(deps)(nomination, stage, day),
+    buildQuestionReminders(deps)(nomination, stage, day),
   ]);
   return [{ nomination, stage, people, others: others.flat() }];
 };
 
-/** Which of these mails have gone today. One that came back goes again: the address may have been mended. */
-const sentToday = async (world: Reminding, wanted: readonly Wanted[]) => {
-  const day = dayOf(world.clock.now());
-  const ids = wanted.flatMap(({ people, others }) => [
-    ...people.flatMap(({ id }) => urgedIds(id, day)),
+/**
+ * Looks up which reminders were already sent today. A bounced one may be sent again, since the
+ * address may have been corrected.
+ */
+const loadTodaysReminders = async (deps: RemindDeps, plans: readonly ReminderPlan[]) => {
+  const day = toLocalDate(deps.clock.now());
+  const ids = plans.flatMap(({ people, others }) => [
+    ...people.flatMap(({ id }) => manualReminderIds(id, day)),
     ...others.map(({ id }) => id),
   ]);
-  const found = await world.mailRecords.many([...new Set(ids)]);
+  const found = await deps.mailRecords.findMany([...new Set(ids)]);
   const records = new Map(found.map((record) => [record.id, record]));
   const idFor = ({ id }: Person): string => {
-    const own = urgedIds(id, day);
-    return own.find((one) => records.get(one)?.state !== "bounced") ?? own.at(-1) ?? "";
+    const candidateIds = manualReminderIds(id, day);
+    return (
+      candidateIds.find((mailId) => records.get(mailId)?.state !== "bounced") ??
+      candidateIds.at(-1) ??
+      ""
+    );
   };
-  const recordsOf = ({ people, others }: Wanted): (MailRecord | undefined)[] =>
+  const recordsOf = ({ people, others }: ReminderPlan): (MailRecord | undefined)[] =>
     [...people.map(idFor), ...others.map(({ id }) => id)].map((id) => records.get(id));
   return { idFor, recordsOf };
 };
 
-type VotingPlace = Parameters<World["sessions"]["headsUnderWay"]>[0][number];
+type VotingScope = Parameters<Deps["sessions"]["listInProgress"]>[0][number];
 
-/** The sessions that may have some of these nominations on their lists. */
-export const votesOver =
-  ({ sessions }: Pick<World, "sessions">) =>
-  (nominations: readonly Nomination[]): Promise<readonly SessionHead[]> =>
-    sessions.headsUnderWay(
-      nominations.flatMap(({ state, route, current, seasonId, clusterId }): VotingPlace[] => {
+/** Loads the unfinished sessions that may be voting on any of the given nominations. */
+export const loadRelatedSessions =
+  ({ sessions }: Pick<Deps, "sessions">) =>
+  (nominations: readonly Nomination[]): Promise<readonly SessionSummary[]> =>
+    sessions.listInProgress(
+      nominations.flatMap(({ state, route, current, seasonId, clusterId }): VotingScope[] => {
         const stage = state === "in-stage" ? route[current]?.name : undefined;
         if (stage === "cluster-vote") return [{ seasonId, body: "cluster", clusterId }];
         return stage === "council-vote" ? [{ seasonId, body: "council" }] : [];
       }),
     );
 
-/** None when it was changed meanwhile. */
-const note = async (
-  { clock, nominations }: Reminding,
-  wanted: Wanted,
+/**
+ * Saves the `reminded` event. Returns an empty list if the nomination has changed in the meantime.
+ */
+const recordReminder = async (
+  { clock, nominations }: RemindDeps,
+  plan: ReminderPlan,
   seat: PersonRole,
-): Promise<Wanted[]> => {
-  const { nomination: before, stage } = wanted;
+): Promise<ReminderPlan[]> => {
+  const { nomination: before, stage } = plan;
   const at = clock.now();
   const facts = { stage: stage.stage, organisation: stage.holder.organisationId };
   try {
@@ -125,21 +153,24 @@ const note = async (
       before,
       after: { ...before, updatedAt: at },
       stage,
-      events: [{ kind: "reminded", at, actor: actorIn(seat), facts }],
+      events: [{ kind: "reminded", at, actor: actorFromSeat(seat), facts }],
     });
-    return [{ ...wanted, nomination }];
+    return [{ ...plan, nomination }];
   } catch (error) {
     if (!(error instanceof StaleWrite)) throw error;
     return [];
   }
 };
 
-/** Somebody may have got ties to a nomination since its review was opened. */
-const asOfToday = async (
-  world: Reminding,
+/**
+ * Recomputes recusals, because a reviewer may have gained a conflict of interest since the review
+ * opened.
+ */
+const refreshRecusals = async (
+  deps: RemindDeps,
   nomination: Nomination,
   found: StageRecord,
 ): Promise<StageRecord> =>
   found.kind === "review"
-    ? { ...found, recused: await recusedAt(world)(nomination, found.stage, found.holder) }
+    ? { ...found, recused: await loadRecusedHolders(deps)(nomination, found.stage, found.holder) }
     : found;

@@ -1,68 +1,75 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Organisation } from "../../schemas/registry.ts";
-import { dayBefore, dayOf } from "../../schemas/values/dates.ts";
+import { dayBefore, toLocalDate } from "../../schemas/values/dates.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
-import type { Changed } from "../nominations/editing.rules.ts";
-import type { World } from "../ports/deps.ts";
+import type { NominationUpdate } from "../nominations/editing.rules.ts";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * What follows when a cooperative that asked was confirmed: what was drafted meanwhile goes to the unit that it
- * is on record as, under that unit's name. Safe to repeat; the sweep does so where it was cut off.
+ * Completes a confirmed join request: moves the drafts made in the meantime to the registered unit,
+ * under its registered name. Idempotent; the sweep retries it if interrupted.
  */
-export const settleUnit =
-  ({ clock, nominations, registry }: Pick<World, "clock" | "nominations" | "registry">) =>
-  async (asked: Organisation): Promise<void> => {
-    const { joining } = asked;
+export const completeUnitJoin =
+  ({ clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">) =>
+  async (applicant: Organisation): Promise<void> => {
+    const { joining } = applicant;
     if (joining?.answer?.given !== "confirmed" || joining.answer.settled) return;
     const { answer } = joining;
     const { knownAs } = answer;
-    const unit = knownAs === undefined ? asked : await registry.organisation(knownAs);
+    const unit = knownAs === undefined ? applicant : await registry.findOrganisation(knownAs);
     if (!unit) return;
     const at = clock.now();
-    const today = dayOf(at);
-    const alliance = await registry.allianceOf(unit.province, today);
+    const today = toLocalDate(at);
+    const alliance = await registry.findAllianceByProvince(unit.province, today);
     let cursor: string | undefined;
     do {
-      const page = await nominations.ofOwner(asked.id, cursor);
+      const page = await nominations.listByOwner(applicant.id, cursor);
       for (const draft of page.items) {
-        const change = followed(draft, joining.unit, unit, { allianceId: alliance?.id, at });
+        const change = alignDraftWithUnit(draft, joining.unit, unit, {
+          allianceId: alliance?.id,
+          at,
+        });
         if (change) await nominations.save({ before: draft, ...change });
       }
       cursor = page.next;
     } while (cursor !== undefined);
-    const seats = knownAs === undefined ? [] : await registry.seatsAt(asked.id);
+    const seats = knownAs === undefined ? [] : await registry.listSeatsByOrganisation(applicant.id);
     const next = { ...joining, version: joining.version + 1, answer: { ...answer, settled: true } };
     try {
-      await registry.join(
-        { ...asked, joining: next },
+      await registry.saveJoinRequest(
+        { ...applicant, joining: next },
         { roles: seats.map((seat) => ({ ...seat, until: dayBefore(today) })) },
       );
     } catch (error) {
-      // Somebody else has just done the same.
+      // A concurrent call has just done the same.
       if (!(error instanceof StaleWrite)) throw error;
     }
   };
 
-/** A draft as its unit has it on record; nothing when it stands so, or has ended. */
-const followed = (
+/**
+ * Returns the change that aligns a draft with its registered unit; undefined if it already matches
+ * or is no longer a draft.
+ */
+const alignDraftWithUnit = (
   draft: Nomination,
-  asked: string,
+  requestedName: string,
   unit: Organisation,
   {
     allianceId = draft.allianceId,
     at,
   }: { readonly allianceId?: string | undefined; readonly at: string },
-): Changed | undefined => {
+): NominationUpdate | undefined => {
   const { nominee, ownerId } = draft;
-  const isSame = ownerId === unit.id && draft.province === unit.province;
-  const name = nominee.kind === "collective" && nominee.name === asked ? unit.name : nominee.name;
-  if (draft.state !== "draft" || (name === nominee.name && isSame)) return undefined;
+  const isSameUnit = ownerId === unit.id && draft.province === unit.province;
+  const name =
+    nominee.kind === "collective" && nominee.name === requestedName ? unit.name : nominee.name;
+  if (draft.state !== "draft" || (name === nominee.name && isSameUnit)) return undefined;
   return {
     after: {
       ...draft,
       ownerId: unit.id,
       nominee: { ...nominee, name, organisationId: unit.id },
-      // The province may have been corrected after the draft was begun.
+      // The province may have been corrected after the draft was started.
       province: unit.province,
       allianceId,
       updatedAt: at,

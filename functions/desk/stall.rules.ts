@@ -1,165 +1,183 @@
 import type { EventKind, NominationEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import { type Stall, type StageRecord, UndecidedWhy } from "../../schemas/stage.ts";
-import type { Unreached } from "../platform/mails/unreached.rules.ts";
-import { after } from "../../schemas/values/dates.ts";
+import { type Stall, type StageRecord, UndecidedReason } from "../../schemas/stage.ts";
+import type { UnreachedRecipient } from "../platform/mails/unreached.rules.ts";
+import { addSeconds } from "../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
-import { unansweredIn } from "../nominations/ask/offices.rules.ts";
+import { findUnansweredQuestions } from "../nominations/ask/offices.rules.ts";
 import { lacksCluster } from "../../schemas/rules/cluster.rules.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 import type { DeskRow } from "./desk.rules.ts";
 
-/** An open nomination that does not move, as the desk sees it, and why. */
+/** A desk row for a stalled nomination, with the reason. */
 export type StalledRow = DeskRow & { readonly stall: Stall };
 
-/** What the records say of an open nomination and of whoever has it. */
-export type Standing = {
+/** The facts about an open nomination and its holder that determine whether it has stalled. */
+export type StallFacts = {
   readonly nomination: Nomination;
   readonly stage: StageRecord | undefined;
-  /** Its story; none where nothing has happened since its stage began, absent where nobody looked it up. */
+  /**
+   * The nomination's history. Empty if nothing has happened since its stage opened; undefined if it
+   * was not loaded.
+   */
   readonly events: readonly NominationEvent[] | undefined;
-  /** What was found the last time. */
+  /** The stall recorded by the previous sweep. */
   readonly before: Stall | undefined;
-  /** The system could not do its own part. */
+  /** The workflow has failed and could not be recovered. */
   readonly adrift: boolean;
-  /** Nobody holds the seat, or nobody there may judge it. */
+  /** Set if the seat is vacant or all of its holders are recused. */
   readonly nobody: "recused" | "vacant" | undefined;
-  readonly unreached: readonly Unreached[];
-  /** A session votes on it, or will have decided soon. */
+  readonly unreached: readonly UnreachedRecipient[];
+  /** A session is voting on the nomination or is about to deliver its result. */
   readonly isVotedOn: boolean;
-  /** That session, when its invitations reached too few for a quorum, and whom they did not. */
-  readonly short: ShortSession | undefined;
+  /** That session, if its invitations reached too few voters for a quorum. */
+  readonly short: SessionBelowQuorum | undefined;
 };
 
-/** A session that has no quorum unless more of its voters are reached. */
-export type ShortSession = {
+/**
+ * A session that cannot reach its quorum unless more voters are reached, with the unreached voters.
+ */
+export type SessionBelowQuorum = {
   readonly id: Id;
-  readonly unreached: readonly Pick<Unreached, "name" | "personId">[];
+  readonly unreached: readonly Pick<UnreachedRecipient, "name" | "personId">[];
 };
 
-/** Working days for which whoever was reminded, or has just done something, is left in peace. */
-const daysOfPeace = 2;
+/** Working days after a reminder or recent activity before a nomination counts as stalled. */
+const graceWorkingDays = 2;
 
-/** How a nomination stands: whatever is done about it changes this. */
-export const seenAs = (
+/**
+ * Returns a fingerprint of a nomination's state. It changes with any action, which invalidates a
+ * recorded stall.
+ */
+export const stallFingerprint = (
   kind: Stall["kind"],
   { visit, version, runs = 1 }: Pick<Nomination, "runs" | "version" | "visit">,
 ): string =>
-  // A workflow that fails again and again may write before it does.
+  // Ignore `version` here: a repeatedly failing workflow may write before each failure.
   kind === "adrift" ? `${visit}, started ${runs}` : `${visit}, version ${version}`;
 
-/** How long one look at all of them may take. */
-const secondsToLook = 600;
-
-/** Every so many hours the story of every nomination is looked up, for what changes by time alone; at other hours each day. */
-const hoursToLookAgain = 11;
+/** Longest expected duration of a full scan. */
+const maxScanSeconds = 600;
 
 /**
- * Whether the story of a nomination has to be looked up: since all were looked at, something has happened or its day
- * has passed; or it is time.
+ * Interval at which all histories are reloaded, to catch stalls caused by time alone. It does not
+ * divide 24, so the hour varies from day to day.
  */
-export const isToldAnew = (
+const fullRefreshHours = 11;
+
+/**
+ * Returns whether the sweep must reload a nomination's history: it changed or fell due since the
+ * last full scan, or the periodic refresh is due.
+ */
+export const needsHistoryReload = (
   { updatedAt, due = "" }: Pick<Nomination, "due" | "updatedAt">,
   now: Instant,
-  lookedAt: Instant | undefined,
+  lastScanAt: Instant | undefined,
 ): boolean => {
-  const seen = lookedAt === undefined ? "" : after(lookedAt, -secondsToLook);
-  const isNew = (at: Instant) => seen < at && at <= now;
+  const cutoff = lastScanAt === undefined ? "" : addSeconds(lastScanAt, -maxScanSeconds);
+  const isNew = (at: Instant) => cutoff < at && at <= now;
   const hour = Math.floor(Date.parse(now) / 3_600_000);
-  return isNew(updatedAt) || isNew(due) || hour % hoursToLookAgain === 0;
+  return isNew(updatedAt) || isNew(due) || hour % fullRefreshHours === 0;
 };
 
-/** Why a nomination does not move, the worst first; nothing where it does, or where it has to wait. */
-export const stallOf = (standing: Standing, now: Instant): Stall | undefined => {
-  const { nomination, stage, adrift, nobody, unreached, short } = standing;
-  const found = (
+/**
+ * Returns the most severe reason why a nomination has stalled, or undefined if it is progressing or
+ * legitimately waiting.
+ */
+export const detectStall = (facts: StallFacts, now: Instant): Stall | undefined => {
+  const { nomination, stage, adrift, nobody, unreached, short } = facts;
+  const buildStall = (
     kind: Stall["kind"],
     since: Instant,
     names: readonly string[] = [],
-    more: Partial<Stall> = {},
+    extra: Partial<Stall> = {},
   ): Stall => ({
     nominationId: nomination.id,
     kind,
     since,
     names: [...names],
-    ...more,
-    seen: seenAs(kind, nomination),
+    ...extra,
+    seen: stallFingerprint(kind, nomination),
   });
   const { since } = nomination;
-  if (adrift) return found("adrift", stage?.answeredAt ?? since);
+  if (adrift) return buildStall("adrift", stage?.answeredAt ?? since);
   if (isFrozen(nomination) || !stage || stage.answer) return undefined;
-  if (lacksCluster(nomination)) return found("no-cluster", since);
-  if (nobody) return found(nobody, since);
+  if (lacksCluster(nomination)) return buildStall("no-cluster", since);
+  if (nobody) return buildStall(nobody, since);
   const missed = short?.unreached ?? unreached;
   if (missed.length > 0) {
     const names = missed.map(({ name }) => name);
-    const about = { personId: missed[0]?.personId, sessionId: short?.id };
-    if (short) return found("short", since, names, about);
-    return found(
+    const details = { personId: missed[0]?.personId, sessionId: short?.id };
+    if (short) return buildStall("short", since, names, details);
+    return buildStall(
       "unreached",
-      unreached.map((one) => one.since).toSorted()[0] ?? since,
+      unreached.map((recipient) => recipient.since).toSorted()[0] ?? since,
       names,
-      about,
+      details,
     );
   }
-  if (standing.isVotedOn) return undefined;
-  return standing.events
-    ? idle(nomination, standing.events, stage, now, found)
-    : asBefore(standing);
+  if (facts.isVotedOn) return undefined;
+  return facts.events
+    ? detectInactivity(nomination, facts.events, stage, now, buildStall)
+    : reusePreviousStall(facts);
 };
 
-/** What holds on as long as nothing happens. */
-const asBefore = ({ before, nomination }: Standing): Stall | undefined =>
+/** Reuses the previous history-based stall if the nomination is unchanged. */
+const reusePreviousStall = ({ before, nomination }: StallFacts): Stall | undefined =>
   before &&
   ["undecided", "overdue", "begun", "asked"].includes(before.kind) &&
-  before.seen === seenAs(before.kind, nomination)
+  before.seen === stallFingerprint(before.kind, nomination)
     ? before
     : undefined;
 
-type Found = (
+type BuildStall = (
   kind: Stall["kind"],
   since: Instant,
   names?: readonly string[],
-  more?: Partial<Stall>,
+  extra?: Partial<Stall>,
 ) => Stall;
 
-/** Whoever has it could go on, and does not. */
-const idle = (
+/** Detects stalls in which the holder could act but has not. */
+const detectInactivity = (
   { due }: Nomination,
   events: readonly NominationEvent[],
   stage: StageRecord,
   now: Instant,
-  found: Found,
+  buildStall: BuildStall,
 ): Stall | undefined => {
-  const own = events.filter(({ at }) => at >= stage.openedAt);
-  const last = (...kinds: readonly EventKind[]) =>
-    own.findLast(({ kind }) => kinds.includes(kind))?.at;
+  const stageEvents = events.filter(({ at }) => at >= stage.openedAt);
+  const lastEventAt = (...kinds: readonly EventKind[]) =>
+    stageEvents.findLast(({ kind }) => kinds.includes(kind))?.at;
   const isRecent = (at: Instant | undefined) =>
-    at !== undefined && workingDaysBetween(at, now) < daysOfPeace;
-  if (isRecent(last("reminded"))) return undefined;
+    at !== undefined && workingDaysBetween(at, now) < graceWorkingDays;
+  if (isRecent(lastEventAt("reminded"))) return undefined;
 
-  const vote = own.findLast(({ kind }) => kind === "undecided");
+  const vote = stageEvents.findLast(({ kind }) => kind === "undecided");
   if (vote) {
-    return found("undecided", vote.at, [], { why: UndecidedWhy.parse(vote.facts["why"]) });
+    return buildStall("undecided", vote.at, [], { why: UndecidedReason.parse(vote.facts["why"]) });
   }
-  if (due !== undefined && due < now) return found("overdue", due);
-  const { offices, questions } = unansweredIn(events, stage, now);
-  const [asked] = [...offices, ...questions];
-  if (asked) {
+  if (due !== undefined && due < now) return buildStall("overdue", due);
+  const { offices, questions } = findUnansweredQuestions(events, stage, now);
+  const [firstUnanswered] = [...offices, ...questions];
+  if (firstUnanswered) {
     const names = offices.map(({ office }) => office);
-    return found("asked", asked.at, names);
+    return buildStall("asked", firstUnanswered.at, names);
   }
-  const begun = last(...(stage.kind === "revision" ? ofUnits : ofReviewers));
-  return begun === undefined || isRecent(begun) ? undefined : found("begun", begun);
+  const lastActivityAt = lastEventAt(
+    ...(stage.kind === "revision" ? unitActivityKinds : reviewerActivityKinds),
+  );
+  return lastActivityAt === undefined || isRecent(lastActivityAt)
+    ? undefined
+    : buildStall("begun", lastActivityAt);
 };
 
 /*
- * That somebody only looked is not known: programs that check mails open every link in them, so opening one
- * leaves nothing behind. What is known is what somebody did.
+ * Events that show that a reviewer has started. Opening a link is not recorded, because email
+ * scanners open every link.
  */
-const ofReviewers: readonly EventKind[] = ["question-asked", "office-asked"];
-const ofUnits: readonly EventKind[] = [
+const reviewerActivityKinds: readonly EventKind[] = ["question-asked", "office-asked"];
+const unitActivityKinds: readonly EventKind[] = [
   "described",
   "file-accepted",
   "file-removed",

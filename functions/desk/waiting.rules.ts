@@ -1,39 +1,50 @@
 import type { Nomination } from "../../schemas/nomination.ts";
-import type { Waiting } from "../../schemas/stage.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import type { WaitingCount } from "../../schemas/stage.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 
-/** Names what waits together. */
-const keyOf = ({ seasonId, awaited, placeId, since, due = "" }: Omit<Waiting, "count">): string =>
-  [seasonId, awaited, placeId, since, due].join(" ");
+/** Returns the key by which waiting nominations are grouped. */
+const groupKey = ({
+  seasonId,
+  awaited,
+  placeId,
+  since,
+  due = "",
+}: Omit<WaitingCount, "count">): string => [seasonId, awaited, placeId, since, due].join(" ");
 
-/** How many wait for the same since the same day, by their key. */
-export type Counted = Map<string, Waiting>;
+/**
+ * Counts of waiting nominations, grouped by season, awaited step, organisation, start day and due
+ * day.
+ */
+export type WaitingCounts = Map<string, WaitingCount>;
 
-/** What was counted before, to be gone on with. */
-export const countedBefore = (waiting: readonly Waiting[]): Counted =>
-  new Map(waiting.map((one) => [keyOf(one), one]));
+/** Rebuilds the waiting counts from stored rows, so that counting can continue. */
+export const restoreWaitingCounts = (waiting: readonly WaitingCount[]): WaitingCounts =>
+  new Map(waiting.map((entry) => [groupKey(entry), entry]));
 
-/** Adds open nominations to what was counted. */
-export const countMore = (counted: Counted, nominations: readonly Nomination[]): void => {
+/** Adds open nominations to the waiting counts, in place. */
+export const addToWaitingCounts = (
+  counts: WaitingCounts,
+  nominations: readonly Nomination[],
+): void => {
   for (const nomination of nominations) {
-    const waiting = waitingOf(nomination);
+    const waiting = toWaitingGroup(nomination);
     if (!waiting) continue;
-    const key = keyOf(waiting);
-    counted.set(key, { ...waiting, count: (counted.get(key)?.count ?? 0) + 1 });
+    const key = groupKey(waiting);
+    counts.set(key, { ...waiting, count: (counts.get(key)?.count ?? 0) + 1 });
   }
 };
 
-const waitingOf = (nomination: Nomination): Omit<Waiting, "count"> | undefined => {
+const toWaitingGroup = (nomination: Nomination): Omit<WaitingCount, "count"> | undefined => {
   const { seasonId, allianceId, holder, route, current, state, since, due } = nomination;
   const stage = route[current]?.name;
   if (!holder || !stage) return undefined;
-  const isBack = state === "returned";
+  const isReturned = state === "returned";
   return {
     seasonId,
-    awaited: isBack ? "revision" : stage,
-    since: dayOf(since),
-    placeId: isBack ? allianceId : holder.organisationId,
-    ...(due !== undefined && !isFrozen(nomination) && { due: dayOf(due) }),
+    awaited: isReturned ? "revision" : stage,
+    since: toLocalDate(since),
+    placeId: isReturned ? allianceId : holder.organisationId,
+    ...(due !== undefined && !isFrozen(nomination) && { due: toLocalDate(due) }),
   };
 };

@@ -1,5 +1,5 @@
 import {
-  currentFormat,
+  currentDataFormat,
   type FormatMarker,
   MigrateDataInput,
   MigrateDataOutput,
@@ -14,20 +14,23 @@ import { step } from "../platform/step.ts";
 
 const dependencies = [providers.dataFormat];
 
-/** Brings the work table to the current format. After an interruption it resumes at the unfinished migration. */
+/**
+ * Migrates the work table to the current data format. After an interruption it resumes at the
+ * unfinished migration.
+ */
 export const migrateData =
   ({ dataFormat: store }: DepsFrom<typeof dependencies>) =>
   async ({ version, firstUpgrade }: MigrateDataInput): Promise<MigrateDataOutput> => {
     const stored = await store.readMarker();
-    if (stored && stored.format > currentFormat) {
+    if (stored && stored.format > currentDataFormat) {
       throw new IllegalMove(newerFormatMessage("The table", stored));
     }
     let marker: FormatMarker = {
-      format: stored?.format ?? (await store.detectFormat()) ?? currentFormat,
+      format: stored?.format ?? (await store.detectFormat()) ?? currentDataFormat,
       writtenBy: version,
       completed: stored?.completed ?? [],
     };
-    const pending = pendingMigrations(marker).filter((one) => one.scope === "table");
+    const pending = pendingMigrations(marker).filter((migration) => migration.scope === "table");
     // The migrations change the evidence that `detectFormat` relies on, so its result is stored first.
     if (!stored && pending.length > 0) await store.writeMarker(marker);
     for (const { name } of pending) {
@@ -39,13 +42,13 @@ export const migrateData =
       await store.writeMarker(marker);
     }
     await store.writeMarker({
-      format: currentFormat,
+      format: currentDataFormat,
       writtenBy: version,
       completed: [],
     });
     return {
       from: marker.format,
-      to: currentFormat,
+      to: currentDataFormat,
       applied: pending.map(({ name }) => name),
     };
   };

@@ -5,48 +5,50 @@ import type { StageRecord } from "../../schemas/stage.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import { reportResumeFailure } from "../platform/report-failure.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { NominationChange } from "../ports/nominations.ts";
-import type { Resumed } from "../ports/workflows.ts";
+import type { ResumeResult } from "../ports/workflows.ts";
 
-/** One answer to one stage, and what it changes besides. */
+/**
+ * An answer to one stage of a nomination, with the event and other changes to save alongside it.
+ */
 type StageAnswer = {
   readonly nominationId: Id;
   readonly visit: number;
   readonly outcome: StageOutcome;
   readonly actor: Actor;
   readonly event: Pick<NewEvent, "kind" | "facts">;
-  /** What follows from the answer at once. */
-  readonly then?: Pick<NewEvent, "kind" | "facts">;
-  readonly alter?: (nomination: Nomination) => Nomination;
-  /** The decision that must not be signed meanwhile; asked anew with every try. */
+  /** A second event that follows directly from the answer. */
+  readonly followUpEvent?: Pick<NewEvent, "kind" | "facts">;
+  readonly updateNomination?: (nomination: Nomination) => Nomination;
+  /** Looks up the decision that must not be signed concurrently. Called again on every retry. */
   readonly listedIn?: (nomination: Nomination) => Promise<NominationChange["listedIn"]>;
 };
 
-/** Recorded now, or what stands since somebody was faster; both pages then agree. */
-type Answered =
+/** The stage's answer: `recorded` by this call, or `already` recorded by an earlier one. */
+type StageAnswerResult =
   | { readonly outcome: "recorded"; readonly nomination: Nomination; readonly stage: StageRecord }
   | { readonly outcome: "already"; readonly nomination: Nomination; readonly stage: StageRecord };
 
 /**
- * Records the first answer to a stage and resumes its workflow. Safe to repeat: the first answer
- * stays, and a resumption that failed before is tried again.
+ * Records the first answer to a stage and resumes the workflow, which then opens the next stage.
+ * Idempotent: the first answer wins, and a failed resume is retried.
  */
-export const answerStage =
-  ({ nominations, executions, clock }: Pick<World, "clock" | "executions" | "nominations">) =>
-  async (answer: StageAnswer): Promise<Answered> => {
-    const answered = await recorded({ nominations, clock }, answer);
-    await resumeAnswered({ executions })(answered.stage);
-    return answered;
+export const recordAnswerAndResume =
+  ({ nominations, executions, clock }: Pick<Deps, "clock" | "executions" | "nominations">) =>
+  async (answer: StageAnswer): Promise<StageAnswerResult> => {
+    const result = await recordFirstAnswer({ nominations, clock }, answer);
+    await resumeWorkflow({ executions })(result.stage);
+    return result;
   };
 
 /**
- * Passes a stage's answer on to the workflow that waits for it; the engine takes it once. What fails here is healed by
- * the sweep, which finds the nomination where it was answered.
+ * Sends a stage's recorded answer to the workflow waiting on its task token, which is accepted only
+ * once. Returns `unheard` on failure; the periodic sweep then recovers the workflow.
  */
-export const resumeAnswered =
-  ({ executions }: Pick<World, "executions">) =>
-  async ({ nominationId, taskToken, answer }: StageRecord): Promise<Resumed | "unheard"> => {
+export const resumeWorkflow =
+  ({ executions }: Pick<Deps, "executions">) =>
+  async ({ nominationId, taskToken, answer }: StageRecord): Promise<ResumeResult | "unheard"> => {
     if (answer === undefined || taskToken === undefined) return "already-gone";
     return executions.resume(taskToken, answer).catch((error: unknown) => {
       reportResumeFailure(error, nominationId);
@@ -54,29 +56,32 @@ export const resumeAnswered =
     });
   };
 
-const recorded = (
-  { nominations, clock }: Pick<World, "clock" | "nominations">,
+const recordFirstAnswer = (
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
   answer: StageAnswer,
-): Promise<Answered> =>
+): Promise<StageAnswerResult> =>
   retryOnConflict(async () => {
     const [nomination, stage] = await Promise.all([
       nominations.find(answer.nominationId),
-      nominations.stage(answer.nominationId, answer.visit),
+      nominations.findStage(answer.nominationId, answer.visit),
     ]);
-    if (!nomination || !stage) throw new NotFound("stage");
+    if (!nomination || !stage)
+      throw new NotFound(
+        `Stage ${answer.visit} of nomination ${answer.nominationId} was not found`,
+      );
     if (stage.answer) return { outcome: "already", nomination, stage };
-    return record({ nominations, clock }, answer, nomination, stage);
+    return saveAnswer({ nominations, clock }, answer, nomination, stage);
   });
 
-const record = async (
-  { nominations, clock }: Pick<World, "clock" | "nominations">,
-  { outcome, actor, event, then, alter, listedIn }: StageAnswer,
+const saveAnswer = async (
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  { outcome, actor, event, followUpEvent, updateNomination, listedIn }: StageAnswer,
   nomination: Nomination,
   stage: StageRecord,
-): Promise<Answered> => {
+): Promise<StageAnswerResult> => {
   const at = clock.now();
   const after: Nomination = {
-    ...(alter ? alter(nomination) : nomination),
+    ...(updateNomination ? updateNomination(nomination) : nomination),
     returnReasons: outcome.outcome === "returned" ? outcome.reasons : nomination.returnReasons,
     updatedAt: at,
   };
@@ -90,7 +95,7 @@ const record = async (
     before: nomination,
     after,
     listedIn: await listedIn?.(nomination),
-    events: [{ ...event, at, actor }, ...(then ? [{ ...then, at, actor }] : [])],
+    events: [{ ...event, at, actor }, ...(followUpEvent ? [{ ...followUpEvent, at, actor }] : [])],
     stage: answeredStage,
   });
   return {

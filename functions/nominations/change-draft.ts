@@ -3,29 +3,32 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
-import type { World } from "../ports/deps.ts";
-import { type Changed, mayEdit } from "./editing.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { type NominationUpdate, isEditable } from "./editing.rules.ts";
 
-type Change = Changed & { readonly files?: readonly DossierFile[] };
+type Change = NominationUpdate & { readonly files?: readonly DossierFile[] };
 
-/** What became of a change to a dossier that its officers are preparing. */
-type DraftChange =
+/** The result of editing a dossier. `sealed` means that it is no longer editable. */
+type DraftChangeResult =
   | { readonly outcome: "changed"; readonly nomination: Nomination }
   | { readonly outcome: "unchanged"; readonly nomination: Nomination }
   | { readonly outcome: "sealed"; readonly nomination: Nomination };
 
 /**
- * Changes a draft or returned dossier. Files come in beside the officer's own typing, so a write
- * that lost reads again and is made anew on what stands.
+ * Applies a change to a draft or returned dossier. Uploads arrive concurrently with the officer's
+ * edits, so after a write conflict the change is rebuilt from a fresh read.
  */
 export const changeDraft =
-  ({ nominations }: Pick<World, "nominations">) =>
-  (id: Id, make: (nomination: Nomination) => Promise<Change | undefined>): Promise<DraftChange> =>
+  ({ nominations }: Pick<Deps, "nominations">) =>
+  (
+    id: Id,
+    buildChange: (nomination: Nomination) => Promise<Change | undefined>,
+  ): Promise<DraftChangeResult> =>
     retryOnConflict(async () => {
       const nomination = await nominations.find(id);
-      if (!nomination) throw new NotFound(id);
-      if (!mayEdit(nomination)) return { outcome: "sealed", nomination };
-      const change = await make(nomination);
+      if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
+      if (!isEditable(nomination)) return { outcome: "sealed", nomination };
+      const change = await buildChange(nomination);
       if (!change) return { outcome: "unchanged", nomination };
       const saved = await nominations.save({ before: nomination, ...change });
       return { outcome: "changed", nomination: saved };

@@ -1,118 +1,135 @@
-import { awardOf } from "../../schemas/catalogue/awards.ts";
-import { isDrawn, slotNames, type Slot } from "../../schemas/catalogue/slots.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
+import { isGeneratedSlot, slotNames, type Slot } from "../../schemas/catalogue/slots.ts";
 import type { AcceptedFile, DossierFile } from "../../schemas/dossier.ts";
 import type { NominationEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { Scale } from "../../schemas/scale.ts";
-import { type DetailField, detailsOf } from "./editing.rules.ts";
+import type { ScoringScale } from "../../schemas/scale.ts";
+import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 import { currentFiles } from "./file-order.rules.ts";
 
-/** A file that was not taken. */
+/** An uploaded file that failed its check. */
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
 
-/** `refused`: the last file was not taken; `fix`: a return asks for another one; `asked`: the head is to confirm it. */
-export type EntryState = "done" | "missing" | "asked" | "refused" | "fix" | "optional";
+/**
+ * The status of a checklist entry. `refused`: the last upload was refused; `fix`: a return asks for
+ * a new version; `asked`: waiting for the unit's head to confirm.
+ */
+export type ChecklistEntryState = "done" | "missing" | "asked" | "refused" | "fix" | "optional";
 
-/** One kind of paper, and where it stands. */
+/** The checklist entry for one document slot of a dossier, with its files and status. */
 export type SlotEntry = {
   readonly slot: Slot;
   readonly required: boolean;
-  /** Its files are separate documents, not the pages of one. */
+  /** The slot's files are separate documents, not pages of one document. */
   readonly several: boolean;
-  readonly state: EntryState;
+  readonly state: ChecklistEntryState;
   readonly files: readonly AcceptedFile[];
   readonly refused: readonly RefusedFile[];
-  /** Why it came back, until it was answered. */
+  /** The reasons for a return, until the slot has been updated. */
   readonly reasons: readonly string[];
-  /** Filled by points for each criterion of the cluster's scale, not by a file. */
+  /** The slot is filled by scoring each criterion of the cluster's scale, not by a file. */
   readonly byScale: boolean;
   readonly filled: boolean;
 };
 
-/** One field of the form, and where it stands. */
+/** The checklist entry for one text field. */
 type TextEntry = {
   readonly field: DetailField;
   readonly required: boolean;
-  readonly state: EntryState;
+  readonly state: ChecklistEntryState;
 };
 
-/** Everything a dossier consists of. */
+/** The status of every text field and document slot of a dossier. */
 export type Checklist = {
   readonly texts: readonly TextEntry[];
   readonly slots: readonly SlotEntry[];
-  /** What a return says about the text, until the text was changed. */
+  /** The reasons for a return that concern the text, until the text has been edited. */
   readonly textReasons: readonly string[];
 };
 
-/** A gap that stops a submission. */
-export type Gap =
+/** A missing required field or document, which blocks submission. */
+export type DossierGap =
   | { readonly kind: "text"; readonly field: DetailField }
   | { readonly kind: "slot"; readonly slot: Slot; readonly byScale?: boolean };
 
-/** Where a place of a dossier is filled, below the page of the nomination. */
-export const slotPlace = ({
+/** Returns the path, relative to the nomination's page, where a document slot is filled. */
+export const slotEditPath = ({
   slot,
   byScale,
   files: [file] = [],
   state,
 }: Pick<SlotEntry, "slot"> & Partial<SlotEntry>): string => {
   if (byScale === true) return "scores";
-  // The system's own papers come from the text, as long as there is no file of the unit's.
-  if (!isDrawn(slot) || (file && !file.confirmed)) return `files#${slot}`;
+  // Generated documents come from the text, unless the unit uploaded its own file.
+  if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return `files#${slot}`;
   return file && state === "fix" ? "details" : "report";
 };
 
-/** `describedAt`: when the text was last changed, as the events say; `scale`: by which its cluster scores. */
-type Facts = {
+/**
+ * `textEditedAt`: when the text was last edited, according to the events. `scale`: the cluster's
+ * scoring scale.
+ */
+type ChecklistInput = {
   readonly nomination: Nomination;
   readonly files: readonly DossierFile[];
-  readonly describedAt?: Instant | undefined;
-  readonly scale?: Scale | undefined;
+  readonly textEditedAt?: Instant | undefined;
+  readonly scale?: ScoringScale | undefined;
 };
 
-/** What the award asks of this nominee, beside what is there. */
-export const checklist = ({ nomination, files, describedAt, scale }: Facts): Checklist => ({
-  texts: textEntries(nomination),
-  slots: slotEntries(nomination, files, scale),
+/** Builds a dossier's checklist: what the award requires, compared with what is present. */
+export const buildChecklist = ({
+  nomination,
+  files,
+  textEditedAt,
+  scale,
+}: ChecklistInput): Checklist => ({
+  texts: buildTextEntries(nomination),
+  slots: buildSlotEntries(nomination, files, scale),
   textReasons:
-    nomination.state === "returned" && (describedAt ?? "") <= nomination.since
+    nomination.state === "returned" && (textEditedAt ?? "") <= nomination.since
       ? nomination.returnReasons.flatMap(({ slot, reason }) => (slot === undefined ? [reason] : []))
       : [],
 });
 
-/** Whose word on the system's own papers is awaited. */
-export const askedHead = ({ head }: Pick<Nomination, "head">): string | undefined =>
+/**
+ * Returns the name of the unit's head while their confirmation of the generated documents is
+ * pending.
+ */
+export const pendingHeadName = ({ head }: Pick<Nomination, "head">): string | undefined =>
   head?.answered ? undefined : head?.name;
 
-/** For what papers are: a nomination, or all that came by one list. */
-type Papered = Pick<
+/** What documents belong to: a nomination or a people list. */
+type DocumentOwner = Pick<
   Nomination,
   "award" | "head" | "state" | "since" | "returnReasons" | "scoreSheet"
 >;
 
-/** The papers that an award asks for, beside those that are there; with a scale, points in place of a score sheet. */
-export const slotEntries = (
-  of: Papered,
+/**
+ * Builds a checklist entry for each document slot of an award. With a scale, points replace the
+ * score sheet file.
+ */
+export const buildSlotEntries = (
+  owner: DocumentOwner,
   files: readonly DossierFile[],
-  scale?: Scale,
+  scale?: ScoringScale,
 ): readonly SlotEntry[] => {
-  const { required, optional } = awardOf(of.award);
+  const { required, optional } = getAward(owner.award);
   return slotNames
     .filter((slot) => required.includes(slot) || optional.includes(slot))
     .map((slot) => {
-      const entry = slotEntry(of, files, slot, required.includes(slot));
-      const byScale = slot === "score-sheet" && (scale ?? of.scoreSheet) !== undefined;
-      return byScale ? scoredEntry(of, entry) : entry;
+      const entry = buildSlotEntry(owner, files, slot, required.includes(slot));
+      const byScale = slot === "score-sheet" && (scale ?? owner.scoreSheet) !== undefined;
+      return byScale ? toScoredEntry(owner, entry) : entry;
     });
 };
 
-/** How many papers that must be there are missing. */
-export const papersMissing = (entries: readonly SlotEntry[]): number =>
+/** Counts the required document slots that are still empty. */
+export const countMissingDocuments = (entries: readonly SlotEntry[]): number =>
   entries.filter(({ required, filled }) => required && !filled).length;
 
-/** What must still be filled before the dossier may go out. */
-export const gapsOf = ({ texts, slots }: Checklist): readonly Gap[] => [
+/** Returns the required fields and documents that are missing for submission. */
+export const findDossierGaps = ({ texts, slots }: Checklist): readonly DossierGap[] => [
   ...texts.flatMap(({ field, state }) =>
     state === "missing" ? [{ kind: "text", field } as const] : [],
   ),
@@ -121,8 +138,8 @@ export const gapsOf = ({ texts, slots }: Checklist): readonly Gap[] => [
   ),
 ];
 
-const textEntries = (nomination: Nomination): TextEntry[] => {
-  const details = detailsOf(nomination);
+const buildTextEntries = (nomination: Nomination): TextEntry[] => {
+  const details = getNominationDetails(nomination);
   const entry = (field: DetailField, required: boolean): TextEntry => ({
     field,
     required,
@@ -136,25 +153,27 @@ const textEntries = (nomination: Nomination): TextEntry[] => {
   ];
 };
 
-const slotEntry = (
-  nomination: Papered,
-  all: readonly DossierFile[],
+const buildSlotEntry = (
+  nomination: DocumentOwner,
+  allFiles: readonly DossierFile[],
   slot: Slot,
   required: boolean,
 ): SlotEntry => {
-  const here = all.filter((file) => file.slot === slot && !file.removed);
-  const files = currentFiles(here);
-  const refused = here.filter((file) => file.state === "refused");
-  const answered =
+  const slotFiles = allFiles.filter((file) => file.slot === slot && !file.removed);
+  const files = currentFiles(slotFiles);
+  const refused = slotFiles.filter((file) => file.state === "refused");
+  const isAddressed =
     nomination.state !== "returned" || files.some((file) => file.receivedAt > nomination.since);
-  const reasons = answered
+  const reasons = isAddressed
     ? []
-    : nomination.returnReasons.flatMap((asked) => (asked.slot === slot ? [asked.reason] : []));
-  const state = (): EntryState => {
+    : nomination.returnReasons.flatMap((returnReason) =>
+        returnReason.slot === slot ? [returnReason.reason] : [],
+      );
+  const state = (): ChecklistEntryState => {
     if (reasons.length > 0) return "fix";
     if (refused.length > 0) return "refused";
     if (files.length > 0) return "done";
-    if (isDrawn(slot) && askedHead(nomination) !== undefined) return "asked";
+    if (isGeneratedSlot(slot) && pendingHeadName(nomination) !== undefined) return "asked";
     return required ? "missing" : "optional";
   };
   return {
@@ -170,9 +189,12 @@ const slotEntry = (
   };
 };
 
-/** A score sheet that the unit fills by points; a file of before there was a scale does not count. */
-const scoredEntry = (
-  { state, since, returnReasons, scoreSheet }: Papered,
+/**
+ * Turns the score sheet entry into one filled by points. A file uploaded before the scale existed
+ * does not count.
+ */
+const toScoredEntry = (
+  { state, since, returnReasons, scoreSheet }: DocumentOwner,
   entry: SlotEntry,
 ): SlotEntry => {
   const filled = scoreSheet?.lines.every(({ self }) => self.points !== undefined) ?? false;
@@ -189,6 +211,6 @@ const scoredEntry = (
   };
 };
 
-/** When the text of a nomination was last changed by its officers. */
-export const describedAt = (events: readonly NominationEvent[]): Instant | undefined =>
+/** Returns when a nomination's text was last edited. */
+export const textEditedAt = (events: readonly NominationEvent[]): Instant | undefined =>
   events.findLast(({ kind }) => kind === "described")?.at;

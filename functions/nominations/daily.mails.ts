@@ -1,36 +1,39 @@
-import { linkPlace, type Mail, type MailRecord } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail, type MailRecord } from "../../schemas/mail.ts";
 import type { Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { type Block, letter, withOthers } from "../platform/mails/letter.ts";
-import { after, dayOf, shortDate } from "../../schemas/values/dates.ts";
+import { type MailBlock, renderMailBody, combineMailBodies } from "../platform/mails/letter.ts";
+import { addSeconds, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { awardName, paragraph } from "./nomination.mails.ts";
 import {
-  dueOf,
-  placeOfReview,
-  type Errand,
-  type News,
-  rowsOf,
-  type Waiting,
-  type WaitingRow,
-  type WaitsFor,
+  pendingDueDate,
+  buildReviewPath,
+  type DigestTask,
+  type DigestNews,
+  groupPendingRows,
+  type PendingStage,
+  type PendingRow,
+  type PendingWork,
 } from "./waiting/waiting.rules.ts";
 
-/** The one mail that somebody gets on a day; a repeat has the same id. */
-export const dailyId = (personId: string, day: LocalDate): string =>
+/**
+ * Builds the id of a person's daily digest email. One id per person and day makes sending
+ * idempotent.
+ */
+export const dailyDigestId = (personId: string, day: LocalDate): string =>
   `daily-${personId}-${day.replaceAll("-", "")}`;
 
-/** What the mail of a day is made from. */
-type Daily = {
+/** The content of a daily digest. */
+type DigestInput = {
   readonly id: string;
   readonly to: Person;
   readonly publicUrl: string;
-  readonly waiting: WaitsFor;
-  readonly errands: readonly Errand[];
-  readonly news: News;
+  readonly waiting: PendingWork;
+  readonly tasks: readonly DigestTask[];
+  readonly news: DigestNews;
 };
 
-/** How errands are called. */
-export const errandWords = {
+/** Titles of the tasks listed in the daily digest, in Vietnamese. */
+export const digestTaskTitles = {
   openSession: (season: string) => `Mở phiên bỏ phiếu: ${season}`,
   setUpCluster: (year: number) =>
     `Xếp cụm thi đua năm ${year}: có hồ sơ của đơn vị chưa thuộc cụm nào`,
@@ -40,19 +43,25 @@ export const errandWords = {
     `Đôn đốc: ${more ? "hơn " : ""}${count} hồ sơ quá hạn ở nơi khác`,
 };
 
-/** What somebody is told today, and below it the mails that have waited for that; nothing where there is neither. */
-export const ofToday = (facts: Daily, held: readonly MailRecord[]): Mail | undefined => {
+/**
+ * Builds a person's daily digest, followed by the emails that were held back for it. Returns
+ * undefined when there is nothing to send.
+ */
+export const buildDailyDigestMail = (
+  facts: DigestInput,
+  held: readonly MailRecord[],
+): Mail | undefined => {
   const { id, to, news } = facts;
   const mails = [
-    ...(news.any ? [daily(facts)] : []),
+    ...(news.hasNews ? [buildPendingWorkMail(facts)] : []),
     ...held.flatMap(({ waiting }) => waiting ?? []),
   ];
   const [first, ...others] = mails;
   if (!first) return undefined;
-  const { mayWait: _has, subject, ...mail } = first;
+  const { mayWait: _mayWait, subject, ...mail } = first;
   return {
     ...mail,
-    ...withOthers(first, others),
+    ...combineMailBodies(first, others),
     id,
     kind: "daily",
     about: [to.id],
@@ -62,17 +71,20 @@ export const ofToday = (facts: Daily, held: readonly MailRecord[]): Mail | undef
   };
 };
 
-/** One link to all that waits for somebody, and what of it is late, due and new. */
-const daily = (facts: Daily): Mail => {
-  const { id, to, publicUrl, waiting, errands, news } = facts;
+/**
+ * Builds the summary of a person's pending work: what is late, due and new, with one link to all of
+ * it.
+ */
+const buildPendingWorkMail = (facts: DigestInput): Mail => {
+  const { id, to, publicUrl, waiting, tasks, news } = facts;
   const { reviews, returned, more } = waiting;
   const count = `${more ? "hơn " : ""}${reviews.length}`;
   return {
     id,
     kind: "daily",
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: subjectOf(facts, count).slice(0, 200),
-    ...letter([
+    subject: digestSubject(facts, count).slice(0, 200),
+    ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
       ...(reviews.length === 0
         ? []
@@ -84,35 +96,38 @@ const daily = (facts: Daily): Mail => {
       ...(returned.length === 0
         ? []
         : [paragraph(`Có ${returned.length} hồ sơ chờ đơn vị của ông/bà bổ sung và nộp lại.`)]),
-      ...named("Chậm, xin làm trước:", news.late),
-      ...named("Hạn hôm nay hoặc ngày làm việc tới:", news.due),
-      ...named("Mới:", news.fresh),
-      ...(errands.length === 0
+      ...buildListBlocks("Chậm, xin làm trước:", news.late),
+      ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", news.due),
+      ...buildListBlocks("Mới:", news.fresh),
+      ...(tasks.length === 0
         ? []
         : [
             paragraph("Việc làm sau khi đăng nhập:"),
-            { kind: "list", items: errands.map(({ title }) => title) } as const,
+            { kind: "list", items: tasks.map(({ title }) => title) } as const,
           ]),
       reviews.length > 0
         ? listButton(publicUrl)
-        : signedInButton(publicUrl + (returned.length > 0 ? "/nominations" : placeOf(errands))),
+        : signedInButton(publicUrl + (returned.length > 0 ? "/nominations" : commonPath(tasks))),
       paragraph(
-        `${reviews.length === 0 ? "" : onLink}Mỗi ngày làm việc chỉ có một thư như thế này; việc đến sau được báo vào sáng ngày làm việc tiếp theo. Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`,
+        `${reviews.length === 0 ? "" : personalLinkNote}Mỗi ngày làm việc chỉ có một thư như thế này; việc đến sau được báo vào sáng ngày làm việc tiếp theo. Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`,
       ),
     ]),
     about: [to.id],
-    ...linkTo(to, reviews),
+    ...buildReviewerLink(to, reviews),
   };
 };
 
-/** The ids that a reminder by hand may have on a day: the next one only when those before it came back. */
-export const urgedIds = (personId: string, day: LocalDate): readonly string[] =>
-  [1, 2, 3].map((time) => `reminder-${personId}-${day.replaceAll("-", "")}-${time}`);
+/**
+ * Returns the ids that a person's manual reminders may use on a day. A later id is used only if the
+ * earlier emails bounced.
+ */
+export const manualReminderIds = (personId: string, day: LocalDate): readonly string[] =>
+  [1, 2, 3].map((attempt) => `reminder-${personId}-${day.replaceAll("-", "")}-${attempt}`);
 
-/** The desk asks somebody again, by one mail for all that it asks for. */
-export const urged = (
-  { id, to, publicUrl }: Pick<Daily, "id" | "publicUrl" | "to">,
-  waiting: readonly Waiting[],
+/** Builds the desk's manual reminder: one email that lists all the given pending nominations. */
+export const manualReminderMail = (
+  { id, to, publicUrl }: Pick<DigestInput, "id" | "publicUrl" | "to">,
+  waiting: readonly PendingStage[],
 ): Mail => {
   const reviews = waiting.filter(({ stage }) => stage.kind === "review");
   const [first] = waiting;
@@ -120,58 +135,69 @@ export const urged = (
     id,
     kind: "reminder",
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: urgedSubject(waiting).slice(0, 200),
-    ...letter([
+    subject: reminderSubject(waiting).slice(0, 200),
+    ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
       paragraph("Ban Tổ chức cán bộ nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
-      ...named("", waiting),
+      ...buildListBlocks("", waiting),
       reviews.length > 0
         ? listButton(publicUrl)
-        : signedInButton(publicUrl + placeOf(waiting.map((one) => ({ path: pathTo(one) })))),
-      paragraph(`${reviews.length === 0 ? "" : onLink}Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`),
+        : signedInButton(
+            publicUrl + commonPath(waiting.map((item) => ({ path: signedInPath(item) }))),
+          ),
+      paragraph(
+        `${reviews.length === 0 ? "" : personalLinkNote}Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`,
+      ),
     ]),
     about: [waiting.length === 1 && first ? first.nomination.id : to.id],
-    ...linkTo(to, reviews),
+    ...buildReviewerLink(to, reviews),
   };
 };
 
-const urgedSubject = (waiting: readonly Waiting[]): string => {
+const reminderSubject = (waiting: readonly PendingStage[]): string => {
   const [first] = waiting;
   if (!first) return "";
-  const due = dueDay(dueOf(first));
+  const due = formatDueDay(pendingDueDate(first));
   return waiting.length === 1
-    ? `Nhắc, hạn ${due}: ${nameOf(first)}`
+    ? `Nhắc, hạn ${due}: ${nominationLabel(first)}`
     : `Nhắc, hạn gần nhất ${due}: ${waiting.length} hồ sơ`;
 };
 
-/** Where somebody who is signed in goes on. */
-const pathTo = ({ nomination: { id, seasonId }, stage }: Waiting): string =>
+/** Returns the page where a signed-in user handles a pending stage. */
+const signedInPath = ({ nomination: { id, seasonId }, stage }: PendingStage): string =>
   stage.kind === "vote"
     ? `/sessions/new?season=${seasonId}&body=${stage.stage === "cluster-vote" ? "cluster" : "council"}`
     : `/nominations/${id}`;
 
-const listButton = (publicUrl: string): Block => ({
+const listButton = (publicUrl: string): MailBlock => ({
   kind: "button",
   label: "Mở danh sách và cho ý kiến",
-  url: `${publicUrl}/review/${linkPlace}`,
+  url: `${publicUrl}/review/${linkTokenPlaceholder}`,
 });
 
-const signedInButton = (url: string): Block => ({ kind: "button", label: "Mở để làm tiếp", url });
+const signedInButton = (url: string): MailBlock => ({
+  kind: "button",
+  label: "Mở để làm tiếp",
+  url,
+});
 
-/** Where one thing is done, or where several of them are found. */
-const placeOf = ([first, ...more]: readonly Pick<Errand, "path">[]): string => {
-  const [, room = ""] = first?.path.split(/[/?]/) ?? [];
-  if (more.length === 0) return first?.path ?? "/";
-  return more.every(({ path }) => path.startsWith(`/${room}`)) ? `/${room}` : "/desk";
+/** Returns a single task's path, or the overview page that covers several tasks. */
+const commonPath = ([first, ...others]: readonly Pick<DigestTask, "path">[]): string => {
+  const [, section = ""] = first?.path.split(/[/?]/) ?? [];
+  if (others.length === 0) return first?.path ?? "/";
+  return others.every(({ path }) => path.startsWith(`/${section}`)) ? `/${section}` : "/desk";
 };
 
-const onLink =
+const personalLinkNote =
   "Đường dẫn tới danh sách chỉ dành riêng cho ông/bà và không cần tài khoản; xin luôn dùng thư mới nhất. ";
 
-/** Links outlive the last due date: whoever is late gets another with each working day. */
+/**
+ * How long a link outlives the last due date. An overdue reviewer gets a new link every working
+ * day.
+ */
 const graceSeconds = 14 * 86_400;
 
-const linkTo = (to: Person, reviews: readonly Waiting[]): Pick<Mail, "link"> => {
+const buildReviewerLink = (to: Person, reviews: readonly PendingStage[]): Pick<Mail, "link"> => {
   const [first] = reviews;
   const due = reviews
     .map(({ stage }) => stage.due)
@@ -188,39 +214,40 @@ const linkTo = (to: Person, reviews: readonly Waiting[]): Pick<Mail, "link"> => 
       email: to.email,
       role,
       organisationId,
-      expires: after(due, graceSeconds),
-      ...(reviews.length === 1 && { soleReview: placeOfReview(first.nomination) }),
+      expires: addSeconds(due, graceSeconds),
+      ...(reviews.length === 1 && { soleReview: buildReviewPath(first.nomination) }),
     },
   };
 };
 
-const subjectOf = ({ waiting, errands }: Daily, count: string): string => {
+const digestSubject = ({ waiting, tasks }: DigestInput, count: string): string => {
   const { reviews, returned } = waiting;
   const [first] = [...reviews, ...returned];
-  if (!first) return errands[0]?.title ?? "";
-  const due = dueDay(dueOf(first));
-  const act = reviews.length > 0 ? "Cần ý kiến" : "Cần bổ sung hồ sơ";
+  if (!first) return tasks[0]?.title ?? "";
+  const due = formatDueDay(pendingDueDate(first));
+  const action = reviews.length > 0 ? "Cần ý kiến" : "Cần bổ sung hồ sơ";
   return reviews.length + returned.length === 1
-    ? `${act}, hạn ${due}: ${nameOf(first)}`
-    : `${act}, hạn gần nhất ${due}: ${reviews.length > 0 ? count : returned.length} hồ sơ`;
+    ? `${action}, hạn ${due}: ${nominationLabel(first)}`
+    : `${action}, hạn gần nhất ${due}: ${reviews.length > 0 ? count : returned.length} hồ sơ`;
 };
 
-const dueDay = (due: Instant) => shortDate(dayOf(due));
+const formatDueDay = (due: Instant) => formatShortDate(toLocalDate(due));
 
-const nameOf = ({ nomination }: Waiting) => `${nomination.nominee.name}, ${awardName(nomination)}`;
+const nominationLabel = ({ nomination }: PendingStage) =>
+  `${nomination.nominee.name}, ${awardName(nomination)}`;
 
-const mostNamed = 10;
+const maxListedRows = 10;
 
-const named = (title: string, waiting: readonly Waiting[]): Block[] => {
+const buildListBlocks = (title: string, waiting: readonly PendingStage[]): MailBlock[] => {
   if (waiting.length === 0) return [];
-  const rows = rowsOf(waiting);
-  const items = rows.slice(0, mostNamed).map(lineOf);
-  const left = rows.length - items.length;
+  const rows = groupPendingRows(waiting);
+  const items = rows.slice(0, maxListedRows).map(formatRow);
+  const omitted = rows.length - items.length;
   return [
     ...(title === "" ? [] : [paragraph(title)]),
-    { kind: "list", items: left > 0 ? [...items, `và ${left} hồ sơ khác`] : items },
+    { kind: "list", items: omitted > 0 ? [...items, `và ${omitted} hồ sơ khác`] : items },
   ];
 };
 
-const lineOf = ({ first, people }: WaitingRow) =>
-  `${nameOf(first)}${people > 1 ? `, cùng ${people - 1} người khác` : ""} – hạn ${dueDay(dueOf(first))}`;
+const formatRow = ({ first, people }: PendingRow) =>
+  `${nominationLabel(first)}${people > 1 ? `, cùng ${people - 1} người khác` : ""} – hạn ${formatDueDay(pendingDueDate(first))}`;

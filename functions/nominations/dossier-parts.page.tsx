@@ -3,13 +3,13 @@ import type { AcceptedFile } from "../../schemas/dossier.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { FileList, FileRow } from "../platform/components/file-list.tsx";
 import { Notice } from "../platform/components/notice.tsx";
-import { kitWords } from "../platform/messages/kit.messages.ts";
-import { describeWords, doubtSentence } from "./describe/describe.messages.ts";
+import { uiMessages } from "../platform/messages/kit.messages.ts";
+import { describeMessages, formatDoubt } from "./describe/describe.messages.ts";
 import type { Doubt } from "./describe/doubts.rules.ts";
-import { waitingWords } from "./waiting/waiting.messages.ts";
+import { pendingReviewMessages } from "./waiting/waiting.messages.ts";
 
-/** What a return asks for at this place; nothing when it asks for nothing here. */
-export const ReturnedFor = ({
+/** Renders the reasons for which a part of a dossier was returned; nothing if there are none. */
+export const ReturnReasonsNotice = ({
   language,
   reasons,
 }: {
@@ -17,36 +17,36 @@ export const ReturnedFor = ({
   readonly reasons: readonly string[];
 }) =>
   reasons.length === 0 ? null : (
-    <Notice kind="warning" title={kitWords[language].tasks.fix}>
+    <Notice kind="warning" title={uiMessages[language].tasks.fix}>
       {reasons.map((reason) => (
         <p class="as-typed">{reason}</p>
       ))}
     </Notice>
   );
 
-/** What to look at again in a text; nothing when there is nothing. */
+/** Renders warnings about doubtful citations and figures; nothing if there are none. */
 export const DoubtNotice = ({
   language,
   doubts,
-  next = describeWords[language].doubtsNext,
+  next = describeMessages[language].doubtsNext,
 }: {
   readonly language: Language;
   readonly doubts: readonly Doubt[];
-  /** What follows from it for the reader; for its writer unless something else is said. */
+  /** The advice below the warnings. Defaults to the advice for the dossier's author. */
   readonly next?: string;
 }) =>
   doubts.length === 0 ? null : (
-    <Notice kind="warning" title={describeWords[language].doubtsTitle}>
+    <Notice kind="warning" title={describeMessages[language].doubtsTitle}>
       <ul>
         {doubts.map((doubt) => (
-          <li>{doubtSentence(doubt, language)}</li>
+          <li>{formatDoubt(doubt, language)}</li>
         ))}
       </ul>
       <p>{next}</p>
     </Notice>
   );
 
-/** The name of a file's slot, with "2/3" where the slot holds several files. */
+/** Returns the name of a file's slot, with "2/3" when the slot holds several files. */
 const slotLabel = (
   file: AcceptedFile,
   files: readonly AcceptedFile[],
@@ -57,8 +57,8 @@ const slotLabel = (
   return siblings.length > 1 ? `${name} (${siblings.indexOf(file) + 1}/${siblings.length})` : name;
 };
 
-/** The papers of a dossier, to be opened below the address `at`. */
-export const DossierFiles = ({
+/** Renders a dossier's files, each linked below the base URL `at`. */
+export const DossierFileList = ({
   language,
   files,
   at,
@@ -82,22 +82,22 @@ export const DossierFiles = ({
   </FileList>
 );
 
-/** That the answer before was recorded, and where it can be read again. */
-export const Recorded = ({
+/** Renders a notice that the reviewer's previous answer was recorded, linking to it at `done`. */
+export const AnswerRecordedNotice = ({
   language,
   done,
   left,
 }: {
   readonly language: Language;
   readonly done: string | undefined;
-  /** How many wait still. */
+  /** How many reviews are still pending. */
   readonly left?: string | undefined;
 }) =>
   done === undefined ? null : (
-    <Notice kind="done" title={waitingWords[language].recorded}>
-      {left !== undefined && <p>{waitingWords[language].left(left)}</p>}
+    <Notice kind="done" title={pendingReviewMessages[language].recorded}>
+      {left !== undefined && <p>{pendingReviewMessages[language].left(left)}</p>}
       <p>
-        <a href={done}>{waitingWords[language].recordedShow}</a>
+        <a href={done}>{pendingReviewMessages[language].recordedShow}</a>
       </p>
     </Notice>
   );

@@ -1,12 +1,12 @@
 import { slots } from "../../schemas/catalogue/slots.ts";
 import type { Nomination, Nominee } from "../../schemas/nomination.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import type { Gap } from "./checklist.rules.ts";
+import type { DossierGap } from "./checklist.rules.ts";
 import type { DetailField } from "./editing.rules.ts";
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words for the parts of a dossier, wherever they are shown. */
-export const dossierWords = catalogue({
+/** Labels for the parts of a dossier, shared by all pages. */
+export const dossierMessages = defineMessages({
   vi: {
     fields: {
       nomineeName: "Tên tập thể",
@@ -38,10 +38,10 @@ export const dossierWords = catalogue({
   },
   en: {
     fields: {
-      nomineeName: "Name of the team or body",
+      nomineeName: "Name of the team or organisation",
       position: "Position and workplace",
       achievements: "Summary of achievements",
-      earlierAwards: "Awards received before",
+      earlierAwards: "Previous awards",
     },
     nameOfIndividual: "Full name",
     award: "Award",
@@ -67,20 +67,22 @@ export const dossierWords = catalogue({
   },
 });
 
-/** What a field of the form is called; a person has a name of another kind. */
-export const fieldLabel = (
+/**
+ * Returns the label of a nomination field. The name field has a different label for individuals.
+ */
+export const detailFieldLabel = (
   field: DetailField,
   { kind }: Pick<Nominee, "kind">,
   language: Language,
 ): string =>
   field === "nomineeName" && kind === "individual"
-    ? dossierWords[language].nameOfIndividual
-    : dossierWords[language].fields[field];
+    ? dossierMessages[language].nameOfIndividual
+    : dossierMessages[language].fields[field];
 
-/** What a gap is called. */
+/** Returns the label of a missing field or document. */
 export const gapLabel = (
-  gap: Gap,
+  gap: DossierGap,
   { nominee }: Pick<Nomination, "nominee">,
   language: Language,
 ): string =>
-  gap.kind === "text" ? fieldLabel(gap.field, nominee, language) : slots[gap.slot][language];
+  gap.kind === "text" ? detailFieldLabel(gap.field, nominee, language) : slots[gap.slot][language];

@@ -1,41 +1,43 @@
 import type { NewEvent } from "../../schemas/event.ts";
 import type { Nomination, NominationDetails } from "../../schemas/nomination.ts";
 
-/** A field of the form of a nomination. */
+/** A text field of the nomination form. */
 export type DetailField = keyof NominationDetails;
 
 type Editable = Pick<Nomination, "state" | "nominee" | "returnReasons">;
 
 /**
- * The fields that an officer may change now. The name of a nominee who was already judged stays,
- * unless the dossier came back because of its text: one nominee must not become another by the way.
+ * Returns the fields that an officer may edit now. After submission the name is locked, unless the
+ * dossier was returned because of its text, so that one nominee cannot be swapped for another.
  */
 export const editableFields = ({
   state,
   nominee,
   returnReasons,
 }: Editable): readonly DetailField[] => {
-  const text: readonly DetailField[] =
+  const textFields: readonly DetailField[] =
     nominee.kind === "individual"
       ? ["position", "achievements", "earlierAwards"]
       : ["achievements", "earlierAwards"];
   switch (state) {
     case "draft":
-      return ["nomineeName", ...text];
+      return ["nomineeName", ...textFields];
     case "returned":
-      return returnReasons.some(({ slot }) => slot === undefined) ? ["nomineeName", ...text] : text;
+      return returnReasons.some(({ slot }) => slot === undefined)
+        ? ["nomineeName", ...textFields]
+        : textFields;
     case "in-stage":
     case "closed":
       return [];
   }
 };
 
-/** Whether text and files may change now. */
-export const mayEdit = ({ state }: Pick<Nomination, "state">): boolean =>
+/** Checks whether a nomination's text and files may be edited: it is a draft or was returned. */
+export const isEditable = ({ state }: Pick<Nomination, "state">): boolean =>
   state === "draft" || state === "returned";
 
-/** The typed part of a nomination, as its form shows it. */
-export const detailsOf = ({
+/** Returns a nomination's text fields as its form shows them. */
+export const getNominationDetails = ({
   nominee,
   achievements,
   earlierAwards,
@@ -46,5 +48,5 @@ export const detailsOf = ({
   earlierAwards,
 });
 
-/** A changed nomination with the events that say so. */
-export type Changed = { readonly after: Nomination; readonly events: readonly NewEvent[] };
+/** An updated nomination with the events that record the change. */
+export type NominationUpdate = { readonly after: Nomination; readonly events: readonly NewEvent[] };

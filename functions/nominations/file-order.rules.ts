@@ -1,7 +1,7 @@
 import { slotNames } from "../../schemas/catalogue/slots.ts";
 import type { AcceptedFile, DossierFile, DossierVersion } from "../../schemas/dossier.ts";
 
-/** The accepted files that a dossier holds now, in reading order: by slot, then page by page. */
+/** Returns a dossier's accepted, unremoved files in reading order: by slot, then by page. */
 export const currentFiles = (files: readonly DossierFile[]): AcceptedFile[] =>
   files
     .filter((file) => file.state === "accepted")
@@ -12,7 +12,7 @@ export const currentFiles = (files: readonly DossierFile[]): AcceptedFile[] =>
         (a.position ?? 0) - (b.position ?? 0),
     );
 
-/** The files of a submitted version in the order it was submitted, whatever was moved since. */
+/** Returns the files of a submitted version in their submitted order, ignoring later moves. */
 export const filesOfVersion = (
   { fileIds }: Pick<DossierVersion, "fileIds">,
   files: readonly DossierFile[],

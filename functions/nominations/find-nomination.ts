@@ -3,68 +3,83 @@ import { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import { mayRead, ownerSeat, writerSeat } from "../platform/pure/permissions.ts";
-import type { World } from "../ports/deps.ts";
-import { lineOf } from "../../schemas/rules/award-history.rules.ts";
+import { canReadNomination, findOwnerSeat, findWriterSeat } from "../platform/pure/permissions.ts";
+import type { Deps } from "../ports/deps.ts";
+import { organisationLineage } from "../../schemas/rules/award-history.rules.ts";
 
 /**
- * A nomination that the viewer may read; for everybody else there is none. A closed one stays with its
- * alliance, also after that has merged: whoever reviews for the one in its place reads it.
+ * Loads a nomination that the viewer may read, or throws `NotFound`. A closed nomination stays with
+ * its alliance after a merger, and the successor's reviewers may read it.
  */
-export const findReadable =
-  (world: Pick<World, "nominations" | "registry">) =>
+export const loadReadableNomination =
+  (deps: Pick<Deps, "nominations" | "registry">) =>
   async (viewer: Viewer, id: string | undefined): Promise<Nomination> => {
-    const nomination = await found(world, id);
-    if (!mayRead(viewer, nomination) && !(await reviewsAfter(world, viewer, nomination)))
-      throw new NotFound("nomination");
+    const nomination = await loadNomination(deps, id);
+    if (
+      !canReadNomination(viewer, nomination) &&
+      !(await reviewsForSuccessor(deps, viewer, nomination))
+    )
+      throw new NotFound(`Nomination ${nomination.id} is not readable by this viewer`);
     return nomination;
   };
 
-const found = async (
-  { nominations }: Pick<World, "nominations">,
+const loadNomination = async (
+  { nominations }: Pick<Deps, "nominations">,
   id: string | undefined,
 ): Promise<Nomination> => {
-  const known = Id.safeParse(id);
-  const nomination = known.success ? await nominations.find(known.data) : undefined;
-  if (!nomination) throw new NotFound("nomination");
+  const parsedId = Id.safeParse(id);
+  const nomination = parsedId.success ? await nominations.find(parsedId.data) : undefined;
+  if (!nomination)
+    throw new NotFound(`Nomination ${parsedId.data ?? "(invalid id)"} was not found`);
   return nomination;
 };
 
-const reviewsAfter = async (
-  { registry }: Pick<World, "registry">,
+const reviewsForSuccessor = async (
+  { registry }: Pick<Deps, "registry">,
   { seats }: Viewer,
   { allianceId }: Nomination,
 ): Promise<boolean> => {
-  const reviewed = seats.filter(({ role }) => role === "reviewer");
-  if (reviewed.length === 0) return false;
-  const known = new Map((await registry.alliances()).map((one) => [one.id, one]));
-  return reviewed.some(({ organisationId }) =>
-    lineOf(organisationId, known).some(({ id }) => id === allianceId),
+  const reviewerSeats = seats.filter(({ role }) => role === "reviewer");
+  if (reviewerSeats.length === 0) return false;
+  const alliancesById = new Map(
+    (await registry.listAlliances()).map((alliance) => [alliance.id, alliance]),
+  );
+  return reviewerSeats.some(({ organisationId }) =>
+    organisationLineage(organisationId, alliancesById).some(({ id }) => id === allianceId),
   );
 };
 
-/** A nomination that the viewer may change, with the seat by which. */
-const findOwn =
-  (world: Pick<World, "nominations">) =>
+/** Loads a nomination of the viewer's own organisation, with the viewer's officer seat. */
+const loadOwnNomination =
+  (deps: Pick<Deps, "nominations">) =>
   async (
     viewer: Viewer,
     id: string | undefined,
   ): Promise<{ readonly nomination: Nomination; readonly seat: PersonRole }> => {
-    const nomination = await found(world, id);
-    const seat = ownerSeat(viewer, nomination);
-    if (!seat) throw new NotFound("nomination");
+    const nomination = await loadNomination(deps, id);
+    const seat = findOwnerSeat(viewer, nomination);
+    if (!seat)
+      throw new NotFound(
+        `Nomination ${nomination.id} does not belong to the viewer's organisation`,
+      );
     return { nomination, seat };
   };
 
-/** One that the viewer prepares: the own cooperative's, or one that the viewer writes for a cooperative. */
-export const findEditable =
-  (world: Pick<World, "nominations">) =>
+/**
+ * Loads a nomination that the viewer prepares, as an officer or as its writer, with that seat;
+ * otherwise throws `NotFound`. Does not check the nomination's state.
+ */
+export const loadNominationForAuthor =
+  (deps: Pick<Deps, "nominations">) =>
   async (
-    ...asked: Parameters<ReturnType<typeof findOwn>>
-  ): ReturnType<ReturnType<typeof findOwn>> => {
-    const [viewer, id] = asked;
-    const nomination = await found(world, id);
-    const seat = ownerSeat(viewer, nomination) ?? writerSeat(viewer, nomination);
-    if (!seat) throw new NotFound("nomination");
+    ...args: Parameters<ReturnType<typeof loadOwnNomination>>
+  ): ReturnType<ReturnType<typeof loadOwnNomination>> => {
+    const [viewer, id] = args;
+    const nomination = await loadNomination(deps, id);
+    const seat = findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination);
+    if (!seat)
+      throw new NotFound(
+        `The viewer is neither an officer nor the writer of nomination ${nomination.id}`,
+      );
     return { nomination, seat };
   };

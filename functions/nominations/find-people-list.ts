@@ -3,19 +3,25 @@ import { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import { seatOf } from "../platform/pure/permissions.ts";
-import type { World } from "../ports/deps.ts";
+import { findViewerSeat } from "../platform/pure/permissions.ts";
+import type { Deps } from "../ports/deps.ts";
 
-/** A list of people that the viewer's organisation nominates, with the seat by which; for others there is none. */
-export const findPeopleList =
-  ({ peopleLists }: Pick<World, "peopleLists">) =>
+/**
+ * Loads a people list of the viewer's organisation, with the viewer's officer seat; otherwise
+ * throws `NotFound`.
+ */
+export const loadOwnPeopleList =
+  ({ peopleLists }: Pick<Deps, "peopleLists">) =>
   async (
     viewer: Viewer,
     id: string | undefined,
   ): Promise<{ readonly list: PeopleList; readonly seat: PersonRole }> => {
-    const known = Id.safeParse(id);
-    const list = known.success ? await peopleLists.find(known.data) : undefined;
-    const seat = list && seatOf(viewer, ["officer"], list.ownerId);
-    if (!list || !seat) throw new NotFound("list");
+    const parsedId = Id.safeParse(id);
+    const list = parsedId.success ? await peopleLists.find(parsedId.data) : undefined;
+    const seat = list && findViewerSeat(viewer, ["officer"], list.ownerId);
+    if (!list || !seat)
+      throw new NotFound(
+        `People list ${parsedId.data ?? "(invalid id)"} was not found for this viewer`,
+      );
     return { list, seat };
   };

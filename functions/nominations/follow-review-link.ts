@@ -1,80 +1,103 @@
 import type { Link } from "../../schemas/link.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Seat } from "../../schemas/registry.ts";
-import { type FollowedLink, followLink, type LinkWorld, replaced } from "../auth/follow-link.ts";
+import { type ResolvedLink, resolveLink, type LinkDeps, reissueLink } from "../auth/follow-link.ts";
 import { NotFound } from "../platform/pure/errors.ts";
-import type { World } from "../ports/deps.ts";
-import { isSingleDossierLink, readPlace, reviewPathOfLink } from "./waiting/waiting.rules.ts";
-import { reviewingSeats } from "./waits-for.ts";
+import type { Deps } from "../ports/deps.ts";
+import { isSingleDossierLink, parseReviewPath, reviewPathOfLink } from "./waiting/waiting.rules.ts";
+import { loadReviewingSeats } from "./waits-for.ts";
 
-/** One review below somebody's list: the nomination, and what of it was looked at, as the address has them. */
-export type Opened = {
+/**
+ * The unvalidated parts of a review URL. `seen` is `{stage sequence number}-{dossier hash}`, the
+ * version that the reviewer was shown.
+ */
+export type ReviewAddress = {
   readonly token: string;
   readonly nominationId: string | undefined;
   readonly seen: string | undefined;
 };
 
-/** The parts of such an address. */
-export const openedBy = (
+/** Builds a review address from a link token and the route parameters. */
+export const reviewAddressFromParams = (
   token: string,
   { nomination, seen }: Readonly<Record<string, string>>,
-): Opened => ({ token, nominationId: nomination, seen });
+): ReviewAddress => ({ token, nominationId: nomination, seen });
 
-/** The address of a review, given its path below the link: `{nomination}/{visit}-{dossier hash}`. */
-export const reviewAddress = (token: string, reviewPath: string): Opened => {
+/**
+ * Builds a review address from a link token and a review path, `{nomination}/{stage sequence
+ * number}-{dossier hash}`.
+ */
+export const reviewAddressFromPath = (token: string, reviewPath: string): ReviewAddress => {
   const [nominationId, seen] = reviewPath.split("/");
   return { token, nominationId, seen };
 };
 
-/** What the link to all that somebody reviews is worth now. A single-dossier link is live only for its own `reviewPath`. */
-export const followReviews =
-  (world: LinkWorld) =>
-  async (token: string, reviewPath?: string): Promise<FollowedLink> => {
-    const followed = await followLink(world)(token, "review");
-    const { link } = followed;
-    if (followed.outcome === "dead" || !isSingleDossierLink(link)) return followed;
-    if (reviewPath === reviewPathOfLink(link)) return followed;
-    // Until 2026 each review had a link of its own, which must not open all the others: its reader gets one that does.
-    const all = { subjectId: link.personId, occasion: 1, dossierHash: undefined };
-    return { outcome: "dead", why: await replaced(world, link, all), link };
+/**
+ * Resolves a reviewer's emailed link, which opens all their pending reviews. A single-dossier link
+ * is live only for its own `reviewPath`.
+ */
+export const resolveReviewerLink =
+  (deps: LinkDeps) =>
+  async (token: string, reviewPath?: string): Promise<ResolvedLink> => {
+    const resolved = await resolveLink(deps)(token, "review");
+    const { link } = resolved;
+    if (resolved.outcome === "dead" || !isSingleDossierLink(link)) return resolved;
+    if (reviewPath === reviewPathOfLink(link)) return resolved;
+    // An older single-dossier link must not open other reviews. Its owner is sent a link that does.
+    const allReviewsScope = { subjectId: link.personId, occasion: 1, dossierHash: undefined };
+    return { outcome: "dead", why: await reissueLink(deps, link, allReviewsScope), link };
   };
 
-/** The same for one nomination: bound to the visit and the dossier that its reader looks at. */
-export const followOne = async (
-  world: LinkWorld & Pick<World, "nominations">,
-  { token, nominationId, seen }: Opened,
-): Promise<FollowedLink> => {
-  const place = readPlace(nominationId, seen);
-  if (!place) throw new NotFound("review");
-  const [followed, stage] = await Promise.all([
-    followReviews(world)(token, `${place.id}/${seen ?? ""}`),
-    world.nominations.stage(place.id, place.visit),
+/**
+ * Resolves a reviewer's link and binds it to the one review in the URL: its nomination, stage
+ * sequence number, dossier hash and holding seat.
+ */
+export const resolveLinkToReview = async (
+  deps: LinkDeps & Pick<Deps, "nominations">,
+  { token, nominationId, seen }: ReviewAddress,
+): Promise<ResolvedLink> => {
+  const target = parseReviewPath(nominationId, seen);
+  if (!target) throw new NotFound("The review path is malformed");
+  const [resolved, stage] = await Promise.all([
+    resolveReviewerLink(deps)(token, `${target.id}/${seen ?? ""}`),
+    deps.nominations.findStage(target.id, target.visit),
   ]);
-  if (stage?.kind !== "review") throw new NotFound("review");
-  const { link } = followed;
-  const { id: subjectId, visit: occasion, dossierHash } = place;
+  if (stage?.kind !== "review")
+    throw new NotFound(
+      `Stage ${target.visit} of nomination ${target.id} was not found or is not a review`,
+    );
+  const { link } = resolved;
+  const { id: subjectId, visit: occasion, dossierHash } = target;
   // A single-dossier link stays bound to the seat that it was emailed to.
-  const seat = isSingleDossierLink(link) ? undefined : await seatFor(world, link, stage.holder);
-  return { ...followed, link: { ...link, ...seat, subjectId, occasion, dossierHash } };
+  const seat = isSingleDossierLink(link)
+    ? undefined
+    : await resolveActingSeat(deps, link, stage.holder);
+  return { ...resolved, link: { ...link, ...seat, subjectId, occasion, dossierHash } };
 };
 
-/** Whoever reviews for several bodies answers for the one that holds it. */
-const seatFor = async (
-  world: Pick<World, "clock" | "registry">,
+/**
+ * Returns the seat in which the reviewer acts: the stage's holder if they occupy that seat,
+ * otherwise the link's seat.
+ */
+const resolveActingSeat = async (
+  deps: Pick<Deps, "clock" | "registry">,
   link: Link,
   holder: Seat,
 ): Promise<Seat> => {
-  const own = { role: link.role, organisationId: link.organisationId };
-  if (isSame(own, holder)) return own;
-  const seats = await reviewingSeats(world)(link.personId);
-  return seats.some((seat) => isSame(seat, holder)) ? holder : own;
+  const linkSeat = { role: link.role, organisationId: link.organisationId };
+  if (isSameSeat(linkSeat, holder)) return linkSeat;
+  const seats = await loadReviewingSeats(deps)(link.personId);
+  return seats.some((seat) => isSameSeat(seat, holder)) ? holder : linkSeat;
 };
 
-const isSame = (one: Seat, other: Seat) =>
-  one.role === other.role && one.organisationId === other.organisationId;
+const isSameSeat = (seat: Seat, other: Seat) =>
+  seat.role === other.role && seat.organisationId === other.organisationId;
 
-/** What the link is for one nomination of a list of people, whose dossiers are answered as they were sent in. */
-export const linkToOne = (
+/**
+ * Binds a reviewer's link to one nomination of a people list, at its current stage, dossier version
+ * and holder.
+ */
+export const bindLinkToNomination = (
   link: Link,
   { id: subjectId, visit: occasion, holder, dossierHash }: Nomination,
 ): Link => ({

@@ -1,35 +1,37 @@
 import type { Freeze } from "../../schemas/freeze.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { SummaryList } from "../platform/components/summary-list.tsx";
-import { dateAndTime, shortDate } from "../../schemas/values/dates.ts";
-import { freezeWords } from "./freeze.messages.ts";
+import { formatDateTime, formatShortDate } from "../../schemas/values/dates.ts";
+import { freezeMessages } from "./freeze.messages.ts";
 
 type Props = { readonly language: Language; readonly frozen: Freeze; readonly by: string };
 
-/** What a mark rests on, for the desk: kind, paper with its number, note, who marked it and when. */
+/**
+ * Renders the grounds of a freeze for the desk: kind, supporting document, note, author and time.
+ */
 export const FreezeFacts = ({ language, frozen, by }: Props) => {
-  const words = freezeWords[language];
+  const messages = freezeMessages[language];
   const { kind, paper, number, date, note, at } = frozen;
   return (
     <>
-      <p>{words.notice.desk(by, dateAndTime(at, language))}</p>
+      <p>{messages.notice.desk(by, formatDateTime(at, language))}</p>
       <SummaryList
         rows={[
-          { label: words.kind, value: words.kinds[kind] },
+          { label: messages.kind, value: messages.kinds[kind] },
           {
-            label: words.paper,
+            label: messages.paper,
             value: (
               <>
                 {paper}
                 {number !== undefined && (
                   <div class="hint">
-                    {words.cited(number, date === undefined ? undefined : shortDate(date))}
+                    {messages.cited(number, date === undefined ? undefined : formatShortDate(date))}
                   </div>
                 )}
               </>
             ),
           },
-          { label: words.note.freeze, value: note },
+          { label: messages.note.freeze, value: note },
         ]}
       />
     </>

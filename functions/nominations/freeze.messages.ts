@@ -1,7 +1,7 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words of the mark that keeps a nomination where it is. */
-export const freezeWords = catalogue({
+/** Messages for a nomination that is frozen (on hold). */
+export const freezeMessages = defineMessages({
   vi: {
     mark: "Tạm dừng xét",
     kinds: {
@@ -59,40 +59,40 @@ export const freezeWords = catalogue({
       "nothing-found": "Concluded: nothing wrong was found",
       remedied: "Concluded: shortcomings, which have been remedied",
       dropped: "The complaint was withdrawn, or the proceedings were ended",
-      mistake: "Marked by mistake",
+      mistake: "Put on hold by mistake",
     },
     notice: {
       title: "The nomination is on hold",
       owner: (day: string) => [
-        `Since ${day} the nomination rests in its present stage, because something connected with it has to be cleared up first. The rules ask for this with every nomination; it is no finding about anybody.`,
-        "The dossier and every result so far are kept. You need do nothing; a mail will tell you when it goes on. You may still withdraw the nomination.",
+        `The nomination has been on hold at its current stage since ${day}, because a related matter has to be cleared up first. The rules require this for every nomination; it is not a finding against anyone.`,
+        "The dossier and all results so far are kept. There is nothing for you to do; you will get an email when it resumes. You may still withdraw the nomination.",
         "Questions? Please call the appraisal desk at the number at the end of this page.",
       ],
       ownerReturned:
-        "A dossier that came back can still be corrected and submitted again; its due date does not run out.",
+        "A returned dossier can still be corrected and submitted again; it does not become overdue.",
       others: (day: string) => [
-        `Since ${day} the nomination rests in its present stage: it is not approved, not put to a vote and not put into a decision.`,
+        `The nomination has been on hold at its current stage since ${day}: it cannot be approved, put to a vote or included in a decision.`,
         "If you have questions or know more, please call the appraisal desk at the number at the end of this page.",
       ],
       desk: (name: string, at: string) =>
-        `Marked by ${name} at ${at}. Only the desk sees what follows.`,
+        `Put on hold by ${name} at ${at}. Only the desk sees what follows.`,
     },
     kind: "What has to be cleared up",
-    paper: "The paper it rests on",
+    paper: "Supporting document",
     cited: (number: string, day: string | undefined) =>
       day === undefined ? `No. ${number}` : `No. ${number} of ${day}`,
     outcome: "Outcome",
-    note: { freeze: "Note for the file", lift: "Why it goes on" },
+    note: { freeze: "Note for the file", lift: "Reason for resuming" },
     said: {
       frozen: {
         title: "The nomination is on hold",
-        next: "Whoever nominates and whoever holds it are mailed; the mails name no kind, paper or note.",
+        next: "The nominating unit and the current holder are emailed; the emails do not mention the kind, document or note.",
       },
       unfrozen: {
-        title: "The nomination goes on",
-        next: "Whoever nominates and whoever holds it are mailed.",
+        title: "The nomination has resumed",
+        next: "The nominating unit and the current holder are emailed.",
       },
     },
-    links: { freeze: "Put on hold", lift: "Let it go on" },
+    links: { freeze: "Put on hold", lift: "Resume" },
   },
 });

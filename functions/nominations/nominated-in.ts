@@ -1,16 +1,16 @@
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";
-import type { Begun } from "../../schemas/nomination.ts";
+import type { NominationSummary } from "../../schemas/nomination.ts";
 import type { Season } from "../../schemas/registry.ts";
 import { dayBefore } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
-import { isForMerit } from "./start/eligibility.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { isMeritCertificate } from "./start/eligibility.rules.ts";
 
-/** What an organisation nominates in a season, as far as it has not ended in vain. */
-export const nominatedIn =
-  ({ nominations }: Pick<World, "nominations">) =>
-  async ({ id, opens }: Season, ownerId: string): Promise<readonly Begun[]> => {
-    // Before the season opened there was none for it; a day begins earlier here than in Greenwich.
-    const all = await nominations.begunBy(ownerId, dayBefore(opens));
+/** Loads an organisation's nominations in a season that are open or ended in an award. */
+export const loadSeasonNominations =
+  ({ nominations }: Pick<Deps, "nominations">) =>
+  async ({ id, opens }: Season, ownerId: string): Promise<readonly NominationSummary[]> => {
+    // None can predate the season's opening. Start a day earlier, because Vietnam is ahead of UTC.
+    const all = await nominations.listCreatedSince(ownerId, dayBefore(opens));
     return all.filter(
       ({ seasonId, state, ending }) =>
         seasonId === id && (state !== "closed" || ending === "decided"),
@@ -18,20 +18,21 @@ export const nominatedIn =
   };
 
 /**
- * For which awards a nominee was sent in already; asked only where another one would stand in the way. Whoever sends
- * in hundreds has read before whom the organisation nominates.
+ * Loads the awards for which a nominee has already been submitted this season. Only certificates of
+ * merit can conflict, so other awards return nothing. Bulk callers pass `preloaded` to avoid a
+ * query per nominee.
  */
-export const sentInFor =
-  (world: Pick<World, "nominations">) =>
+export const loadSubmittedAwards =
+  (deps: Pick<Deps, "nominations">) =>
   async (
     { season, award }: { readonly season: Season; readonly award: AwardCode },
     ownerId: string,
     name: string,
-    known?: readonly Begun[],
+    preloaded?: readonly NominationSummary[],
   ): Promise<readonly AwardCode[]> => {
-    if (!isForMerit(award)) return [];
-    const all = known ?? (await nominatedIn(world)(season, ownerId));
+    if (!isMeritCertificate(award)) return [];
+    const all = preloaded ?? (await loadSeasonNominations(deps)(season, ownerId));
     return all
       .filter(({ nominee, state }) => state !== "draft" && nominee.name === name)
-      .map((one) => one.award);
+      .map((nomination) => nomination.award);
   };

@@ -1,154 +1,171 @@
-import { awardOf } from "../../schemas/catalogue/awards.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
 import { slots } from "../../schemas/catalogue/slots.ts";
-import { stageOf, type StageName } from "../../schemas/catalogue/stages.ts";
+import { getStageRule, type StageName } from "../../schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
-import { letter, type Block } from "../platform/mails/letter.ts";
-import { dayOf, longDate, shortDate } from "../../schemas/values/dates.ts";
+import { renderMailBody, type MailBlock } from "../platform/mails/letter.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 
-/** What every mail about a nomination is made from. */
-export type NominationMailFacts = {
+/** The data that every email about a nomination is built from. */
+export type NominationMailContext = {
   readonly nomination: Nomination;
   readonly season: Pick<Season, "name">;
   readonly to: Person;
   readonly publicUrl: string;
-  /** An office is greeted by its name alone. */
+  /** An office is greeted by name, without an honorific. */
   readonly isOffice?: boolean;
 };
 
 /**
- * A mail about a nomination; its kind, nomination, occasion and reader are its id. Mails go out in
- * Vietnamese: most readers have chosen no language.
+ * Builds an email about a nomination. Its id combines kind, nomination, occasion and recipient,
+ * which makes sending idempotent. Emails are in Vietnamese, since most recipients have not chosen a
+ * language.
  */
-export const mailOf = (
-  { nomination, to, isOffice = false }: NominationMailFacts,
+export const buildNominationMail = (
+  { nomination, to, isOffice = false }: NominationMailContext,
   kind: MailKind,
   occasion: string,
   subject: string,
-  blocks: readonly Block[],
+  blocks: readonly MailBlock[],
 ): Mail => ({
   id: mailId(kind, nomination, occasion, to.id),
   kind,
   to: { personId: to.id, name: to.name, email: to.email },
   subject: subject.slice(0, 200),
-  ...letter([paragraph(`Kính gửi ${isOffice ? "" : "ông/bà "}${to.name},`), ...blocks]),
+  ...renderMailBody([paragraph(`Kính gửi ${isOffice ? "" : "ông/bà "}${to.name},`), ...blocks]),
   about: [nomination.id],
 });
 
 const mailId = (kind: MailKind, { id }: Pick<Nomination, "id">, occasion: string, person: string) =>
   `${kind}-${id}-${occasion}-${person}`.slice(0, 120);
 
-/** Who, what and when, as the rows of a mail. */
-export const factsOf = ({ nomination, season }: NominationMailFacts, stage?: StageName): Block => ({
+/** Builds the email block that lists a nomination's nominee, award, season, stage and due date. */
+export const nominationFactsBlock = (
+  { nomination, season }: NominationMailContext,
+  stage?: StageName,
+): MailBlock => ({
   kind: "facts",
   rows: [
     { label: "Đối tượng đề nghị", value: nomination.nominee.name },
     { label: "Hình thức khen thưởng", value: awardName(nomination) },
     { label: "Đợt xét", value: season.name },
-    ...(stage ? [{ label: "Bước hiện tại", value: stageOf(stage).title.vi }] : []),
+    ...(stage ? [{ label: "Bước hiện tại", value: getStageRule(stage).title.vi }] : []),
     ...(nomination.due && nomination.state !== "closed"
-      ? [{ label: "Hạn", value: dueDay(nomination) }]
+      ? [{ label: "Hạn", value: formatDueDate(nomination) }]
       : []),
   ],
 });
 
-/** The same facts, where the day is somebody else's or said already. */
-export const withoutDue = (facts: NominationMailFacts): NominationMailFacts => {
-  const { due: _due, ...nomination } = facts.nomination;
-  return { ...facts, nomination };
+/**
+ * Removes the due date from an email's context, for when it is not the recipient's or is already
+ * stated.
+ */
+export const withoutDueDate = (context: NominationMailContext): NominationMailContext => {
+  const { due: _due, ...nomination } = context.nomination;
+  return { ...context, nomination };
 };
 
-/** Plain words in a mail. */
-export const paragraph = (text: string): Block => ({ kind: "paragraph", text });
+/** Builds a plain text block of an email. */
+export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
-/** The button that opens the page of a nomination. */
-export const pageButton = (
-  { nomination, publicUrl }: NominationMailFacts,
+/** Builds an email button that opens the nomination's page. */
+export const nominationPageButton = (
+  { nomination, publicUrl }: NominationMailContext,
   label: string,
-): Block => ({ kind: "button", label, url: `${publicUrl}/nominations/${nomination.id}` });
+): MailBlock => ({ kind: "button", label, url: `${publicUrl}/nominations/${nomination.id}` });
 
-/** The name of the award that is asked for. */
-export const awardName = ({ award }: Nomination): string => awardOf(award).name.vi;
+/** Returns the Vietnamese name of a nomination's award. */
+export const awardName = ({ award }: Nomination): string => getAward(award).name.vi;
 
-/** The day by which a nomination needs an answer, as a sentence says it; empty without one. */
-export const dueDay = ({ due }: Nomination): string =>
-  due === undefined ? "" : longDate(dayOf(due), "vi");
+/** Formats a nomination's due date in long Vietnamese form; empty if it has none. */
+export const formatDueDate = ({ due }: Nomination): string =>
+  due === undefined ? "" : formatLongDate(toLocalDate(due), "vi");
 
-/** The same, as a subject says it. */
-const shortDueDay = ({ due }: Nomination): string =>
-  due === undefined ? "" : shortDate(dayOf(due));
+/** Formats the due date in short form, for a subject line. */
+const formatShortDueDate = ({ due }: Nomination): string =>
+  due === undefined ? "" : formatShortDate(toLocalDate(due));
 
-/** Tells the desk that nobody who holds a review's seat may judge this nomination. */
-export const nobodyMayReview = (
-  facts: NominationMailFacts,
+/** Builds the email that alerts the desk that every holder of a review's seat is recused. */
+export const allReviewersRecusedMail = (
+  context: NominationMailContext,
   stage: StageName,
   names: readonly string[],
   occasion: string,
 ): Mail =>
-  mailOf(
-    facts,
+  buildNominationMail(
+    context,
     "review-recused",
     occasion,
-    `Cần giao người thẩm định: ${facts.nomination.nominee.name}, ${awardName(facts.nomination)}`,
+    `Cần giao người thẩm định: ${context.nomination.nominee.name}, ${awardName(context.nomination)}`,
     [
       paragraph(
         `Người được giao thẩm định hồ sơ dưới đây (${names.join("; ")}) là người của đơn vị liên quan, đã lập hồ sơ hoặc đã cho ý kiến ở bước trước, nên không được thẩm định. Vai trò đó không còn ai khác. Xin chọn nơi khác thẩm định.`,
       ),
-      factsOf(facts, stage),
+      nominationFactsBlock(context, stage),
       {
         kind: "button",
         label: "Giao nơi khác thẩm định",
-        url: `${facts.publicUrl}/desk/nominations/${facts.nomination.id}/reassign`,
+        url: `${context.publicUrl}/desk/nominations/${context.nomination.id}/reassign`,
       },
       paragraph("Khi chưa giao, hồ sơ được giữ nguyên và chưa ai thẩm định."),
     ],
   );
 
-/** Tells the desk that a review waits at a body where nobody holds the seat yet. */
-export const nobodyReviews = (
-  facts: NominationMailFacts,
+/** Builds the email that alerts the desk that a review is held by a vacant seat. */
+export const reviewSeatVacantMail = (
+  context: NominationMailContext,
   stage: StageName,
   body: string,
   occasion: string,
 ): Mail =>
-  mailOf(
-    facts,
+  buildNominationMail(
+    context,
     "review-recused",
     occasion,
-    `Chưa có người thẩm định: ${facts.nomination.nominee.name}, ${awardName(facts.nomination)}`,
+    `Chưa có người thẩm định: ${context.nomination.nominee.name}, ${awardName(context.nomination)}`,
     [
       paragraph(
         `Hồ sơ dưới đây đang ở ${body}, nơi chưa có ai giữ vai trò thẩm định, nên chưa ai nhận được. Xin nhờ quản trị danh bạ ghi người vào vai trò đó: người ấy nhận được hồ sơ ngay. Hoặc chọn nơi khác thẩm định.`,
       ),
-      factsOf(facts, stage),
+      nominationFactsBlock(context, stage),
       {
         kind: "button",
         label: "Giao nơi khác thẩm định",
-        url: `${facts.publicUrl}/desk/nominations/${facts.nomination.id}/reassign`,
+        url: `${context.publicUrl}/desk/nominations/${context.nomination.id}/reassign`,
       },
     ],
   );
 
-/** Tells the officer that the dossier arrived, and with whom it is now. */
-export const submitted = (facts: NominationMailFacts, holder: string, version: number): Mail =>
-  mailOf(facts, "submitted", String(version), `Đã nhận hồ sơ: ${facts.nomination.nominee.name}`, [
-    paragraph(
-      `Hồ sơ đã được nộp và chuyển tới ${holder}, nơi có ý kiến chậm nhất ${dueDay(facts.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
-    ),
-    factsOf(withoutDue(facts)),
-    pageButton(facts, "Xem hồ sơ đang ở đâu"),
-  ]);
+/** Builds the receipt email for a submitted dossier, naming its current holder. */
+export const submittedMail = (
+  context: NominationMailContext,
+  holder: string,
+  version: number,
+): Mail =>
+  buildNominationMail(
+    context,
+    "submitted",
+    String(version),
+    `Đã nhận hồ sơ: ${context.nomination.nominee.name}`,
+    [
+      paragraph(
+        `Hồ sơ đã được nộp và chuyển tới ${holder}, nơi có ý kiến chậm nhất ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+      ),
+      nominationFactsBlock(withoutDueDate(context)),
+      nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
+    ],
+  );
 
-/** Tells the officer what has to be completed. */
-export const returned = (facts: NominationMailFacts, visit: number): Mail => {
-  const { nomination } = facts;
-  return mailOf(
-    facts,
+/** Builds the email that lists what an officer must correct in a returned dossier. */
+export const returnedMail = (context: NominationMailContext, stageSeq: number): Mail => {
+  const { nomination } = context;
+  return buildNominationMail(
+    context,
     "returned",
-    String(visit),
-    `Cần bổ sung hồ sơ, hạn ${shortDueDay(nomination)}: ${nomination.nominee.name}`,
+    String(stageSeq),
+    `Cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`,
     [
       paragraph(
         "Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên; chỉ cần sửa những điểm sau:",
@@ -159,61 +176,80 @@ export const returned = (facts: NominationMailFacts, visit: number): Mail => {
           ({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`,
         ),
       },
-      factsOf(facts),
-      pageButton(facts, "Mở hồ sơ để bổ sung"),
+      nominationFactsBlock(context),
+      nominationPageButton(context, "Mở hồ sơ để bổ sung"),
       paragraph("Thông báo trả hồ sơ (PDF, in được) có ở trang của hồ sơ."),
-      paragraph(ifNotCompleted),
+      paragraph(overdueWarning),
     ],
   );
 };
 
-const ifNotCompleted =
+const overdueWarning =
   "Nếu quá hạn mà chưa nộp lại, hệ thống sẽ nhắc. Nếu nhiều lần quá hạn, đề nghị sẽ được đóng; hồ sơ vẫn được lưu để dùng lại.";
 
 /*
- * One mail for everybody on a list: whichever nomination comes first brings it, and its id is the same for the
- * others.
+ * A people list gets one email: it has the same id for every nomination on the list, so only the
+ * first is sent.
  */
 
-/** Tells the officer that the dossiers of a list arrived, and with whom they are now. */
-export const listSubmitted = (facts: NominationMailFacts, holder: string, listId: Id): Mail => ({
-  ...mailOf(facts, "submitted", "", `Đã nhận danh sách đề nghị: ${awardName(facts.nomination)}`, [
-    paragraph(
-      `Hồ sơ của những người trong danh sách đã được nộp và chuyển tới ${holder}, nơi có ý kiến chậm nhất ${dueDay(facts.nomination)}. Ông/bà không cần làm gì thêm; khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
-    ),
-    factsOfAll(facts),
-    {
-      kind: "button",
-      label: "Xem hồ sơ của từng người",
-      url: `${facts.publicUrl}/nominations/lists/${listId}`,
-    },
-  ]),
-  id: `submitted-${listId}-${facts.to.id}`.slice(0, 120),
+/** Builds the receipt email for a submitted people list, naming its current holder. */
+export const listSubmittedMail = (
+  context: NominationMailContext,
+  holder: string,
+  listId: Id,
+): Mail => ({
+  ...buildNominationMail(
+    context,
+    "submitted",
+    "",
+    `Đã nhận danh sách đề nghị: ${awardName(context.nomination)}`,
+    [
+      paragraph(
+        `Hồ sơ của những người trong danh sách đã được nộp và chuyển tới ${holder}, nơi có ý kiến chậm nhất ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+      ),
+      listFactsBlock(context),
+      {
+        kind: "button",
+        label: "Xem hồ sơ của từng người",
+        url: `${context.publicUrl}/nominations/lists/${listId}`,
+      },
+    ],
+  ),
+  id: `submitted-${listId}-${context.to.id}`.slice(0, 120),
   about: [],
 });
 
-/** Tells the officer that people of a list were awarded: one mail for all in the same decision. */
-export const listDecided = (facts: NominationMailFacts, listId: Id): Mail => {
-  const { nomination, to, publicUrl } = facts;
+/**
+ * Builds the email that announces awards to people of a list, one for all who are in the same
+ * decision.
+ */
+export const listDecidedMail = (context: NominationMailContext, listId: Id): Mail => {
+  const { nomination, to, publicUrl } = context;
   const { decisionId = "", decisionNumber = "" } = nomination;
   return {
-    ...mailOf(facts, "decided", "", `Đã có quyết định khen thưởng: ${awardName(nomination)}`, [
-      paragraph(
-        `Quyết định số ${decisionNumber} đã được ký và ban hành cho những người trong danh sách của đơn vị. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của từng người.`,
-      ),
-      {
-        kind: "button",
-        label: "Xem kết quả của từng người",
-        url: `${publicUrl}/nominations/lists/${listId}`,
-      },
-    ]),
+    ...buildNominationMail(
+      context,
+      "decided",
+      "",
+      `Đã có quyết định khen thưởng: ${awardName(nomination)}`,
+      [
+        paragraph(
+          `Quyết định số ${decisionNumber} đã được ký và ban hành cho những người trong danh sách của đơn vị. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của từng người.`,
+        ),
+        {
+          kind: "button",
+          label: "Xem kết quả của từng người",
+          url: `${publicUrl}/nominations/lists/${listId}`,
+        },
+      ],
+    ),
     id: `decided-${listId}-${decisionId}-${to.id}`.slice(0, 120),
     about: [],
     mayWait: true,
   };
 };
 
-const factsOfAll = ({ nomination, season }: NominationMailFacts): Block => ({
+const listFactsBlock = ({ nomination, season }: NominationMailContext): MailBlock => ({
   kind: "facts",
   rows: [
     { label: "Hình thức khen thưởng", value: awardName(nomination) },

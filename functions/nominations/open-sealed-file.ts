@@ -1,21 +1,27 @@
 import type { AcceptedFile, DossierVersion } from "../../schemas/dossier.ts";
 import { Altered, NotFound } from "../platform/pure/errors.ts";
 import { type Reply, seeOther } from "../platform/reply.ts";
-import type { World } from "../ports/deps.ts";
-import { dossierHash } from "./submit/submission.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { hashDossier } from "./submit/submission.rules.ts";
 
-/** Leads to a file of a submitted dossier, as long as all its files are those that were sealed. */
-export const openSealedFile =
-  (world: Pick<World, "digester" | "files">) =>
+/**
+ * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws
+ * `Altered` on a mismatch.
+ */
+export const redirectToSubmittedFile =
+  (deps: Pick<Deps, "digester" | "files">) =>
   async (
     dossier: DossierVersion | undefined,
     files: readonly AcceptedFile[],
     id: string | undefined,
   ): Promise<Reply> => {
-    const file = files.find((one) => one.id === id);
-    if (!file || !dossier) throw new NotFound("file");
-    if (dossierHash({ ...dossier, files }, world.digester) !== dossier.hash) {
-      throw new Altered("dossier");
+    const file = files.find((candidate) => candidate.id === id);
+    if (!file || !dossier)
+      throw new NotFound("The dossier version or the requested file was not found");
+    if (hashDossier({ ...dossier, files }, deps.digester) !== dossier.hash) {
+      throw new Altered(
+        `Version ${dossier.number} of nomination ${dossier.nominationId} does not match its hash`,
+      );
     }
-    return seeOther(await world.files.viewUrl(file));
+    return seeOther(await deps.files.createViewUrl(file));
   };

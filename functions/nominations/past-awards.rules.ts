@@ -1,44 +1,44 @@
-import { awardOf, isAwardCode } from "../../schemas/catalogue/awards.ts";
+import { getAward, isAwardCode } from "../../schemas/catalogue/awards.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { PastAward } from "../../schemas/registry.ts";
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** An award as it is called: the catalogue's name, or the name of its time. */
+/** Returns an award's display name: from the catalogue, or as recorded for a historical award. */
 export const awardTitle = (award: string, language: Language): string =>
-  isAwardCode(award) ? awardOf(award).name[language] : award;
+  isAwardCode(award) ? getAward(award).name[language] : award;
 
 /**
- * `Đã được tặng 2 lần: Bằng khen … (2021); … (2019).`, or that none is on record. What was taken back
- * is not counted, and is told after it.
+ * Formats an award history as a sentence: `Đã được tặng 2 lần: Bằng khen … (2021); … (2019).`
+ * Revoked awards are not counted and are mentioned after it.
  */
-export const historySentence = (
+export const formatAwardHistory = (
   awards: readonly Pick<PastAward, "award" | "revokedBy" | "year">[],
   language: Language,
 ): string => {
-  const words = historyWords[language];
-  const titled = ({ award, year }: Pick<PastAward, "award" | "year">) =>
+  const messages = historyMessages[language];
+  const formatAward = ({ award, year }: Pick<PastAward, "award" | "year">) =>
     `${awardTitle(award, language)} (${year})`;
-  const standing = awards.filter(({ revokedBy }) => revokedBy === undefined);
-  const counted =
-    standing.length === 0
-      ? words.none
-      : words.history(standing.length, standing.map(titled).join("; "));
-  const takenBack = awards.flatMap((award) =>
-    award.revokedBy === undefined ? [] : words.takenBack(titled(award), award.revokedBy),
+  const validAwards = awards.filter(({ revokedBy }) => revokedBy === undefined);
+  const summary =
+    validAwards.length === 0
+      ? messages.none
+      : messages.history(validAwards.length, validAwards.map(formatAward).join("; "));
+  const revocations = awards.flatMap((award) =>
+    award.revokedBy === undefined ? [] : messages.revoked(formatAward(award), award.revokedBy),
   );
-  return [counted, ...takenBack].join(" ");
+  return [summary, ...revocations].join(" ");
 };
 
-const historyWords = catalogue({
+const historyMessages = defineMessages({
   vi: {
     none: "Chưa có khen thưởng nào trong sổ.",
-    takenBack: (award: string, decision: string) =>
+    revoked: (award: string, decision: string) =>
       `${award} đã bị thu hồi theo Quyết định số ${decision}, không được tính.`,
     history: (count: number, list: string) => `Đã được tặng ${count} lần: ${list}.`,
   },
   en: {
     none: "No award is on record.",
-    takenBack: (award: string, decision: string) =>
+    revoked: (award: string, decision: string) =>
       `${award} was revoked by decision ${decision} and does not count.`,
     history: (count: number, list: string) =>
       `Awarded ${count} ${count === 1 ? "time" : "times"} before: ${list}.`,

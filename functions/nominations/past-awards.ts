@@ -1,21 +1,21 @@
 import type { Organisation, PastAward } from "../../schemas/registry.ts";
 import type { Candidate, EarlierAwards } from "../../schemas/session.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import type { World } from "../ports/deps.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import type { Deps } from "../ports/deps.ts";
 import {
-  awardHistory,
-  lineOf,
-  namesOf,
-  standing,
+  selectNomineeAwards,
+  organisationLineage,
+  lineageNames,
+  classifyNominee,
 } from "../../schemas/rules/award-history.rules.ts";
 
 type Nominee = Pick<Candidate, "nominationId" | "kind" | "name" | "organisationId">;
 
-/** The nominees of a list with what they were awarded before, so that no ballot asks for it again. */
-export const withAwards =
-  (world: Pick<World, "registry">) =>
+/** Attaches each candidate's past awards, so that ballots need not load them again. */
+export const attachPastAwards =
+  (deps: Pick<Deps, "registry">) =>
   async (candidates: readonly Candidate[]): Promise<Candidate[]> => {
-    const histories = await awardHistories(world)(candidates);
+    const histories = await loadAwardHistories(deps)(candidates);
     return candidates.map((candidate) => ({
       ...candidate,
       awards: (histories.get(candidate.nominationId) ?? []).map(({ award, year, revokedBy }) => ({
@@ -26,65 +26,77 @@ export const withAwards =
     }));
   };
 
-/** What each nominee of a list was awarded before; it is read for lists of before they said so. */
-export const awardsOnList =
-  (world: Pick<World, "registry">) =>
+/**
+ * Returns each candidate's past awards by nomination id, loading them for older session lists that
+ * lack them.
+ */
+export const loadCandidateAwards =
+  (deps: Pick<Deps, "registry">) =>
   async (candidates: readonly Candidate[]): Promise<ReadonlyMap<string, EarlierAwards>> => {
-    const read = await awardHistories(world)(candidates.filter(({ awards }) => !awards));
+    const loaded = await loadAwardHistories(deps)(candidates.filter(({ awards }) => !awards));
     return new Map(
-      candidates.map(({ nominationId: id, awards }) => [id, awards ?? [...(read.get(id) ?? [])]]),
+      candidates.map(({ nominationId: id, awards }) => [id, awards ?? [...(loaded.get(id) ?? [])]]),
     );
   };
 
-/** What each nominee was awarded before, under every name and predecessor of its organisation. */
-export const awardHistories =
-  ({ registry }: Pick<World, "registry">) =>
+/**
+ * Loads each nominee's past awards, across all names and predecessors of its organisation, keyed by
+ * nomination id.
+ */
+export const loadAwardHistories =
+  ({ registry }: Pick<Deps, "registry">) =>
   async (nominees: readonly Nominee[]): Promise<ReadonlyMap<string, readonly PastAward[]>> => {
     const ids = [...new Set(nominees.map(({ organisationId }) => organisationId))];
-    const known = await readLines({ registry })(ids);
-    const lines = new Map(ids.map((id) => [id, lineOf(id, known)]));
-    const all = [...new Set([...lines.values()].flat().map(({ id }) => id))];
-    const found = new Map(
-      await fewAtOnce(all, async (id) => [id, await registry.pastAwards(id)] as const),
+    const known = await loadLineages({ registry })(ids);
+    const lineages = new Map(ids.map((id) => [id, organisationLineage(id, known)]));
+    const lineageIds = [...new Set([...lineages.values()].flat().map(({ id }) => id))];
+    const awardsById = new Map(
+      await mapInBatches(
+        lineageIds,
+        async (id) => [id, await registry.listPastAwards(id)] as const,
+      ),
     );
     return new Map(
       nominees.map((nominee) => {
-        const line = lines.get(nominee.organisationId) ?? [];
-        const awards = line.flatMap(({ id }) => found.get(id) ?? []);
-        return [nominee.nominationId, awardHistory(nominee, awards, namesOf(line))];
+        const lineage = lineages.get(nominee.organisationId) ?? [];
+        const awards = lineage.flatMap(({ id }) => awardsById.get(id) ?? []);
+        return [nominee.nominationId, selectNomineeAwards(nominee, awards, lineageNames(lineage))];
       }),
     );
   };
 
-/** Organisations with all that they were before mergers, read a generation at a time. */
-export const readLines =
-  ({ registry }: Pick<World, "registry">) =>
+/** Loads organisations and all their predecessors from mergers, one generation per query. */
+export const loadLineages =
+  ({ registry }: Pick<Deps, "registry">) =>
   async (ids: readonly string[]): Promise<ReadonlyMap<string, Organisation>> => {
     const known = new Map<string, Organisation>();
-    let wanted: readonly string[] = ids;
-    while (wanted.length > 0) {
-      const found = await registry.organisations(wanted);
+    let pendingIds: readonly string[] = ids;
+    while (pendingIds.length > 0) {
+      const found = await registry.findOrganisations(pendingIds);
       for (const organisation of found) known.set(organisation.id, organisation);
-      wanted = found.flatMap(({ predecessors }) => predecessors).filter((id) => !known.has(id));
+      pendingIds = found.flatMap(({ predecessors }) => predecessors).filter((id) => !known.has(id));
     }
     return known;
   };
 
-/** What reports tell of a nominee of a year, as it stands now. */
-export const standingOf =
-  (world: Pick<World, "registry">) =>
+/**
+ * Loads a nominee's current classification for the fairness reports: first-time, and cooperative or
+ * not.
+ */
+export const loadNomineeClassification =
+  (deps: Pick<Deps, "registry">) =>
   async (nominee: Omit<Nominee, "nominationId">, year: number) => {
     const [history, organisation] = await Promise.all([
-      pastAwardsOf(world)(nominee),
-      world.registry.organisation(nominee.organisationId),
+      loadPastAwards(deps)(nominee),
+      deps.registry.findOrganisation(nominee.organisationId),
     ]);
-    return standing(history, year, organisation);
+    return classifyNominee(history, year, organisation);
   };
 
-/** What one nominee was awarded before. */
-export const pastAwardsOf =
-  (world: Pick<World, "registry">) =>
+/** Loads one nominee's past awards, including revoked ones. */
+export const loadPastAwards =
+  (deps: Pick<Deps, "registry">) =>
   async (nominee: Omit<Nominee, "nominationId">): Promise<readonly PastAward[]> => {
-    const histories = await awardHistories(world)([{ ...nominee, nominationId: "" }]);
+    const histories = await loadAwardHistories(deps)([{ ...nominee, nominationId: "" }]);
     return histories.get("") ?? [];
   };

@@ -1,28 +1,30 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Language } from "../../schemas/primitives.ts";
-import { dateAndTime, dayOf, shortDate } from "../../schemas/values/dates.ts";
-import type { Consulted } from "./ask/offices.rules.ts";
-import { officeWords } from "./ask/offices.messages.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import type { OfficeConsultation } from "./ask/offices.rules.ts";
+import { officeMessages } from "./ask/offices.messages.ts";
 import type { Question } from "./ask/questions.rules.ts";
-import { questionWords } from "./ask/questions.messages.ts";
+import { questionMessages } from "./ask/questions.messages.ts";
 import type { AnsweredObjection } from "./objections/objections.rules.ts";
-import { objectionWords } from "./objections/objections.messages.ts";
+import { objectionMessages } from "./objections/objections.messages.ts";
 
 type Props = { readonly language: Language; readonly questions: readonly Question[] };
 
-/** What the unit was asked, each with its answer. */
+/** Renders the questions to a unit, each with its answer. */
 export const QuestionList = ({ language, questions }: Props) => {
-  const words = questionWords[language];
+  const messages = questionMessages[language];
   return (
     <dl class="summary">
       {questions.map(({ text, from, at, answer }) => (
         <div>
           <dt>{text}</dt>
           <dd>
-            <p class="hint">{words.askedBy(from, dateAndTime(at, language))}</p>
-            {answer ? answer.text : words.waits}
+            <p class="hint">{messages.askedBy(from, formatDateTime(at, language))}</p>
+            {answer ? answer.text : messages.waits}
             {answer && (
-              <p class="hint">{words.answeredBy(answer.from, dateAndTime(answer.at, language))}</p>
+              <p class="hint">
+                {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
+              </p>
             )}
           </dd>
         </div>
@@ -31,11 +33,14 @@ export const QuestionList = ({ language, questions }: Props) => {
   );
 };
 
-type ConsultedProps = { readonly language: Language; readonly consulted: readonly Consulted[] };
+type ConsultationProps = {
+  readonly language: Language;
+  readonly consulted: readonly OfficeConsultation[];
+};
 
-/** What other offices were asked about the nominee, each with its answer, or that it is silent. */
-export const ConsultedList = ({ language, consulted }: ConsultedProps) => {
-  const words = officeWords[language];
+/** Renders the questions to outside offices, each with its answer or status. */
+export const ConsultationList = ({ language, consulted }: ConsultationProps) => {
+  const messages = officeMessages[language];
   return (
     <dl class="summary">
       {consulted.map(({ office, text, from, at, due, late, unreached, verdict, answer }) => (
@@ -45,20 +50,24 @@ export const ConsultedList = ({ language, consulted }: ConsultedProps) => {
             <p>
               <strong>
                 {verdict
-                  ? words.verdicts[verdict]
-                  : words[unreached ? "unreached" : late ? "silent" : "waits"]}
+                  ? messages.verdicts[verdict]
+                  : messages[unreached ? "unreached" : late ? "silent" : "waits"]}
               </strong>
             </p>
             {answer?.text && <p class="as-typed">{answer.text}</p>}
             {answer && (
               <p class="hint">
-                {words.answeredBy(answer.from, dateAndTime(answer.at, language))}
-                {late && ` – ${words.late}`}
+                {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
+                {late && ` – ${messages.late}`}
               </p>
             )}
             <p class="as-typed">{text}</p>
             <p class="hint">
-              {words.askedBy(from, dateAndTime(at, language), shortDate(dayOf(due)))}
+              {messages.askedBy(
+                from,
+                formatDateTime(at, language),
+                formatShortDate(toLocalDate(due)),
+              )}
             </p>
           </dd>
         </div>
@@ -67,20 +76,23 @@ export const ConsultedList = ({ language, consulted }: ConsultedProps) => {
   );
 };
 
-/** The same under a heading, with the way to ask for whoever may; nothing where there is neither. */
-export const ConsultedOffices = ({
+/**
+ * Renders the section on outside offices, with a link to ask one if `askAt` is set; nothing if both
+ * are absent.
+ */
+export const ConsultationsSection = ({
   askAt,
-  ...shown
-}: ConsultedProps & { readonly askAt?: string | undefined }) => {
-  const words = officeWords[shown.language];
-  if (shown.consulted.length === 0 && askAt === undefined) return null;
+  ...listProps
+}: ConsultationProps & { readonly askAt?: string | undefined }) => {
+  const messages = officeMessages[listProps.language];
+  if (listProps.consulted.length === 0 && askAt === undefined) return null;
   return (
     <section aria-labelledby="offices">
-      <h2 id="offices">{words.title}</h2>
-      {shown.consulted.length > 0 && <ConsultedList {...shown} />}
+      <h2 id="offices">{messages.title}</h2>
+      {listProps.consulted.length > 0 && <ConsultationList {...listProps} />}
       {askAt !== undefined && (
         <p>
-          <a href={`${askAt}?whom=office`}>{words.ask}</a>
+          <a href={`${askAt}?whom=office`}>{messages.ask}</a>
         </p>
       )}
     </section>
@@ -93,18 +105,18 @@ type ObjectionsProps = {
   readonly published?: Nomination["published"];
 };
 
-/** Until when anybody may object to the nominee, and what was answered to whoever did; nothing where there is neither. */
+/** Renders the objection period and the answered objections; nothing if there is neither. */
 export const PublicObjections = ({ language, objections, published }: ObjectionsProps) => {
-  const words = objectionWords[language];
+  const messages = objectionMessages[language];
   if (objections.length === 0 && !published) return null;
-  const day = (at: string) => shortDate(dayOf(at));
+  const day = (at: string) => formatShortDate(toLocalDate(at));
   return (
     <section aria-labelledby="objections">
-      <h2 id="objections">{words.title}</h2>
+      <h2 id="objections">{messages.title}</h2>
       {published && (
         <p>
-          {words.published(day(published.from), day(published.until))}{" "}
-          <a href="/nominees">{words.see}</a>
+          {messages.published(day(published.from), day(published.until))}{" "}
+          <a href="/nominees">{messages.see}</a>
         </p>
       )}
       {objections.length > 0 && <ObjectionList language={language} objections={objections} />}
@@ -112,21 +124,21 @@ export const PublicObjections = ({ language, objections, published }: Objections
   );
 };
 
-/** Objections, each with its answer. */
+/** Renders objections, each with its answer. */
 export const ObjectionList = ({ language, objections }: ObjectionsProps) => {
-  const words = objectionWords[language];
+  const messages = objectionMessages[language];
   return (
     <dl class="summary">
       {objections.map(({ number, finding, text, answer, from, at }) => (
         <div>
-          <dt>{words.objection(number)}</dt>
+          <dt>{messages.objection(number)}</dt>
           <dd>
             {text !== undefined && <p class="as-typed">{text}</p>}
             <p>
-              <strong>{words.findings[finding]}</strong>
+              <strong>{messages.findings[finding]}</strong>
             </p>
             <p class="as-typed">{answer}</p>
-            <p class="hint">{words.answeredBy(from, dateAndTime(at, language))}</p>
+            <p class="hint">{messages.answeredBy(from, formatDateTime(at, language))}</p>
           </dd>
         </div>
       ))}
@@ -134,12 +146,15 @@ export const ObjectionList = ({ language, objections }: ObjectionsProps) => {
   );
 };
 
-type ToAnswerProps = { readonly language: Language; readonly nomination: Nomination };
+type AnswerObjectionLinkProps = { readonly language: Language; readonly nomination: Nomination };
 
-/** Leads the desk to an objection that waits for its answer. */
-export const ToAnswer = ({ language, nomination: { id, objected } }: ToAnswerProps) =>
+/** Renders the desk's link to an unanswered objection, if there is one. */
+export const AnswerObjectionLink = ({
+  language,
+  nomination: { id, objected },
+}: AnswerObjectionLinkProps) =>
   objected === undefined ? null : (
     <p>
-      <a href={`/desk/nominations/${id}/objections`}>{objectionWords[language].toAnswer}</a>
+      <a href={`/desk/nominations/${id}/objections`}>{objectionMessages[language].toAnswer}</a>
     </p>
   );

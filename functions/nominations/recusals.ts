@@ -1,35 +1,38 @@
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import { dayOf, inForce } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
-import { bodiesConcerned, isRecused } from "./review/recusal.rules.ts";
+import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
+import { conflictedOrganisationIds, isRecused } from "./review/recusal.rules.ts";
 
-/** Reads once what ties people to a nomination; the answer says of anybody whether the tie forbids to judge it. */
-export const recusals =
-  ({ registry, nominations, clock }: Pick<World, "clock" | "nominations" | "registry">) =>
+/**
+ * Loads the conflicts of interest for a nomination's stage once, and returns a predicate for
+ * whether a person is recused.
+ */
+export const loadRecusalCheck =
+  ({ registry, nominations, clock }: Pick<Deps, "clock" | "nominations" | "registry">) =>
   async (nomination: Nomination, stage: StageName): Promise<(person: Person) => boolean> => {
     const [events, ...seats] = await Promise.all([
-      nominations.events(nomination.id),
-      ...bodiesConcerned(nomination, stage).map(registry.seatsAt),
+      nominations.listEvents(nomination.id),
+      ...conflictedOrganisationIds(nomination, stage).map(registry.listSeatsByOrganisation),
     ]);
-    const today = dayOf(clock.now());
-    const held = seats.flat().filter((seat) => inForce(seat, today));
+    const today = toLocalDate(clock.now());
+    const activeSeats = seats.flat().filter((seat) => isInForce(seat, today));
     const ids = [
-      ...held.map(({ personId }) => personId),
+      ...activeSeats.map(({ personId }) => personId),
       ...events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])),
     ];
-    const people = await registry.people(ids);
-    return (person) => isRecused({ nomination, stage, seats: held, events, people }, person);
+    const people = await registry.findPeople(ids);
+    return (person) => isRecused({ nomination, stage, seats: activeSeats, events, people }, person);
   };
 
-/** The holders of a seat who may not judge a nomination at a stage. */
-export const recusedAt =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
+/** Loads the ids of a seat's holders who are recused from a nomination at a stage. */
+export const loadRecusedHolders =
+  (deps: Pick<Deps, "clock" | "nominations" | "registry">) =>
   async (nomination: Nomination, stage: StageName, seat: Seat): Promise<string[]> => {
-    const [holders, isOut] = await Promise.all([
-      world.registry.holdersOf(seat, dayOf(world.clock.now())),
-      recusals(world)(nomination, stage),
+    const [holders, hasConflict] = await Promise.all([
+      deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
+      loadRecusalCheck(deps)(nomination, stage),
     ]);
-    return holders.flatMap(({ person }) => (isOut(person) ? [person.id] : []));
+    return holders.flatMap(({ person }) => (hasConflict(person) ? [person.id] : []));
   };

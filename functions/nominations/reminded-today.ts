@@ -1,13 +1,16 @@
 import type { MailRecord } from "../../schemas/mail.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
-/** The reminders that an address names. No other mails: of some, nobody is told who got them. */
-export const remindedToday =
-  ({ mailRecords }: Pick<World, "mailRecords">) =>
+/**
+ * Loads the reminder emails named in a query string. Other kinds are dropped, because some have
+ * confidential recipients.
+ */
+export const loadRemindersFromQuery =
+  ({ mailRecords }: Pick<Deps, "mailRecords">) =>
   async (query: URLSearchParams): Promise<readonly MailRecord[] | undefined> => {
     if (query.get("said") !== "before") return undefined;
-    const found = await mailRecords.many(query.getAll("mail").slice(0, mostNamed));
-    return found.filter(({ kind }) => kind === "reminder");
+    const records = await mailRecords.findMany(query.getAll("mail").slice(0, maxReminders));
+    return records.filter(({ kind }) => kind === "reminder");
   };
 
-const mostNamed = 10;
+const maxReminders = 10;

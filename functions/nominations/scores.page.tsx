@@ -1,12 +1,16 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../schemas/primitives.ts";
 import type { Criterion } from "../../schemas/scale.ts";
-import type { GivenPoints, ScoreLine, ScoreSheet } from "../../schemas/scores.ts";
+import type { AwardedPoints, ScoreLine, ScoreSheet } from "../../schemas/scores.ts";
 import { DataTable } from "../platform/components/data-table.tsx";
 import { type FieldError, TextArea, TextField } from "../platform/components/field.tsx";
-import { dayOf, shortDate } from "../../schemas/values/dates.ts";
-import { type Column, explainedFrom, totalOf } from "./scores/scores.rules.ts";
-import { scoreWords } from "./scores/scores.messages.ts";
+import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import {
+  type ScoreColumn,
+  minDifferenceNeedingReason,
+  sumScoreColumn,
+} from "./scores/scores.rules.ts";
+import { scoreMessages } from "./scores/scores.messages.ts";
 
 type CriterionProps = {
   readonly language: Language;
@@ -15,70 +19,72 @@ type CriterionProps = {
   readonly children?: Child;
 };
 
-/** A criterion with how it is counted, and the fields for its points. */
+/** Renders a scoring criterion and how it is measured, around the fields for its points. */
 export const CriterionFields = ({ language, criterion, number, children }: CriterionProps) => {
-  const words = scoreWords[language];
+  const messages = scoreMessages[language];
   const { name, most, unit, target, source } = criterion;
-  const about = [
-    words.most(most),
-    words.unit(unit),
-    ...(target === undefined ? [] : [words.target(target)]),
-    words.source(source),
+  const hints = [
+    messages.most(most),
+    messages.unit(unit),
+    ...(target === undefined ? [] : [messages.target(target)]),
+    messages.source(source),
   ];
   return (
     <fieldset class="field">
       <legend>{`${number}. ${name}`}</legend>
-      <p class="hint">{about.join(" · ")}</p>
+      <p class="hint">{hints.join(" · ")}</p>
       {children}
     </fieldset>
   );
 };
 
-type GivingProps = {
+type PointsFieldsProps = {
   readonly language: Language;
   readonly lines: readonly ScoreLine[];
-  readonly column: Exclude<Column, "self">;
-  readonly typed: (field: string) => string | undefined;
+  readonly column: Exclude<ScoreColumn, "self">;
+  readonly formInput: (field: string) => string | undefined;
   readonly errors: readonly FieldError[];
 };
 
 /**
- * Points for each criterion, beside what others gave. An appraiser begins with theirs; whoever checks counts anew,
- * because a number that stands there already would only be nodded at.
+ * Renders a points field per criterion, next to earlier scores. The appraiser's fields are
+ * prefilled; the cross-checker's are not, so that a number is not accepted unread.
  */
-export const GivenFields = ({ language, lines, column, typed, errors }: GivingProps) => {
-  const words = scoreWords[language];
+export const PointsFields = ({ language, lines, column, formInput, errors }: PointsFieldsProps) => {
+  const messages = scoreMessages[language];
   return (
     <>
-      {lines.map((line, at) => {
+      {lines.map((line, index) => {
         const { criterion, self, checked } = line;
-        const before = column === "appraised" ? (checked ?? self).points : undefined;
-        const shared = { language, errors };
+        const prefill = column === "appraised" ? (checked ?? self).points : undefined;
+        const fieldProps = { language, errors };
         const reason = `reason-${criterion.id}`;
         return (
-          <CriterionFields language={language} criterion={criterion} number={at + 1}>
-            <p class="as-typed">{ownWords(line, language)}</p>
+          <CriterionFields language={language} criterion={criterion} number={index + 1}>
+            <p class="as-typed">{formatSelfScore(line, language)}</p>
             {column === "appraised" && checked && (
-              <p class="as-typed">{`${words.columns.checked}: ${givenWords(checked)}`}</p>
+              <p class="as-typed">{`${messages.columns.checked}: ${formatPoints(checked)}`}</p>
             )}
             <TextField
-              {...shared}
+              {...fieldProps}
               name={`points-${criterion.id}`}
-              label={words.columns[column]}
-              value={typed(`points-${criterion.id}`) ?? String(before ?? "")}
+              label={messages.columns[column]}
+              value={formInput(`points-${criterion.id}`) ?? String(prefill ?? "")}
               inputmode="numeric"
               maxlength={3}
               width="short"
             />
             <details
-              open={errors.some(({ field }) => field === reason) || (typed(reason) ?? "") !== ""}
+              open={
+                errors.some(({ field }) => field === reason) || (formInput(reason) ?? "") !== ""
+              }
             >
-              <summary>{words.reasonHint(explainedFrom(criterion))}</summary>
+              <summary>{messages.reasonHint(minDifferenceNeedingReason(criterion))}</summary>
               <TextArea
-                {...shared}
+                {...fieldProps}
                 name={reason}
-                label={words.reason}
-                value={typed(reason)}
+                label={messages.reason}
+                value={formInput(reason)}
                 rows={2}
               />
             </details>
@@ -86,80 +92,86 @@ export const GivenFields = ({ language, lines, column, typed, errors }: GivingPr
         );
       })}
       {column === "appraised" && (
-        <p>{words.totals(total(lines, "self"), total(lines, "checked"))}</p>
+        <p>{messages.totals(formatTotal(lines, "self"), formatTotal(lines, "checked"))}</p>
       )}
     </>
   );
 };
 
-const ownWords = ({ self }: ScoreLine, language: Language): string => {
-  const words = scoreWords[language];
+const formatSelfScore = ({ self }: ScoreLine, language: Language): string => {
+  const messages = scoreMessages[language];
   return [
-    `${words.columns.self}: ${self.points ?? "–"}`,
-    ...reachedWords(self, language),
-    ...(self.evidence === "" ? [] : [`${words.evidence}: ${self.evidence}`]),
+    `${messages.columns.self}: ${self.points ?? "–"}`,
+    ...formatReached(self, language),
+    ...(self.evidence === "" ? [] : [`${messages.evidence}: ${self.evidence}`]),
   ].join("\n");
 };
 
-const reachedWords = ({ reached }: ScoreLine["self"], language: Language): readonly string[] =>
-  reached === "" ? [] : [`${scoreWords[language].reachedShort}: ${reached}`];
+const formatReached = ({ reached }: ScoreLine["self"], language: Language): readonly string[] =>
+  reached === "" ? [] : [`${scoreMessages[language].reachedShort}: ${reached}`];
 
-const givenWords = ({ points, reason }: GivenPoints): string =>
+const formatPoints = ({ points, reason }: AwardedPoints): string =>
   reason === undefined ? String(points) : `${points}. ${reason}`;
 
 type TableProps = {
   readonly language: Language;
   readonly sheet: Pick<ScoreSheet, "check" | "lines">;
-  /** It was never sent in, so nobody could be asked to check it. */
+  /** The dossier has never been submitted, so no cross-check was requested. */
   readonly draft?: boolean;
 };
 
-/** What the unit, another alliance and the appraiser gave, side by side, with every reason. */
+/**
+ * Renders the unit's, the cross-checker's and the appraiser's points side by side, with their
+ * reasons.
+ */
 export const ScoreTable = ({ language, sheet: { lines, check }, draft = false }: TableProps) => {
-  const words = scoreWords[language];
-  // On a phone every line is a card: a column that nobody has begun is left out.
+  const messages = scoreMessages[language];
+  // On a phone each row becomes a card, so empty columns are left out.
   const columns = (["self", "checked", "appraised"] as const).filter(
     (column) => column === "self" || lines.some((line) => line[column]),
   );
   const totals = {
-    self: total(lines, "self"),
-    checked: total(lines, "checked"),
-    appraised: total(lines, "appraised"),
+    self: formatTotal(lines, "self"),
+    checked: formatTotal(lines, "checked"),
+    appraised: formatTotal(lines, "appraised"),
   };
   return (
     <>
       <DataTable
-        caption={words.tableTitle}
+        caption={messages.tableTitle}
         captionHidden
         columns={[
-          { key: "criterion", title: words.criterion },
-          ...columns.map((key) => ({ key, title: words.columns[key] })),
+          { key: "criterion", title: messages.criterion },
+          ...columns.map((key) => ({ key, title: messages.columns[key] })),
         ]}
         rows={lines.map(({ criterion, self, checked, appraised }) => ({
           criterion: `${criterion.name} (${criterion.most})`,
           self: (
-            <Given
+            <PointsCell
               points={self.points}
-              reason={[...reachedWords(self, language), self.evidence].filter(Boolean).join("; ")}
+              reason={[...formatReached(self, language), self.evidence].filter(Boolean).join("; ")}
             />
           ),
-          checked: <Given {...checked} />,
-          appraised: <Given {...appraised} />,
+          checked: <PointsCell {...checked} />,
+          appraised: <PointsCell {...appraised} />,
         }))}
-        total={{ criterion: words.total, ...totals }}
+        total={{ criterion: messages.total, ...totals }}
       />
       {totals.checked === "–" && !draft && (
         <p class="hint">
-          {check ? words.unchecked(shortDate(dayOf(check.due))) : words.nobodyChecks}
+          {check
+            ? messages.unchecked(formatShortDate(toLocalDate(check.due)))
+            : messages.nobodyChecks}
         </p>
       )}
     </>
   );
 };
 
-const total = (lines: readonly ScoreLine[], column: Column) => totalOf(lines, column) ?? "–";
+const formatTotal = (lines: readonly ScoreLine[], column: ScoreColumn) =>
+  sumScoreColumn(lines, column) ?? "–";
 
-const Given = ({
+const PointsCell = ({
   points,
   reason = "",
 }: {

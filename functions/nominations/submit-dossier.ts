@@ -1,43 +1,53 @@
 import type { DossierVersion } from "../../schemas/dossier.ts";
 import type { Mail } from "../../schemas/mail.ts";
-import type { Begun, Nomination } from "../../schemas/nomination.ts";
+import type { NominationSummary, Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../platform/pure/errors.ts";
-import { isListed } from "../platform/pure/listed.ts";
-import { actorIn } from "../platform/pure/permissions.ts";
+import { isListedOrganisation } from "../platform/pure/listed.ts";
+import { actorFromSeat } from "../platform/pure/permissions.ts";
 import { reportFailure } from "../platform/report-failure.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { Registry } from "../ports/registry.ts";
-import { resumeAnswered } from "./answer-stage.ts";
-import { listOf } from "./by-sheet/people-list.rules.ts";
-import { checklist, gapsOf, type Gap } from "./checklist.rules.ts";
-import { homeOf } from "../campaigns/home-alliance.ts";
-import { nextHolder } from "./next-holder.ts";
-import { sentInFor } from "./nominated-in.ts";
-import { pastAwardsOf, standingOf } from "./past-awards.ts";
-import { pledgeObstacles } from "../campaigns/pledged.ts";
-import { scaleFor, sentToCheck } from "./scale-for.ts";
-import { eligibility, type Obstacle, unitObstacles } from "./start/eligibility.rules.ts";
-import { revokedLines } from "./start/new-nomination.rules.ts";
-import { receipts } from "./tell-people.ts";
-import { factsOf } from "./confirm/writing.rules.ts";
-import { routeOf } from "./submit/routes.rules.ts";
-import { submission } from "./submit/submission.rules.ts";
+import { resumeWorkflow } from "./answer-stage.ts";
+import { submittedListId } from "./by-sheet/people-list.rules.ts";
+import { buildChecklist, findDossierGaps, type DossierGap } from "./checklist.rules.ts";
+import { findResponsibleAlliance } from "../campaigns/home-alliance.ts";
+import { determineNextHolder } from "./next-holder.ts";
+import { loadSubmittedAwards } from "./nominated-in.ts";
+import { loadPastAwards, loadNomineeClassification } from "./past-awards.ts";
+import { findPledgeObstacles } from "../campaigns/pledged.ts";
+import { loadScoringScale, assignScoreChecker } from "./scale-for.ts";
+import {
+  checkEligibility,
+  type NominationObstacle,
+  unitObstacles,
+} from "./start/eligibility.rules.ts";
+import { findRevokedAwardLines } from "./start/new-nomination.rules.ts";
+import { buildSubmissionReceipts } from "./tell-people.ts";
+import { listConfirmableFacts } from "./confirm/writing.rules.ts";
+import { getStageRoute } from "./submit/routes.rules.ts";
+import { buildSubmission } from "./submit/submission.rules.ts";
 
-/** Who submits what, as they saw it: another version of it is not what they agreed to. */
-type Submitting = {
+/**
+ * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
+ * officer saw is submitted.
+ */
+type SubmitInput = {
   readonly nominationId: Id;
   readonly seat: PersonRole;
   readonly seenVersion: number;
-  /** It goes with everybody else on its list: whom their organisation nominates in the season was read for all. */
-  readonly withList?: readonly Begun[];
+  /**
+   * Set when submitting as part of a people list: the organisation's nominations of the season,
+   * loaded once for all.
+   */
+  readonly listNominations?: readonly NominationSummary[];
 };
 
-/** What submitting needs from outside. */
-export type SubmittingWorld = Pick<
-  World,
+/** Dependencies for submitting a dossier. */
+export type SubmitDossierDeps = Pick<
+  Deps,
   | "clock"
   | "digester"
   | "executions"
@@ -48,34 +58,36 @@ export type SubmittingWorld = Pick<
   | "registry"
 >;
 
-/** What became of a submission. */
-type Submitted =
+/** The result of a submission. */
+type SubmitResult =
   | { readonly outcome: "submitted"; readonly nomination: Nomination }
   | { readonly outcome: "already"; readonly nomination: Nomination }
   | { readonly outcome: "closed"; readonly nomination: Nomination }
   | { readonly outcome: "changed-meanwhile" }
   | {
       readonly outcome: "refused";
-      readonly gaps: readonly Gap[];
-      readonly obstacles: readonly Obstacle[];
+      readonly gaps: readonly DossierGap[];
+      readonly obstacles: readonly NominationObstacle[];
     };
 
 /**
- * Seals a dossier and sends it on its way, or answers a return. Safe to repeat: what was submitted
- * stays, and whatever did not follow then (workflow, mail) is tried again.
+ * Submits or resubmits a dossier: stores an immutable version, then starts or resumes the workflow
+ * and sends receipts. Idempotent: a repeat retries only the workflow and emails.
  */
 export const submitDossier =
-  (world: SubmittingWorld) =>
-  async (wanted: Submitting): Promise<Submitted> => {
-    const done = await sealed(world, wanted);
+  (deps: SubmitDossierDeps) =>
+  async (input: SubmitInput): Promise<SubmitResult> => {
+    const done = await saveSubmission(deps, input);
     if (done.outcome === "submitted" || done.outcome === "already") {
-      // The submission is safe by now: what fails here is made good by the sweep, and must not look
-      // like a loss.
+      // The submission is saved. The sweep recovers any failure here, so it must not be reported as
+      // an error.
       const results = await Promise.allSettled([
-        goOn(world, done.nomination),
+        startOrResumeWorkflow(deps, done.nomination),
         done.written
-          ? world.mailer.sendWritten(...done.written)
-          : receipts(world)(done.nomination).then((mails) => world.mailer.send(...mails)),
+          ? deps.mailer.sendQueued(...done.written)
+          : buildSubmissionReceipts(deps)(done.nomination).then((mails) =>
+              deps.mailer.send(...mails),
+            ),
       ]);
       for (const result of results) {
         if (result.status === "fulfilled") continue;
@@ -89,132 +101,155 @@ export const submitDossier =
     return done;
   };
 
-/** With the mails that were written together with it. */
-type Sealed = Submitted & { readonly written?: readonly Mail[] };
+/** A submission result with the emails saved in the same transaction. */
+type SaveResult = SubmitResult & { readonly written?: readonly Mail[] };
 
-const sealed = async (
-  world: Pick<World, "clock" | "digester" | "nominations" | "publicUrl" | "registry">,
-  { nominationId, seat, seenVersion, withList }: Submitting,
-): Promise<Sealed> => {
-  const { clock, digester, nominations, registry } = world;
+const saveSubmission = async (
+  deps: Pick<Deps, "clock" | "digester" | "nominations" | "publicUrl" | "registry">,
+  { nominationId, seat, seenVersion, listNominations }: SubmitInput,
+): Promise<SaveResult> => {
+  const { clock, digester, nominations, registry } = deps;
   const nomination = await nominations.find(nominationId);
-  if (!nomination) throw new NotFound("nomination");
+  if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
   if (nomination.state === "closed") return { outcome: "closed", nomination };
   if (nomination.state === "in-stage") return { outcome: "already", nomination };
   if (nomination.version !== seenVersion) return { outcome: "changed-meanwhile" };
-  const hindered = await hindrances(world, nomination, withList);
-  if (hindered.gaps.length > 0 || hindered.obstacles.length > 0) {
-    return { outcome: "refused", ...hindered };
+  const blockers = await loadSubmissionBlockers(deps, nomination, listNominations);
+  if (blockers.gaps.length > 0 || blockers.obstacles.length > 0) {
+    return { outcome: "refused", ...blockers };
   }
-  const isBack = nomination.state === "returned";
-  const revision = isBack ? await nominations.stage(nominationId, nomination.visit) : undefined;
-  // A return that was answered otherwise meanwhile (withdrawn, lapsed) is no longer open.
-  if (isBack && (!revision || revision.answer)) {
+  const isResubmission = nomination.state === "returned";
+  const revision = isResubmission
+    ? await nominations.findStage(nominationId, nomination.visit)
+    : undefined;
+  // The revision has ended in the meantime (withdrawn or lapsed).
+  if (isResubmission && (!revision || revision.answer)) {
     return { outcome: "changed-meanwhile" };
   }
-  const { season, owner } = await seasonAndOwner(registry, nomination);
-  // A draft may be older than the alliance that looks after its cooperative now.
-  const home = nomination.state === "draft" ? await homeOf(world)(owner) : undefined;
-  const standing =
-    nomination.standing ?? (await standingOf(world)(nomination.nominee, season.year));
-  const { listId, ...alone } = nomination;
-  const goesAlone = nomination.state === "draft" && !withList;
-  const submitted = { ...(goesAlone ? alone : nomination), ...home, standing };
-  const route = routeOf(nomination, season, owner);
+  const { season, owner } = await loadSeasonAndOwner(registry, nomination);
+  // The cooperative's alliance may have changed since the draft was created.
+  const home =
+    nomination.state === "draft" ? await findResponsibleAlliance(deps)(owner) : undefined;
+  const classification =
+    nomination.standing ?? (await loadNomineeClassification(deps)(nomination.nominee, season.year));
+  const { listId, ...withoutList } = nomination;
+  const leavesList = nomination.state === "draft" && !listNominations;
+  const submitted = {
+    ...(leavesList ? withoutList : nomination),
+    ...home,
+    standing: classification,
+  };
+  const route = getStageRoute(nomination, season, owner);
   const stage = route[nomination.current]?.name;
-  if (!stage) throw new NotFound("stage");
-  const actor = actorIn(seat);
+  if (!stage)
+    throw new NotFound(`The route of nomination ${nominationId} has no step ${nomination.current}`);
+  const actor = actorFromSeat(seat);
   const at = clock.now();
-  const files = await nominations.files(nominationId);
-  const next = await nextHolder(world)(submitted, stage);
+  const files = await nominations.listFiles(nominationId);
+  const next = await determineNextHolder(deps)(submitted, stage);
   const answer = { answer: { outcome: "advanced" }, answeredAt: at, answeredBy: actor } as const;
-  const sealing = submission(
+  const update = buildSubmission(
     {
-      nomination: { ...submitted, ...(await sentToCheck(world)(submitted, stage)) },
+      nomination: { ...submitted, ...(await assignScoreChecker(deps)(submitted, stage)) },
       files,
       route,
       stage,
       next,
       actor,
       at,
-      written: await writtenBy(world, nomination),
+      written: await loadAuthorship(deps, nomination),
     },
     digester,
   );
-  // All people of one list share a mail, which whoever is first writes.
-  const own = listOf(sealing.after) === undefined && {
-    mails: await receipts(world)(sealing.after),
+  // A people list shares one receipt, so it is not saved with each nomination.
+  const ownMails = submittedListId(update.after) === undefined && {
+    mails: await buildSubmissionReceipts(deps)(update.after),
   };
   try {
     const saved = await nominations.save({
       before: nomination,
-      ...sealing,
-      ...own,
+      ...update,
+      ...ownMails,
       ...(revision && { stage: { ...revision, ...answer } }),
     });
-    return { outcome: "submitted", nomination: saved, ...(own && { written: own.mails }) };
+    return {
+      outcome: "submitted",
+      nomination: saved,
+      ...(ownMails && { written: ownMails.mails }),
+    };
   } catch (error) {
     if (error instanceof StaleWrite) return { outcome: "changed-meanwhile" };
     throw error;
   }
 };
 
-/** What keeps a dossier from being submitted now. A return may be answered after its season closed. */
-export const hindrances = async (
+/**
+ * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be
+ * resubmitted after its season has closed.
+ */
+export const loadSubmissionBlockers = async (
   {
     nominations,
     registry,
     clock,
     digester,
-  }: Pick<World, "clock" | "digester" | "nominations" | "registry">,
+  }: Pick<Deps, "clock" | "digester" | "nominations" | "registry">,
   nomination: Nomination,
-  known?: readonly Begun[],
-): Promise<{ readonly gaps: readonly Gap[]; readonly obstacles: readonly Obstacle[] }> => {
+  preloaded?: readonly NominationSummary[],
+): Promise<{
+  readonly gaps: readonly DossierGap[];
+  readonly obstacles: readonly NominationObstacle[];
+}> => {
   const [files, scale] = await Promise.all([
-    nominations.files(nomination.id),
-    scaleFor({ registry })(nomination),
+    nominations.listFiles(nomination.id),
+    loadScoringScale({ registry })(nomination),
   ]);
-  const gaps = gapsOf(checklist({ nomination, files, scale }));
-  const open = factsOf(nomination, files, digester)
+  const gaps = findDossierGaps(buildChecklist({ nomination, files, scale }));
+  const unconfirmedFacts = listConfirmableFacts(nomination, files, digester)
     .filter(({ state }) => state !== "confirmed")
     .map(({ name }) => name);
-  const unconfirmed = open.length > 0 ? [{ kind: "facts-unconfirmed", facts: open } as const] : [];
+  const unconfirmed =
+    unconfirmedFacts.length > 0
+      ? [{ kind: "facts-unconfirmed", facts: unconfirmedFacts } as const]
+      : [];
   if (nomination.state !== "draft") return { gaps, obstacles: unconfirmed };
   const { award, nominee } = nomination;
-  const { season, owner } = await seasonAndOwner(registry, nomination);
-  const [campaign, pastAwards, sentIn, unpledged] = await Promise.all([
-    registry.campaign(season.campaignId),
-    pastAwardsOf({ registry })(nominee),
-    sentInFor({ nominations })({ season, award }, owner.id, nominee.name, known),
-    pledgeObstacles({ registry, clock })({ season, award, owner }),
+  const { season, owner } = await loadSeasonAndOwner(registry, nomination);
+  const [campaign, pastAwards, submittedAwards, unpledged] = await Promise.all([
+    registry.findCampaign(season.campaignId),
+    loadPastAwards({ registry })(nominee),
+    loadSubmittedAwards({ nominations })({ season, award }, owner.id, nominee.name, preloaded),
+    findPledgeObstacles({ registry, clock })({ season, award, owner }),
   ]);
-  const day = dayOf(clock.now());
+  const day = toLocalDate(clock.now());
   const { province, joining } = owner;
   const refused = joining?.answer?.given === "refused";
   return {
     gaps,
     obstacles: [
       ...unconfirmed,
-      ...(isListed(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused } as const]),
+      ...(isListedOrganisation(owner)
+        ? []
+        : [{ kind: "unit-unconfirmed", province, refused } as const]),
       ...unitObstacles(owner, day),
-      ...eligibility({ season, campaign, award, nominee, pastAwards, sentIn }, day),
-      ...revokedLines(nomination, pastAwards),
+      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
+      ...findRevokedAwardLines(nomination, pastAwards),
       ...unpledged,
     ],
   };
 };
 
-/** Who wrote a dossier for its cooperative, and who confirmed it, by name. */
-const writtenBy = async (
-  { registry }: Pick<World, "registry">,
+/** Loads the names of who wrote a dossier on its cooperative's behalf and who confirmed it. */
+const loadAuthorship = async (
+  { registry }: Pick<Deps, "registry">,
   { writing, allianceId }: Nomination,
 ): Promise<DossierVersion["written"]> => {
   if (!writing) return undefined;
   const ids = new Set(Object.values(writing.checked).map(({ personId }) => personId));
   const [writer, alliance, ...officers] = await Promise.all([
-    registry.person(writing.personId),
-    registry.organisation(allianceId),
-    ...[...ids].map((id) => registry.person(id)),
+    registry.findPerson(writing.personId),
+    registry.findOrganisation(allianceId),
+    ...[...ids].map((id) => registry.findPerson(id)),
   ]);
   const names = officers.flatMap((officer) => (officer ? [officer.name] : []));
   return {
@@ -223,23 +258,24 @@ const writtenBy = async (
   };
 };
 
-const seasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
+const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
   const [season, owner] = await Promise.all([
-    registry.season(seasonId),
-    registry.organisation(ownerId),
+    registry.findSeason(seasonId),
+    registry.findOrganisation(ownerId),
   ]);
-  if (!season || !owner) throw new NotFound("season");
+  if (!season || !owner)
+    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
   return { season, owner };
 };
 
-/** Starts the workflow of a new nomination, or lets the one that returned it go on. */
-const goOn = async (
-  world: Pick<World, "executions" | "links" | "nominations">,
+/** Starts a new nomination's workflow, or resumes the one that is waiting for a revision. */
+const startOrResumeWorkflow = async (
+  deps: Pick<Deps, "executions" | "links" | "nominations">,
   nomination: Nomination,
 ): Promise<void> => {
-  if (nomination.visit === 0) return world.executions.startNomination(nomination);
-  const stage = await world.nominations.stage(nomination.id, nomination.visit);
+  if (nomination.visit === 0) return deps.executions.startNomination(nomination);
+  const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (stage?.kind !== "revision") return;
-  await world.links.void(nomination.id, "new-version");
-  await resumeAnswered(world)(stage);
+  await deps.links.revoke(nomination.id, "new-version");
+  await resumeWorkflow(deps)(stage);
 };

@@ -3,125 +3,141 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
 import {
-  nobodyMayReview,
-  nobodyReviews,
-  submitted,
-  type NominationMailFacts,
+  allReviewersRecusedMail,
+  reviewSeatVacantMail,
+  submittedMail,
+  type NominationMailContext,
 } from "./nomination.mails.ts";
-import { listSubmitted } from "./nomination.mails.ts";
-import type { Waiting } from "./waiting/waiting.rules.ts";
-import { listOf } from "./by-sheet/people-list.rules.ts";
+import { listSubmittedMail } from "./nomination.mails.ts";
+import type { PendingStage } from "./waiting/waiting.rules.ts";
+import { submittedListId } from "./by-sheet/people-list.rules.ts";
 
 /*
- * Who is told or asked, and by which mails. A step sends them, for it is repeated until it is done; a
- * page has them written together with what they tell, and then sends them.
+ * The functions in this file only build emails. A workflow step, which is retried until it
+ * succeeds, sends them directly; a page saves them with the change that they report, then sends
+ * them.
  */
 
-type Knowing = Pick<World, "clock" | "publicUrl" | "registry">;
+type RecipientDeps = Pick<Deps, "clock" | "publicUrl" | "registry">;
 
-/** Makes the mail for one of them. */
-type WriteMail = (facts: NominationMailFacts) => Mail;
+/** Builds the email for one recipient. */
+type BuildMail = (context: NominationMailContext) => Mail;
 
-/** For everybody who holds a seat today. */
-export const toHolders =
-  (world: Knowing) =>
-  async (seat: Seat, nomination: Nomination, write: WriteMail): Promise<Mail[]> =>
-    (await factsForHolders(world, seat, nomination)).map(write);
+/** Builds an email about a nomination for each current holder of a seat. */
+export const buildMailsForHolders =
+  (deps: RecipientDeps) =>
+  async (seat: Seat, nomination: Nomination, buildMail: BuildMail): Promise<Mail[]> =>
+    (await loadHolderContexts(deps, seat, nomination)).map(buildMail);
 
-/** For the officers of the organisation that nominates, and whoever wrote it for them. */
-export const toOfficers =
-  (world: Knowing) =>
-  async (nomination: Nomination, write: WriteMail): Promise<Mail[]> => {
+/**
+ * Builds an email for each officer of the nominating organisation, and for the person who wrote the
+ * dossier on its behalf.
+ */
+export const buildMailsForOfficers =
+  (deps: RecipientDeps) =>
+  async (nomination: Nomination, buildMail: BuildMail): Promise<Mail[]> => {
     const seat = { role: "officer", organisationId: nomination.ownerId } as const;
-    const officers = await toHolders(world)(seat, nomination, write);
-    const writer = await toWriter(world)(nomination, write);
+    const officers = await buildMailsForHolders(deps)(seat, nomination, buildMail);
+    const writer = await buildMailsForWriter(deps)(nomination, buildMail);
     const ids = officers.map(({ to }) => to.personId);
     return [...officers, ...writer.filter(({ to }) => !ids.includes(to.personId))];
   };
 
-/** For whoever wrote a nomination for its cooperative, if somebody did. */
-export const toWriter =
-  ({ registry, publicUrl }: Knowing) =>
-  async (nomination: Nomination, write: WriteMail): Promise<Mail[]> => {
+/** Builds an email for the person who wrote a dossier on its cooperative's behalf, if any. */
+export const buildMailsForWriter =
+  ({ registry, publicUrl }: RecipientDeps) =>
+  async (nomination: Nomination, buildMail: BuildMail): Promise<Mail[]> => {
     const { writing, seasonId } = nomination;
-    const to = writing && (await registry.person(writing.personId));
+    const to = writing && (await registry.findPerson(writing.personId));
     if (!to) return [];
-    const season = await registry.season(seasonId);
-    return [write({ nomination, to, publicUrl, season: { name: season?.name ?? seasonId } })];
+    const season = await registry.findSeason(seasonId);
+    return [buildMail({ nomination, to, publicUrl, season: { name: season?.name ?? seasonId } })];
   };
 
-/** For whoever sits at the appraisal desk. */
-export const toDesk =
-  (world: Knowing) =>
-  (nomination: Nomination, write: WriteMail): Promise<Mail[]> =>
-    toHolders(world)({ role: "desk", organisationId: nationalAllianceId }, nomination, write);
+/** Builds an email about a nomination for each member of the appraisal desk. */
+export const buildMailsForDesk =
+  (deps: RecipientDeps) =>
+  (nomination: Nomination, buildMail: BuildMail): Promise<Mail[]> =>
+    buildMailsForHolders(deps)(
+      { role: "desk", organisationId: nationalAllianceId },
+      nomination,
+      buildMail,
+    );
 
-/** That the officers' dossier was taken, and with whom it is now; once for all that came by one list. */
-export const receipts =
-  (world: Knowing) =>
+/**
+ * Builds the officers' receipt emails for a submission. A people list gets one receipt in total.
+ */
+export const buildSubmissionReceipts =
+  (deps: RecipientDeps) =>
   async (nomination: Nomination): Promise<Mail[]> => {
-    const place = nomination.holder?.organisationId ?? nomination.allianceId;
-    const holder = await world.registry.organisation(place);
-    const listId = listOf(nomination);
-    return toOfficers(world)(nomination, (facts) =>
+    const holderId = nomination.holder?.organisationId ?? nomination.allianceId;
+    const holder = await deps.registry.findOrganisation(holderId);
+    const listId = submittedListId(nomination);
+    return buildMailsForOfficers(deps)(nomination, (context) =>
       listId === undefined
-        ? submitted(facts, holder?.name ?? place, nomination.dossierVersion)
-        : listSubmitted(facts, holder?.name ?? place, listId),
+        ? submittedMail(context, holder?.name ?? holderId, nomination.dossierVersion)
+        : listSubmittedMail(context, holder?.name ?? holderId, listId),
     );
   };
 
 /**
- * Asks the desk to find somebody where nobody who holds a review's seat may judge the nomination. Who may is told by
- * the mail of the day. `occasion` tells one asking from the next, so that a repeat mails nobody twice.
+ * Builds emails asking the desk to reassign a review whose seat is vacant or has only recused
+ * holders. Eligible reviewers get the daily digest instead. `attempt` distinguishes requests, so
+ * that a retry sends no duplicates.
  */
-export const askingForReviewer =
-  (world: Knowing) =>
+export const buildNoReviewerAlerts =
+  (deps: RecipientDeps) =>
   async (
     nomination: Nomination,
     { kind, stage, visit, holder, recused = [] }: StageRecord,
-    asked: string,
+    attempt: string,
   ): Promise<Mail[]> => {
     if (kind !== "review") return [];
-    const occasion = `${visit}-${asked}`;
-    const holders = await world.registry.holdersOf(holder, dayOf(world.clock.now()));
+    const occasion = `${visit}-${attempt}`;
+    const holders = await deps.registry.listSeatHolders(holder, toLocalDate(deps.clock.now()));
     if (holders.some(({ person }) => !recused.includes(person.id))) return [];
     if (holders.length > 0) {
       const names = holders.map(({ person }) => person.name);
-      return toDesk(world)(nomination, (facts) => nobodyMayReview(facts, stage, names, occasion));
+      return buildMailsForDesk(deps)(nomination, (context) =>
+        allReviewersRecusedMail(context, stage, names, occasion),
+      );
     }
-    // The desk would get as many mails as a list has people; its board shows them all.
-    if (listOf(nomination) !== undefined) return [];
-    const body = await world.registry.organisation(holder.organisationId);
-    return toDesk(world)(nomination, (facts) =>
-      nobodyReviews(facts, stage, body?.name ?? "", occasion),
+    // The desk would get one email per person on the list; its board shows them all.
+    if (submittedListId(nomination) !== undefined) return [];
+    const body = await deps.registry.findOrganisation(holder.organisationId);
+    return buildMailsForDesk(deps)(nomination, (context) =>
+      reviewSeatVacantMail(context, stage, body?.name ?? "", occasion),
     );
   };
 
-/** Who may go on with it; of a dossier that is to be completed also whoever writes it. */
-export const mayAnswer =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
+/**
+ * Loads the people who can answer a pending stage: its unrecused holders and, for a revision, the
+ * dossier's writer.
+ */
+export const loadEligibleResponders =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
   async ({
     nomination: { writing },
     stage: { kind, holder, recused = [] },
-  }: Waiting): Promise<Person[]> => {
-    const holders = await registry.holdersOf(holder, dayOf(clock.now()));
-    const writer = kind === "revision" && writing && (await registry.person(writing.personId));
+  }: PendingStage): Promise<Person[]> => {
+    const holders = await registry.listSeatHolders(holder, toLocalDate(clock.now()));
+    const writer = kind === "revision" && writing && (await registry.findPerson(writing.personId));
     const people = [...holders.map(({ person }) => person), ...(writer ? [writer] : [])];
-    const may = people.filter(({ id }) => !recused.includes(id));
-    return [...new Map(may.map((person) => [person.id, person])).values()];
+    const eligible = people.filter(({ id }) => !recused.includes(id));
+    return [...new Map(eligible.map((person) => [person.id, person])).values()];
   };
 
-const factsForHolders = async (
-  { registry, clock, publicUrl }: Knowing,
+const loadHolderContexts = async (
+  { registry, clock, publicUrl }: RecipientDeps,
   seat: Seat,
   nomination: Nomination,
-): Promise<NominationMailFacts[]> => {
+): Promise<NominationMailContext[]> => {
   const [season, holders] = await Promise.all([
-    registry.season(nomination.seasonId),
-    registry.holdersOf(seat, dayOf(clock.now())),
+    registry.findSeason(nomination.seasonId),
+    registry.listSeatHolders(seat, toLocalDate(clock.now())),
   ]);
   return holders.map(({ person }) => ({
     nomination,

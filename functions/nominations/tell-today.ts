@@ -1,123 +1,140 @@
 import type { MailRecord } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import { after, dayOf } from "../../schemas/values/dates.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
+import { addSeconds, toLocalDate } from "../../schemas/values/dates.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
 import { isWorkingHour } from "../../schemas/values/working-days.ts";
-import type { World } from "../ports/deps.ts";
-import { dailyId, ofToday } from "./daily.mails.ts";
-import { newsIn, openAmong } from "./waiting/waiting.rules.ts";
-import { errandsOf, waitsFor } from "./waits-for.ts";
+import type { Deps } from "../ports/deps.ts";
+import { dailyDigestId, buildDailyDigestMail } from "./daily.mails.ts";
+import { selectDigestNews, excludeFrozen } from "./waiting/waiting.rules.ts";
+import { loadDigestTasks, loadPendingWork } from "./waits-for.ts";
 
-/** What it takes to tell people what waits for them. */
-export type Telling = Pick<
-  World,
+/** Dependencies for sending the daily digest of pending work. */
+export type DailyDigestDeps = Pick<
+  Deps,
   "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 
-/** The longest time without work, that of Tết, is shorter. */
-const daysBack = 14;
+/** How far back to look for the previous digest. Longer than the longest holiday, Tết. */
+const lookBackDays = 14;
 
 /**
- * Sends whoever holds a seat the one mail of the day, if it has anything to say and people are at work; else the
- * first sweep of the next morning does. Safe to repeat: whatever comes later that day is behind the same link.
+ * Sends the daily digest to each holder of a seat who has news, and returns the number sent.
+ * Outside working hours it sends nothing, leaving that to the next morning's first sweep.
+ * Idempotent: work that arrives later that day is behind the same link.
  */
-export const tellHolders =
-  (world: Telling) =>
+export const sendDigestToHolders =
+  (deps: DailyDigestDeps) =>
   async (seat: Seat): Promise<number> => {
-    const now = world.clock.now();
+    const now = deps.clock.now();
     if (!isWorkingHour(now)) return 0;
-    const holders = await world.registry.holdersOf(seat, dayOf(now));
-    return tellEach(
-      world,
+    const holders = await deps.registry.listSeatHolders(seat, toLocalDate(now));
+    return sendDigestsOnce(
+      deps,
       holders.map(({ person }) => person),
     );
   };
 
-/** Sends the mail of the day to everybody for whom another one waits that only tells something. */
-export const tellReaders = (world: Telling) => async (): Promise<number> => {
-  const { clock, mailRecords, registry } = world;
+/**
+ * Sends the daily digest to everyone who has informational emails held back for it, and returns the
+ * number sent.
+ */
+export const sendDigestsForHeldMails = (deps: DailyDigestDeps) => async (): Promise<number> => {
+  const { clock, mailRecords, registry } = deps;
   if (!isWorkingHour(clock.now())) return 0;
-  const readers = await mailRecords.readers();
-  const people = await registry.people(readers);
-  const known = new Set(people.map(({ id }) => id));
-  // A deputy may be on no record: the mail itself knows whom it is for.
-  const others = await fewAtOnce(
-    readers.filter((id) => !known.has(id)),
+  const recipientIds = await mailRecords.listDigestRecipients();
+  const people = await registry.findPeople(recipientIds);
+  const registeredIds = new Set(people.map(({ id }) => id));
+  // A deputy may not be in the registry, so take the recipient from the held email.
+  const others = await mapInBatches(
+    recipientIds.filter((id) => !registeredIds.has(id)),
     async (id) => {
-      const to = (await mailRecords.held(id)).at(0)?.waiting?.to;
+      const to = (await mailRecords.listHeldForDigest(id)).at(0)?.waiting?.to;
       return to ? [{ id, name: to.name, email: to.email }] : [];
     },
   );
-  return tellEach(world, [...people, ...others.flat()]);
+  return sendDigestsOnce(deps, [...people, ...others.flat()]);
 };
 
-/** Sends the mail of the day to those who have not had it yet. */
-const tellEach = async (world: Telling, people: readonly Person[]): Promise<number> => {
-  const { clock, mailRecords } = world;
-  const today = dayOf(clock.now());
-  const had = await mailRecords.many(people.map(({ id }) => dailyId(id, today)));
-  const told = new Set(had.map(({ personId }) => personId));
-  const done = await fewAtOnce(
-    people.filter(({ id }) => !told.has(id)),
-    async (person) => tell(world, person, await toldBefore(world, person.id, clock.now())),
+/** Sends the daily digest to those who have not received it today. */
+const sendDigestsOnce = async (
+  deps: DailyDigestDeps,
+  people: readonly Person[],
+): Promise<number> => {
+  const { clock, mailRecords } = deps;
+  const today = toLocalDate(clock.now());
+  const todaysDigests = await mailRecords.findMany(
+    people.map(({ id }) => dailyDigestId(id, today)),
   );
-  return done.filter(Boolean).length;
+  const notifiedIds = new Set(todaysDigests.map(({ personId }) => personId));
+  const results = await mapInBatches(
+    people.filter(({ id }) => !notifiedIds.has(id)),
+    async (person) =>
+      sendDigest(deps, person, await findLastDigestTime(deps, person.id, clock.now())),
+  );
+  return results.filter(Boolean).length;
 };
 
 /**
- * Sends somebody all that waits, at any hour: to a new holder, who may have it by the mail of the day already, or for
- * an `occasion` of its own to a new address.
+ * Sends a person all their pending work immediately, at any hour. Without an `occasion` it counts
+ * as that day's digest, so a new holder gets no duplicate; with one it is a separate email, as for
+ * a new address.
  */
-export const tellNow =
-  (world: Telling) =>
+export const sendDigestNow =
+  (deps: DailyDigestDeps) =>
   (to: Person, occasion?: string): Promise<boolean> =>
-    tell(world, to, "", occasion);
+    sendDigest(deps, to, "", occasion);
 
-const tell = async (
-  world: Telling,
+const sendDigest = async (
+  deps: DailyDigestDeps,
   to: Person,
   since: Instant,
   occasion?: string,
 ): Promise<boolean> => {
-  const { clock, mailer, mailRecords, publicUrl, registry } = world;
+  const { clock, mailer, mailRecords, publicUrl, registry } = deps;
   const now = clock.now();
-  const seats = await registry.seatsOf(to.id, dayOf(now));
-  const [{ reviews, returned, more }, errands, all] = await Promise.all([
-    waitsFor(world)(seats),
-    errandsOf(world)(seats),
-    mailRecords.held(to.id),
+  const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
+  const [{ reviews, returned, more }, tasks, allHeld] = await Promise.all([
+    loadPendingWork(deps)(seats),
+    loadDigestTasks(deps)(seats),
+    mailRecords.listHeldForDigest(to.id),
   ]);
-  const waiting = { reviews: openAmong(reviews), returned: openAmong(returned), more };
-  const news = newsIn([...waiting.reviews, ...waiting.returned], errands, since, now);
-  const held = fitting(all);
-  const id = dailyId(to.id, dayOf(now)) + (occasion === undefined ? "" : `-${occasion}`);
-  const mail = ofToday({ id, to, publicUrl, waiting, errands, news }, held);
-  if (mail) await mailer.sendFor(held, mail);
+  const waiting = { reviews: excludeFrozen(reviews), returned: excludeFrozen(returned), more };
+  const news = selectDigestNews([...waiting.reviews, ...waiting.returned], tasks, since, now);
+  const held = takeWithinSizeLimit(allHeld);
+  const id =
+    dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
+  const mail = buildDailyDigestMail({ id, to, publicUrl, waiting, tasks, news }, held);
+  if (mail) await mailer.sendDigest(held, mail);
   return mail !== undefined;
 };
 
-/** A record holds 400 KB, and a letter of Vietnamese takes up to three bytes; what is left comes the next day. */
-const mostLetters = 120_000;
+/**
+ * A DynamoDB item holds 400 KB, and a Vietnamese character takes up to three bytes. The rest is
+ * sent the next day.
+ */
+const maxDigestChars = 120_000;
 
-const fitting = (held: readonly MailRecord[]): readonly MailRecord[] => {
-  let letters = 0;
-  return held.filter(({ waiting }, at) => {
-    letters += (waiting?.text.length ?? 0) + (waiting?.html.length ?? 0);
-    return at === 0 || letters <= mostLetters;
+const takeWithinSizeLimit = (held: readonly MailRecord[]): readonly MailRecord[] => {
+  let chars = 0;
+  return held.filter(({ waiting }, index) => {
+    chars += (waiting?.text.length ?? 0) + (waiting?.html.length ?? 0);
+    return index === 0 || chars <= maxDigestChars;
   });
 };
 
-/** When somebody who was not told today was last told what waits, or some time ago. */
-const toldBefore = async (
-  { mailRecords }: Pick<World, "mailRecords">,
+/**
+ * Returns when a person's last digest before today was sent, or the start of the look-back period.
+ */
+const findLastDigestTime = async (
+  { mailRecords }: Pick<Deps, "mailRecords">,
   personId: string,
   now: Instant,
 ): Promise<Instant> => {
-  const days = Array.from({ length: daysBack }, (_, back) =>
-    dayOf(after(now, -(back + 1) * 86_400)),
+  const days = Array.from({ length: lookBackDays }, (_, index) =>
+    toLocalDate(addSeconds(now, -(index + 1) * 86_400)),
   );
-  const records = await mailRecords.many(days.map((day) => dailyId(personId, day)));
-  const [newest] = records.map(({ at }) => at).toSorted((one, two) => (one > two ? -1 : 1));
-  return newest ?? after(now, -daysBack * 86_400);
+  const records = await mailRecords.findMany(days.map((day) => dailyDigestId(personId, day)));
+  const [newest] = records.map(({ at }) => at).toSorted((a, b) => (a > b ? -1 : 1));
+  return newest ?? addSeconds(now, -lookBackDays * 86_400);
 };

@@ -1,7 +1,9 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** What the officer of a cooperative reads that asked to be on record and is not yet. */
-export const unlistedWords = catalogue({
+/**
+ * Messages for the officer of a cooperative whose request to be listed is pending or was refused.
+ */
+export const unlistedMessages = defineMessages({
   vi: {
     waiting: (unit: string) => `${unit} đang chờ xác nhận`,
     who: (province: string, since: string, due: string) =>
@@ -14,10 +16,11 @@ export const unlistedWords = catalogue({
     change: "Sửa thông tin đã gửi",
   },
   en: {
-    waiting: (unit: string) => `${unit} waits to be confirmed`,
+    waiting: (unit: string) => `${unit} is awaiting confirmation`,
     who: (province: string, since: string, due: string) =>
-      `The cooperative alliance of ${province} got your request on ${since}, and usually answers by ${due}. A mail tells you at once.`,
-    meanwhile: "Meanwhile you can draft and send papers; you can submit once it is confirmed.",
+      `The cooperative alliance of ${province} received your request on ${since}, and usually answers by ${due}. You will get an email as soon as it does.`,
+    meanwhile:
+      "In the meantime you can draft a dossier and upload documents; you can submit once the unit is confirmed.",
     refused: (unit: string) => `${unit} was not confirmed`,
     why: (by: string, reason: string) => `${by} answered: ${reason}`,
     kept: "What you drafted is kept. Correct the request and send it again.",

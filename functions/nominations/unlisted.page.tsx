@@ -1,33 +1,36 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { Organisation } from "../../schemas/registry.ts";
 import { Notice } from "../platform/components/notice.tsx";
-import { dayOf, shortDate } from "../../schemas/values/dates.ts";
-import { isListed } from "../platform/pure/listed.ts";
-import { unlistedWords } from "./unlisted.messages.ts";
+import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { isListedOrganisation } from "../platform/pure/listed.ts";
+import { unlistedMessages } from "./unlisted.messages.ts";
 
 type Props = { readonly language: Language; readonly unit: Organisation };
 
-/** Why nothing can be submitted for a cooperative yet, and who has to act; nothing for one on record. */
+/**
+ * Renders why a cooperative that is not yet listed cannot submit, and who must act; nothing for a
+ * listed one.
+ */
 export const UnlistedNotice = ({ language, unit }: Props) => {
   const { name, province, joining } = unit;
-  if (!joining || isListed(unit)) return null;
-  const words = unlistedWords[language];
+  if (!joining || isListedOrganisation(unit)) return null;
+  const messages = unlistedMessages[language];
   const { answer, at, due } = joining;
-  const day = (instant: string) => shortDate(dayOf(instant));
+  const day = (instant: string) => formatShortDate(toLocalDate(instant));
   return answer?.given === "refused" ? (
-    <Notice kind="warning" title={words.refused(name)}>
-      <p>{words.why(answer.by.name, answer.reason ?? "")}</p>
-      <p>{words.kept}</p>
+    <Notice kind="warning" title={messages.refused(name)}>
+      <p>{messages.why(answer.by.name, answer.reason ?? "")}</p>
+      <p>{messages.kept}</p>
       <p>
-        <a href="/join">{words.again}</a>
+        <a href="/join">{messages.again}</a>
       </p>
     </Notice>
   ) : (
-    <Notice kind="info" title={words.waiting(name)}>
-      <p>{words.who(province, day(at), day(due))}</p>
-      <p>{words.meanwhile}</p>
+    <Notice kind="info" title={messages.waiting(name)}>
+      <p>{messages.who(province, day(at), day(due))}</p>
+      <p>{messages.meanwhile}</p>
       <p>
-        <a href="/join">{words.change}</a>
+        <a href="/join">{messages.change}</a>
       </p>
     </Notice>
   );

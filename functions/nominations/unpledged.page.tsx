@@ -1,28 +1,33 @@
 import type { Language } from "../../schemas/primitives.ts";
 import { ButtonLink } from "../platform/components/button.tsx";
 import { Notice } from "../platform/components/notice.tsx";
-import type { Obstacle } from "./start/eligibility.rules.ts";
-import { obstacleSentence, startWords } from "./start/start.messages.ts";
+import type { NominationObstacle } from "./start/eligibility.rules.ts";
+import { formatObstacle, startMessages } from "./start/start.messages.ts";
 
 type Props = {
   readonly language: Language;
-  readonly obstacles: readonly Obstacle[];
-  readonly mayRegister: boolean;
-  /** Whether a nomination was begun, which waits for it. */
-  readonly begun?: boolean;
+  readonly obstacles: readonly NominationObstacle[];
+  readonly canRegister: boolean;
+  /** Whether a draft already exists and is waiting for the pledge. */
+  readonly hasDraft?: boolean;
 };
 
-/** Says what a unit does that has not pledged for the year, and leads there. */
-export const Unpledged = ({ language, obstacles: [obstacle], mayRegister, begun }: Props) => {
+/** Renders a warning that a unit has not pledged for the year, with a link to register. */
+export const UnpledgedNotice = ({
+  language,
+  obstacles: [obstacle],
+  canRegister,
+  hasDraft,
+}: Props) => {
   if (obstacle?.kind !== "not-pledged") return null;
-  const words = startWords[language];
+  const messages = startMessages[language];
   const { year, unitId, state } = obstacle;
   return (
-    <Notice kind="warning" title={words.unpledged(year.year)}>
-      <p>{obstacleSentence(obstacle, language)}</p>
-      {begun && <p>{words.keptUnpledged}</p>}
-      {mayRegister && state !== "over" && (
-        <ButtonLink href={`/campaigns/${year.id}/units/${unitId}`}>{words.register}</ButtonLink>
+    <Notice kind="warning" title={messages.unpledged(year.year)}>
+      <p>{formatObstacle(obstacle, language)}</p>
+      {hasDraft && <p>{messages.keptUnpledged}</p>}
+      {canRegister && state !== "over" && (
+        <ButtonLink href={`/campaigns/${year.id}/units/${unitId}`}>{messages.register}</ButtonLink>
       )}
     </Notice>
   );

@@ -2,145 +2,162 @@ import { consultRules } from "../../schemas/catalogue/consult-rules.ts";
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { PersonRole, RoleName, Season } from "../../schemas/registry.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { dueAfter } from "../../schemas/values/working-days.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import type { World } from "../ports/deps.ts";
-import { errandWords } from "./daily.mails.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { dueAfterWorkingDays } from "../../schemas/values/working-days.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import type { Deps } from "../ports/deps.ts";
+import { digestTaskTitles } from "./daily.mails.ts";
 import { isFrozen } from "./freeze.rules.ts";
 import {
-  type Errand,
-  isVotedOn,
-  orderOf,
-  type Waiting,
-  type WaitsFor,
-  waitsForDraft,
+  type DigestTask,
+  isCoveredBySession,
+  pendingSortKey,
+  type PendingStage,
+  type PendingWork,
+  needsDecisionDraft,
 } from "./waiting/waiting.rules.ts";
 
-const reviewing: readonly RoleName[] = ["reviewer", "desk"];
+const reviewingRoles: readonly RoleName[] = ["reviewer", "desk"];
 
-/** The seats by which somebody reviews today. */
-export const reviewingSeats =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
+/** Loads a person's current reviewer and desk seats. */
+export const loadReviewingSeats =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
   async (personId: string): Promise<PersonRole[]> => {
-    const seats = await registry.seatsOf(personId, dayOf(clock.now()));
-    return seats.filter(({ role }) => reviewing.includes(role));
+    const seats = await registry.listSeatsByPerson(personId, toLocalDate(clock.now()));
+    return seats.filter(({ role }) => reviewingRoles.includes(role));
   };
 
 /**
- * What waits at these seats of one person, as the records say. What was answered a moment ago is still listed with
- * its holder, so the stages have the last word.
+ * Loads the reviews and returned dossiers pending at one person's seats, leaving out recusals. A
+ * just-answered nomination is still indexed under its holder, so the stage records decide.
  */
-export const waitsFor =
-  ({ nominations }: Pick<World, "nominations">) =>
+export const loadPendingWork =
+  ({ nominations }: Pick<Deps, "nominations">) =>
   async (
     seats: readonly Pick<PersonRole, "organisationId" | "personId" | "role">[],
-  ): Promise<WaitsFor> => {
-    const pages = await Promise.all(seats.map((seat) => nominations.heldBy(seat)));
+  ): Promise<PendingWork> => {
+    const pages = await Promise.all(seats.map((seat) => nominations.listByHolder(seat)));
     const held = pages.flatMap(({ items }) => items);
-    const stages = await nominations.stagesOf(held);
+    const stages = await nominations.findCurrentStages(held);
     const byId = new Map(held.map((nomination) => [nomination.id, nomination]));
-    const waiting = stages.flatMap((stage): Waiting[] => {
+    const pending = stages.flatMap((stage): PendingStage[] => {
       const nomination = byId.get(stage.nominationId);
-      const isOut = seats.some(({ personId }) => stage.recused?.includes(personId));
-      return nomination && !stage.answer && !isOut ? [{ nomination, stage }] : [];
+      const isRecused = seats.some(({ personId }) => stage.recused?.includes(personId));
+      return nomination && !stage.answer && !isRecused ? [{ nomination, stage }] : [];
     });
-    const of = (kind: Waiting["stage"]["kind"]) =>
-      waiting
+    const ofKind = (kind: PendingStage["stage"]["kind"]) =>
+      pending
         .filter(({ stage }) => stage.kind === kind)
-        .toSorted((one, two) => (orderOf(one.nomination) < orderOf(two.nomination) ? -1 : 1));
+        .toSorted((a, b) => (pendingSortKey(a.nomination) < pendingSortKey(b.nomination) ? -1 : 1));
     return {
-      reviews: of("review"),
-      returned: of("revision"),
+      reviews: ofKind("review"),
+      returned: ofKind("revision"),
       more: pages.some(({ next }) => next !== undefined),
     };
   };
 
-type Reading = Pick<World, "clock" | "nominations" | "registry" | "sessions">;
+type DigestTaskDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions">;
 
-/** Whatever waits longer than that is found on the board. */
-const yearsOfSeasons = 2;
+/** Work in older seasons appears only on the desk's board. */
+const seasonLookBackYears = 2;
 
-/** A list may begin with nominations that rest. */
-const lookedAt = 10;
+/** Read several nominations per stage, because the first ones may be frozen. */
+const sampleSize = 10;
 
 /**
- * What else the desk, or the leader of a cluster, has to see to: sessions to open, clusters to set up, decisions to
- * draw up, and dossiers that are overdue with others. It asks about each season, so only a mail does it.
+ * Loads the other tasks of the desk or a cluster leader: sessions to open, clusters to set up,
+ * decisions to draft, objections and overdue dossiers. It queries every recent season, so it is
+ * used for emails only.
  */
-export const errandsOf =
-  (world: Reading) =>
-  async (seats: readonly PersonRole[]): Promise<Errand[]> => {
-    const desk = seats.some(({ role }) => role === "desk");
-    const leading = seats.filter(({ role }) => role === "cluster-voter");
-    if (!desk && leading.length === 0) return [];
-    const { registry, sessions, clock } = world;
-    const [all, unfinished] = await Promise.all([registry.seasons(), sessions.unfinished()]);
-    const year = Number(dayOf(clock.now()).slice(0, 4));
-    const seasons = all.filter((season) => season.year >= year - yearsOfSeasons);
-    const firstIn = async (season: Season, stage: StageName, clusterId?: string) => {
-      const page = await world.nominations.inStage(season.id, stage, {
+export const loadDigestTasks =
+  (deps: DigestTaskDeps) =>
+  async (seats: readonly PersonRole[]): Promise<DigestTask[]> => {
+    const isDesk = seats.some(({ role }) => role === "desk");
+    const voterSeats = seats.filter(({ role }) => role === "cluster-voter");
+    if (!isDesk && voterSeats.length === 0) return [];
+    const { registry, sessions, clock } = deps;
+    const [allSeasons, unfinished] = await Promise.all([
+      registry.listSeasons(),
+      sessions.listUnfinished(),
+    ]);
+    const year = Number(toLocalDate(clock.now()).slice(0, 4));
+    const seasons = allSeasons.filter((season) => season.year >= year - seasonLookBackYears);
+    const loadFirstInStage = async (season: Season, stage: StageName, clusterId?: string) => {
+      const page = await deps.nominations.listByStage(season.id, stage, {
         clusterId,
-        limit: lookedAt,
+        limit: sampleSize,
       });
-      return page.items.filter((one) => !isFrozen(one) && !isVotedOn(unfinished, one, stage));
-    };
-    const found = await fewAtOnce(seasons, async (season) => {
-      const clusters = leading.length === 0 ? [] : await registry.clusters(season.year);
-      const led = clusters.filter(({ leader }) =>
-        leading.some(({ organisationId }) => organisationId === leader),
+      return page.items.filter(
+        (nomination) => !isFrozen(nomination) && !isCoveredBySession(unfinished, nomination, stage),
       );
-      const [cluster, unknown, council, undecided] = await Promise.all([
-        fewAtOnce(led, ({ id }) => firstIn(season, "cluster-vote", id)),
-        desk ? firstIn(season, "cluster-vote") : [],
-        desk ? firstIn(season, "council-vote") : [],
-        desk ? firstIn(season, "decision") : [],
+    };
+    const seasonTasks = await mapInBatches(seasons, async (season) => {
+      const clusters = voterSeats.length === 0 ? [] : await registry.listClusters(season.year);
+      const ledClusters = clusters.filter(({ leader }) =>
+        voterSeats.some(({ organisationId }) => organisationId === leader),
+      );
+      const [cluster, withoutCluster, council, undecided] = await Promise.all([
+        mapInBatches(ledClusters, ({ id }) => loadFirstInStage(season, "cluster-vote", id)),
+        isDesk ? loadFirstInStage(season, "cluster-vote") : [],
+        isDesk ? loadFirstInStage(season, "council-vote") : [],
+        isDesk ? loadFirstInStage(season, "decision") : [],
       ]);
-      const toOpen = (body: "cluster" | "council") =>
+      const openSessionPath = (body: "cluster" | "council") =>
         `/sessions/new?season=${season.id}&body=${body}`;
       return [
-        ...errand(errandWords.openSession(season.name), toOpen("cluster"), cluster.flat()),
-        ...errand(
-          errandWords.setUpCluster(season.year),
-          `/registry?year=${season.year}#clusters`,
-          unknown,
+        ...toTask(
+          digestTaskTitles.openSession(season.name),
+          openSessionPath("cluster"),
+          cluster.flat(),
         ),
-        ...errand(errandWords.openSession(season.name), toOpen("council"), council),
-        ...errand(
-          errandWords.draft(season.name),
+        ...toTask(
+          digestTaskTitles.setUpCluster(season.year),
+          `/registry?year=${season.year}#clusters`,
+          withoutCluster,
+        ),
+        ...toTask(digestTaskTitles.openSession(season.name), openSessionPath("council"), council),
+        ...toTask(
+          digestTaskTitles.draft(season.name),
           `/decisions?season=${season.id}`,
-          undecided.filter(waitsForDraft),
+          undecided.filter(needsDecisionDraft),
         ),
       ];
     });
-    const others = desk ? [objectionsOpen(world), overdueElsewhere(world)] : [];
-    return [...found, ...(await Promise.all(others))].flat();
+    const deskTasks = isDesk ? [loadObjectionTasks(deps), loadOverdueTasks(deps)] : [];
+    return [...seasonTasks, ...(await Promise.all(deskTasks))].flat();
   };
 
-/** Nominees who rest until the desk has answered somebody. */
-const objectionsOpen = async ({ nominations }: Pick<World, "nominations">): Promise<Errand[]> => {
-  const open = await nominations.openObjections();
+/** Loads the task for unanswered objections, which put their nominations on hold. */
+const loadObjectionTasks = async ({
+  nominations,
+}: Pick<Deps, "nominations">): Promise<DigestTask[]> => {
+  const open = await nominations.listOpenObjections();
   const newest = open.at(-1);
   if (!newest) return [];
   const nominees = new Set(open.map(({ nominationId }) => nominationId)).size;
-  const due = dueAfter(open[0]?.at ?? newest.at, consultRules.daysToObjection);
-  return [{ title: errandWords.objections(nominees), path: "/desk", since: newest.at, due }];
+  const due = dueAfterWorkingDays(open[0]?.at ?? newest.at, consultRules.objectionWorkingDays);
+  return [{ title: digestTaskTitles.objections(nominees), path: "/desk", since: newest.at, due }];
 };
 
-const errand = (title: string, path: string, [first]: readonly ListedNomination[]): Errand[] =>
+const toTask = (title: string, path: string, [first]: readonly ListedNomination[]): DigestTask[] =>
   first ? [{ title, path, since: first.updatedAt, due: first.due }] : [];
 
-/** What others should have answered by now: they are reminded by themselves, and the desk may give it away. */
-const overdueElsewhere = async ({
+/**
+ * Loads the task for nominations overdue with other holders. Those are reminded automatically, and
+ * the desk may reassign them.
+ */
+const loadOverdueTasks = async ({
   nominations,
   clock,
-}: Pick<World, "clock" | "nominations">): Promise<Errand[]> => {
+}: Pick<Deps, "clock" | "nominations">): Promise<DigestTask[]> => {
   const dueBefore = clock.now();
-  const fits = (one: ListedNomination) =>
-    (one.due ?? dueBefore) < dueBefore && !isFrozen(one) && one.holder?.role !== "desk";
-  const { items, next } = await nominations.open(undefined, { fits, dueBefore });
+  const matches = (nomination: ListedNomination) =>
+    (nomination.due ?? dueBefore) < dueBefore &&
+    !isFrozen(nomination) &&
+    nomination.holder?.role !== "desk";
+  const { items, next } = await nominations.listOpen(undefined, { matches, dueBefore });
   const [first] = items;
   if (!first) return [];
-  const title = errandWords.overdue(items.length, next !== undefined);
+  const title = digestTaskTitles.overdue(items.length, next !== undefined);
   return [{ title, path: "/desk?overdue=yes", since: first.since, due: first.due }];
 };

@@ -36,7 +36,7 @@ export const deploymentStep =
   async (event: unknown, context: Context): Promise<unknown> => {
     const request = CustomResourceEvent.safeParse(event).data;
     if (!request) return step(event, context);
-    const outcome = await outcomeOf(request, (input) => step(input, context));
+    const outcome = await runCustomResource(request, (input) => step(input, context));
     const { ResponseURL, StackId, RequestId, LogicalResourceId } = request;
     const body = JSON.stringify({
       ...outcome,
@@ -55,7 +55,7 @@ export const deploymentStep =
     return outcome;
   };
 
-const outcomeOf = async (
+const runCustomResource = async (
   { RequestType, ResourceProperties }: CustomResourceEvent,
   run: (input: unknown) => Promise<unknown>,
 ): Promise<Outcome> => {

@@ -8,8 +8,8 @@ import { logInvocation } from "./middleware/log-invocation.ts";
 import { mapErrors, type ErrorFormat } from "./middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "./middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "./middleware/security-headers.ts";
-import { asOneVisit } from "./once.ts";
-import { forProgram } from "./problem-details.ts";
+import { withRequestCache } from "./once.ts";
+import { toApiReply } from "./problem-details.ts";
 import { Unavailable } from "./pure/errors.ts";
 import type { Reply } from "./reply.ts";
 
@@ -56,9 +56,9 @@ export const httpHandler = (route: Route): HttpHandler => {
     .use(policyHeaders())
     .use(mapErrors(errors))
     .handler(async (event: APIGatewayProxyEventV2, context: Context) => {
-      const reply = await asOneVisit(() => inner(event, context));
+      const reply = await withRequestCache(() => inner(event, context));
       const wantsJson = prefersJson(event.headers["accept"]);
-      return toHttpResponse(wantsJson ? forProgram(reply) : reply, event);
+      return toHttpResponse(wantsJson ? toApiReply(reply) : reply, event);
     });
 
   return (event, context) =>

@@ -1,22 +1,19 @@
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import { once } from "./once.ts";
 
 /** Creates one named dependency on first use, so that loading a module reads no environment. */
-export type Provider<Name extends keyof World = keyof World> = {
+export type Provider<Name extends keyof Deps = keyof Deps> = {
   readonly name: Name;
-  readonly get: () => World[Name];
+  readonly get: () => Deps[Name];
 };
 
 /** The part of `Deps` that a list of providers supplies. */
-export type DepsFrom<Providers extends readonly Provider[]> = Pick<
-  World,
-  Providers[number]["name"]
->;
+export type DepsFrom<Providers extends readonly Provider[]> = Pick<Deps, Providers[number]["name"]>;
 
 /** Declares how a dependency is created. The instance is shared by later invocations. */
-export const provide = <Name extends keyof World>(
+export const provide = <Name extends keyof Deps>(
   name: Name,
-  create: () => NoInfer<World[Name]>,
+  create: () => NoInfer<Deps[Name]>,
 ): Provider<Name> => ({ name, get: once(create) });
 
 /**

@@ -1,57 +1,69 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 
-/** Makes a thing on first use and keeps it for the life of the instance. */
-export const once = <Thing>(make: () => Thing): (() => Thing) => {
-  let made: { readonly thing: Thing } | undefined;
-  return () => (made ??= { thing: make() }).thing;
+/**
+ * Memoises a factory: the value is created on first use and lives as long as the Lambda instance.
+ */
+export const once = <Value>(create: () => Value): (() => Value) => {
+  let cached: { readonly value: Value } | undefined;
+  return () => (cached ??= { value: create() }).value;
 };
 
-/** One request or step; `seen` is replaced whenever something was written, `who` when that was who is who. */
-const visits = new AsyncLocalStorage<{ seen: object; who: object }>();
+/**
+ * The cache keys of the current request or step. `seen` is replaced after every write, and `who`
+ * after a write to the registry.
+ */
+const cacheScopes = new AsyncLocalStorage<{ seen: object; who: object }>();
 
-/** Runs a visit: what it reads by `onceAVisit` a second time is not asked for again until it writes. */
-export const asOneVisit = <Answer>(visit: () => Promise<Answer>): Promise<Answer> =>
-  visits.run({ seen: {}, who: {} }, visit);
+/** Runs a request or step with its own read cache, which `createCachedReader` uses. */
+export const withRequestCache = <Result>(run: () => Promise<Result>): Promise<Result> =>
+  cacheScopes.run({ seen: {}, who: {} }, run);
 
-/** Rows that a visit remembers: a sweep reads on and on, and a list may hold the whole country. */
-const mostKnown = 5_000;
+/**
+ * Limits cached rows per reader, because a sweep reads without bound and a list may cover the whole
+ * country.
+ */
+const maxCachedRows = 5_000;
 
-/** Reads things by their names, each once in a visit for as long as that writes nothing of the kind. */
-export const onceAVisit = <Answer>(
-  rowsIn: (answer: Answer) => number = () => 1,
+/**
+ * Creates a reader that caches results by key within the current request. `kind` selects what
+ * invalidates it: any write (`seen`) or only a registry write (`who`). Outside `withRequestCache`
+ * nothing is cached.
+ */
+export const createCachedReader = <Result>(
+  countRows: (result: Result) => number = () => 1,
   kind: "seen" | "who" = "seen",
 ) => {
-  const known = new WeakMap<object, { answers: Map<string, Promise<Answer>>; rows: number }>();
-  return (name: string, read: () => Promise<Answer>): Promise<Answer> => {
-    const visit = visits.getStore();
-    if (!visit) return read();
-    const memory = known.get(visit[kind]) ?? {
-      answers: new Map<string, Promise<Answer>>(),
+  const caches = new WeakMap<object, { results: Map<string, Promise<Result>>; rows: number }>();
+  return (key: string, read: () => Promise<Result>): Promise<Result> => {
+    const scope = cacheScopes.getStore();
+    if (!scope) return read();
+    const cache = caches.get(scope[kind]) ?? {
+      results: new Map<string, Promise<Result>>(),
       rows: 0,
     };
-    known.set(visit[kind], memory);
-    const before = memory.answers.get(name);
-    if (before) return before;
-    const answer = read();
-    memory.answers.set(name, answer);
-    answer.then(
-      (found) => {
-        memory.rows += rowsIn(found);
-        if (memory.rows <= mostKnown) return;
-        memory.answers.clear();
-        memory.rows = 0;
+    caches.set(scope[kind], cache);
+    const hit = cache.results.get(key);
+    if (hit) return hit;
+    const result = read();
+    cache.results.set(key, result);
+    result.then(
+      (value) => {
+        cache.rows += countRows(value);
+        if (cache.rows <= maxCachedRows) return;
+        cache.results.clear();
+        cache.rows = 0;
       },
-      // Whoever asks again after a failure gets another answer.
-      () => memory.answers.delete(name),
+      // Failures are not cached.
+      () => cache.results.delete(key),
     );
-    return answer;
+    return result;
   };
 };
 
-/** After a write nothing that was read before is taken for true, but who is who where that was not written. */
-export const lookAnew = (atWho = true): void => {
-  const visit = visits.getStore();
-  if (!visit) return;
-  visit.seen = {};
-  if (atWho) visit.who = {};
+/** Drops cached reads after a write. Registry entries are kept if `includeRegistry` is false. */
+export const invalidateRequestCache = (includeRegistry = true): void => {
+  const scope = cacheScopes.getStore();
+  if (!scope) return;
+  scope.seen = {};
+  if (includeRegistry) scope.who = {};
 };

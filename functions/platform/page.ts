@@ -4,38 +4,38 @@ import { linkTokenOf, requireLinkToken } from "./middleware/link-token.ts";
 import { parseRequest, parseUpload } from "./middleware/parse-request.ts";
 import { requestOf, type RouteEvent, type RouteMiddleware } from "./middleware/route-event.ts";
 import { loadSession, requireSignIn, sessionCookieOf } from "./middleware/session.ts";
-import type { Frame, Viewer } from "./pure/page-context.ts";
+import type { PageContext, Viewer } from "./pure/page-context.ts";
 import type { Reply } from "./reply.ts";
-import type { Asked } from "./request.ts";
-import { helpLine } from "./setting.ts";
-import { nonceFor } from "./visitor.ts";
+import type { ParsedRequest } from "./request.ts";
+import { readHelpLine } from "./setting.ts";
+import { createCsrfToken } from "./visitor.ts";
 
 /** A parsed request with the context needed to render a page for it. */
-export type Visit = Asked & { readonly frame: Frame };
+export type PageRequest = ParsedRequest & { readonly pageContext: PageContext };
 
 /** A request by a signed-in person. */
-export type SignedInVisit = Visit & { readonly viewer: Viewer };
+export type SignedInRequest = PageRequest & { readonly viewer: Viewer };
 
-type Spec =
+type PageSpec =
   | {
       readonly name: string;
       readonly for: "everyone";
       /** Accepts a multipart form with a file. */
       readonly files?: true;
-      readonly run: Run<Visit>;
+      readonly run: Run<PageRequest>;
     }
   | {
       readonly name: string;
       readonly for: "signed-in";
       readonly files?: true;
       /** Prefetches the one record that the URL names while the session is being looked up. */
-      readonly ahead?: (request: Asked) => Promise<unknown>;
-      readonly run: Run<SignedInVisit>;
+      readonly prefetch?: (request: ParsedRequest) => Promise<unknown>;
+      readonly run: Run<SignedInRequest>;
     }
   | {
       readonly name: string;
       readonly for: "link";
-      readonly run: Run<Visit & { readonly token: string }>;
+      readonly run: Run<PageRequest & { readonly token: string }>;
     };
 
 type Run<Request> = (request: Request) => Promise<Reply>;
@@ -51,14 +51,14 @@ type Run<Request> = (request: Request) => Promise<Reply>;
  *   run: given({ nominations }, showDesk),
  * });
  */
-export const page = (spec: Spec): HttpHandler =>
+export const page = (spec: PageSpec): HttpHandler =>
   httpHandler({
     name: spec.name,
     middlewares: middlewaresFor(spec),
     run: (event) => runPage(spec, event),
   });
 
-const middlewaresFor = (spec: Spec): RouteMiddleware[] => {
+const middlewaresFor = (spec: PageSpec): RouteMiddleware[] => {
   switch (spec.for) {
     case "everyone":
       return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
@@ -66,7 +66,7 @@ const middlewaresFor = (spec: Spec): RouteMiddleware[] => {
       return [
         parseRequest({ files: spec.files }),
         rejectCrossSitePost(),
-        loadSession(spec.ahead),
+        loadSession(spec.prefetch),
         requireSignIn(),
         parseUpload(),
         verifyCsrfToken(sessionCookieOf),
@@ -81,29 +81,33 @@ const middlewaresFor = (spec: Spec): RouteMiddleware[] => {
   }
 };
 
-const runPage = (spec: Spec, event: RouteEvent): Promise<Reply> => {
+const runPage = (spec: PageSpec, event: RouteEvent): Promise<Reply> => {
   const request = requestOf(event);
   const { viewer } = event;
   const secret = spec.for === "link" ? linkTokenOf(request) : sessionCookieOf(request);
-  const frame = pageContext(request, secret, viewer);
+  const pageContext = buildPageContext(request, secret, viewer);
   switch (spec.for) {
     case "everyone":
-      return spec.run({ ...request, frame });
+      return spec.run({ ...request, pageContext });
     case "signed-in":
       if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
-      return spec.run({ ...request, frame, viewer });
+      return spec.run({ ...request, pageContext, viewer });
     case "link":
-      return spec.run({ ...request, frame, token: secret });
+      return spec.run({ ...request, pageContext, token: secret });
   }
 };
 
-const pageContext = (request: Asked, csrfSecret: string, viewer: Viewer | undefined): Frame => ({
+const buildPageContext = (
+  request: ParsedRequest,
+  csrfSecret: string,
+  viewer: Viewer | undefined,
+): PageContext => ({
   language: request.language,
   path: request.path,
   posted: request.method === "POST",
   ...(viewer && { viewer }),
-  nonce: nonceFor(csrfSecret),
+  csrfToken: createCsrfToken(csrfSecret),
   mock: process.env["SEAL_MODE"] !== "configured",
-  helpLine: helpLine(),
+  helpLine: readHelpLine(),
   demoPeople: process.env["DEMO_PEOPLE"],
 });

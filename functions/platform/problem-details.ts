@@ -1,8 +1,8 @@
 import * as z from "zod";
 import type { Reply } from "./reply.ts";
 
-/** What is said to a program of a page that is no success; a form to complete, a link that is void. */
-const kinds: Readonly<Record<number, string>> = {
+/** The problem code that an API client gets for each status of an error page. */
+const problemCodeByStatus: Readonly<Record<number, string>> = {
   400: "invalid-input",
   401: "signed-out",
   403: "forbidden",
@@ -13,28 +13,34 @@ const kinds: Readonly<Record<number, string>> = {
   422: "incomplete",
 };
 
-/** A refusal for programs (RFC 9457); `more` may name what did not fit. */
+/** Builds an RFC 9457 problem details response. `extra` can name the invalid parameter. */
 export const problemDetails = (
   status: number,
   kind: string,
-  more: Pick<ApiProblem, "detail" | "parameter"> = {},
+  extra: Pick<ApiProblem, "detail" | "parameter"> = {},
   headers: Readonly<Record<string, string>> = {},
 ): Reply => ({
   status,
   headers: { "content-type": "application/problem+json", ...headers },
-  body: JSON.stringify({ type: `about:blank#${kind}`, title: kind, status, ...more }),
+  body: JSON.stringify({ type: `about:blank#${kind}`, title: kind, status, ...extra }),
 });
 
-/** The same refusal without its page, for a program; anything else as it is. */
-export const forProgram = (reply: Reply): Reply => {
+/**
+ * Replaces an HTML error page with problem details, for an API client. Other replies are returned
+ * unchanged.
+ */
+export const toApiReply = (reply: Reply): Reply => {
   const isPage = reply.headers?.["content-type"]?.startsWith("text/html") === true;
   if (reply.status < 400 || !isPage) return reply;
   const { cookies } = reply;
-  const details = problemDetails(reply.status, kinds[reply.status] ?? "unexpected");
+  const details = problemDetails(reply.status, problemCodeByStatus[reply.status] ?? "unexpected");
   return cookies ? { ...details, cookies } : details;
 };
 
-/** Problem details (RFC 9457); `title` is the code of what happened, `parameter` the one that did not fit. */
+/**
+ * Problem details (RFC 9457). `title` is the error code, and `parameter` names the invalid
+ * parameter.
+ */
 export const ApiProblem = z.object({
   type: z.string(),
   title: z.enum([

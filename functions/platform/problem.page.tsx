@@ -2,9 +2,9 @@ import type { Language } from "../../schemas/primitives.ts";
 import { ButtonLink } from "./components/button.tsx";
 import { HelpLine } from "./components/help-line.tsx";
 import { Layout, PageHead } from "./components/layout.tsx";
-import { problemWords } from "./messages/problems.messages.ts";
+import { problemMessages } from "./messages/problems.messages.ts";
 
-/** What did not work, in the words of failures, not of people. */
+/** The kind of failure that an error page reports. */
 export type Problem =
   | "invalid-input"
   | "signed-out"
@@ -21,20 +21,26 @@ type Props = {
   readonly helpLine?: string | undefined;
 };
 
-/** Says what happened, what was kept, what to do next and whom to ask; knows nothing about anyone. */
+/**
+ * The error page: what happened, what was saved, what to do next and whom to contact. It shows no
+ * user data.
+ */
 export const ProblemPage = ({ language, problem, helpLine }: Props) => {
-  const words = problemWords[language];
-  const { title, kept, next } = words.problems[problem];
+  const messages = problemMessages[language];
+  const { title, kept, next } = messages.problems[problem];
   return (
-    <Layout frame={{ language, path: "/", nonce: "", mock: false, helpLine }} title={title}>
+    <Layout
+      pageContext={{ language, path: "/", csrfToken: "", mock: false, helpLine }}
+      title={title}
+    >
       <PageHead title={title} lead={kept} />
       <p>{next}</p>
       <p>
-        {words.ask} <HelpLine language={language} line={helpLine} />
+        {messages.contact} <HelpLine language={language} line={helpLine} />
       </p>
       <div class="acts">
         <ButtonLink href="/" kind="secondary">
-          {words.home}
+          {messages.home}
         </ButtonLink>
       </div>
     </Layout>

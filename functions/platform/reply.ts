@@ -1,13 +1,13 @@
 import type { Language } from "../../schemas/primitives.ts";
 
-/** A cookie to set; `maxAge` 0 takes it away. */
+/** A cookie to set. `maxAge` is in seconds, and 0 deletes the cookie. */
 export type SetCookie = {
   readonly name: "session" | "browser" | "language";
   readonly value: string;
   readonly maxAge: number;
 };
 
-/** What a route answers, before it becomes HTTP. */
+/** A route's response, before `toHttpResponse` serialises it. */
 export type Reply = {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
@@ -17,14 +17,17 @@ export type Reply = {
 
 type Markup = { readonly toString: () => string } | Promise<{ readonly toString: () => string }>;
 
-/** A page. `status` 422 when a form comes back with its errors, 409 when something else stands. */
-export const show = async (markup: Markup, status = 200): Promise<Reply> => ({
+/**
+ * Renders a page as an HTML response. Use status 422 for a form with validation errors and 409 for
+ * a conflict.
+ */
+export const htmlReply = async (markup: Markup, status = 200): Promise<Reply> => ({
   status,
   headers: { "content-type": "text/html; charset=utf-8" },
   body: `<!doctype html>${(await markup).toString()}`,
 });
 
-/** Sends the browser elsewhere with a GET: after every act that worked. */
+/** Builds a 303 redirect, the response to every successful POST. */
 export const seeOther = (location: string, cookies: readonly SetCookie[] = []): Reply => ({
   status: 303,
   headers: { location },
@@ -32,8 +35,8 @@ export const seeOther = (location: string, cookies: readonly SetCookie[] = []): 
   body: "",
 });
 
-/** A PDF to look at in the browser. */
-export const pdf = (bytes: Uint8Array, name: string): Reply => ({
+/** Builds a response that displays a PDF in the browser. */
+export const pdfReply = (bytes: Uint8Array, name: string): Reply => ({
   status: 200,
   headers: {
     "content-type": "application/pdf",
@@ -42,8 +45,8 @@ export const pdf = (bytes: Uint8Array, name: string): Reply => ({
   body: bytes,
 });
 
-/** A file to keep. */
-export const attachment = (bytes: Uint8Array, mediaType: string, name: string): Reply => ({
+/** Builds a response that downloads a file. */
+export const downloadReply = (bytes: Uint8Array, mediaType: string, name: string): Reply => ({
   status: 200,
   headers: {
     "content-type": mediaType,
@@ -52,23 +55,23 @@ export const attachment = (bytes: Uint8Array, mediaType: string, name: string): 
   body: bytes,
 });
 
-/** A workbook to keep. */
-export const spreadsheet = (bytes: Uint8Array, name: string): Reply =>
-  attachment(bytes, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", name);
+/** Builds a response that downloads an Excel workbook. */
+export const xlsxReply = (bytes: Uint8Array, name: string): Reply =>
+  downloadReply(bytes, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", name);
 
-/** A text to keep and go on writing. */
-export const wordFile = (bytes: Uint8Array, name: string): Reply =>
-  attachment(
+/** Builds a response that downloads a Word document. */
+export const docxReply = (bytes: Uint8Array, name: string): Reply =>
+  downloadReply(
     bytes,
     "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
     name,
   );
 
-/** A table to keep, for programs. */
-export const csv = (text: string, name: string): Reply =>
-  attachment(new TextEncoder().encode(text), "text/csv; charset=utf-8", name);
+/** Builds a response that downloads a CSV file. */
+export const csvReply = (text: string, name: string): Reply =>
+  downloadReply(new TextEncoder().encode(text), "text/csv; charset=utf-8", name);
 
-/** Remembers the language of a browser for a year. */
+/** Builds the cookie that stores the chosen language for a year. */
 export const languageCookie = (language: Language): SetCookie => ({
   name: "language",
   value: language,

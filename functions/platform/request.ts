@@ -5,7 +5,7 @@ import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix } from "./setting.ts";
 
 /** A parsed HTTP request. HEAD is treated as GET. */
-export type Asked = {
+export type ParsedRequest = {
   readonly method: "GET" | "POST";
   /** The raw path and query string. */
   readonly path: string;
@@ -20,54 +20,57 @@ export type Asked = {
   readonly language: Language;
   readonly wantsJson: boolean;
   /** The file of a posted form, for routes that take one. */
-  readonly uploaded?: () => Promise<Uploaded>;
+  readonly readUpload?: () => Promise<UploadResult>;
 };
 
 /** Whether the route accepts multipart forms. */
-type Accepts = { readonly files: boolean };
+type BodyOptions = { readonly files: boolean };
 
 /** Parses an HTTP API event. Throws `InvalidInput` for an unsupported method or a non-form body. */
 export const parseHttpEvent = (
   event: APIGatewayProxyEventV2,
-  accepts: Accepts = { files: false },
-): Asked => {
+  accepts: BodyOptions = { files: false },
+): ParsedRequest => {
   const { method } = event.requestContext.http;
   if (!["GET", "HEAD", "POST"].includes(method))
     throw new InvalidInput(`The method ${method} is not supported`);
-  const cookies = cookiesOf(event);
+  const cookies = parseCookies(event);
   const query = new URLSearchParams(event.rawQueryString);
   return {
     method: method === "POST" ? "POST" : "GET",
     path: event.rawPath + (event.rawQueryString ? `?${event.rawQueryString}` : ""),
-    params: paramsOf(event),
+    params: parsePathParams(event),
     query,
-    form: formOf(event, accepts),
-    ...(accepts.files && { uploaded: () => uploadedFile(event) }),
+    form: parseFormBody(event, accepts),
+    ...(accepts.files && { readUpload: () => parseUploadedFile(event) }),
     cookies,
     headers: event.headers,
-    network: networkOf(event.requestContext.http.sourceIp),
+    network: toNetworkPrefix(event.requestContext.http.sourceIp),
     language: cookies["language"] === "en" ? "en" : "vi",
     wantsJson: prefersJson(event.headers["accept"]),
   };
 };
 
-const networkOf = (address: string): string =>
+const toNetworkPrefix = (address: string): string =>
   address.includes(".") ? address : address.split(":").slice(0, 3).join(":");
 
-/** Our cookies by name. Any without the expected prefix is ignored: another site may have set it. */
-export const cookiesOf = (event: APIGatewayProxyEventV2): Record<string, string> => {
+/**
+ * Returns our cookies by name. A cookie without the expected prefix is ignored, because another
+ * site may have set it.
+ */
+export const parseCookies = (event: APIGatewayProxyEventV2): Record<string, string> => {
   const prefix = cookiePrefix();
   return Object.fromEntries(
     (event.cookies ?? []).flatMap((cookie) => {
-      const at = cookie.indexOf("=");
-      const name = cookie.slice(0, Math.max(at, 0)).trim();
+      const separatorIndex = cookie.indexOf("=");
+      const name = cookie.slice(0, Math.max(separatorIndex, 0)).trim();
       if (name === "" || !name.startsWith(prefix)) return [];
-      return [[name.slice(prefix.length), cookie.slice(at + 1).trim()]];
+      return [[name.slice(prefix.length), cookie.slice(separatorIndex + 1).trim()]];
     }),
   );
 };
 
-const paramsOf = (event: APIGatewayProxyEventV2): Record<string, string> =>
+const parsePathParams = (event: APIGatewayProxyEventV2): Record<string, string> =>
   Object.fromEntries(
     Object.entries(event.pathParameters ?? {}).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, value]],
@@ -76,33 +79,38 @@ const paramsOf = (event: APIGatewayProxyEventV2): Record<string, string> =>
 
 const maxFormLength = 512 * 1024;
 
-const formOf = (event: APIGatewayProxyEventV2, { files }: Accepts): URLSearchParams => {
+const parseFormBody = (event: APIGatewayProxyEventV2, { files }: BodyOptions): URLSearchParams => {
   if (event.requestContext.http.method !== "POST") return new URLSearchParams();
   const type = event.headers["content-type"] ?? "";
   if (files && type.startsWith("multipart/form-data")) return new URLSearchParams();
-  if (!type.startsWith("application/x-www-form-urlencoded")) throw new InvalidInput("content-type");
+  if (!type.startsWith("application/x-www-form-urlencoded"))
+    throw new InvalidInput("The request body is not a URL-encoded form");
   const body = event.isBase64Encoded
     ? Buffer.from(event.body ?? "", "base64").toString("utf8")
     : (event.body ?? "");
-  if (body.length > maxFormLength) throw new InvalidInput("too-large");
+  if (body.length > maxFormLength)
+    throw new InvalidInput(`The form body exceeds ${maxFormLength} characters`);
   return new URLSearchParams(body);
 };
 
-/** The file of a posted form, in memory only; `none` when the form was sent without one. */
-type Uploaded = { readonly fields: URLSearchParams } & (
+/** A parsed multipart form with its file in memory. The outcome is `none` if no file was sent. */
+type UploadResult = { readonly fields: URLSearchParams } & (
   | { readonly outcome: "read"; readonly bytes: Uint8Array }
   | { readonly outcome: "none" | "too-large" }
 );
 
-/** In bytes. Lambda's 6 MB event holds the body as base64, which leaves just over 4 MB. */
-export const largestUpload = 4 * 1024 * 1024;
+/**
+ * Lambda's 6 MB event holds the body as base64, which leaves just over 4 MB for an uploaded file.
+ */
+export const maxFormUploadBytes = 4 * 1024 * 1024;
 
 /** Reads the `file` field of a multipart form. Throws `InvalidInput` for any other body. */
-export const uploadedFile = async (
+export const parseUploadedFile = async (
   event: Pick<APIGatewayProxyEventV2, "headers" | "body" | "isBase64Encoded">,
-): Promise<Uploaded> => {
+): Promise<UploadResult> => {
   const type = event.headers["content-type"] ?? "";
-  if (!type.startsWith("multipart/form-data")) throw new InvalidInput("content-type");
+  if (!type.startsWith("multipart/form-data"))
+    throw new InvalidInput("The request body is not multipart/form-data");
   const body = Buffer.from(event.body ?? "", event.isBase64Encoded ? "base64" : "latin1");
   const form = await parseMultipart(body, type);
   const fields = new URLSearchParams();
@@ -111,7 +119,7 @@ export const uploadedFile = async (
   });
   const file = form.get("file");
   if (!(file instanceof File) || file.size === 0) return { outcome: "none", fields };
-  if (file.size > largestUpload) return { outcome: "too-large", fields };
+  if (file.size > maxFormUploadBytes) return { outcome: "too-large", fields };
   return { outcome: "read", fields, bytes: new Uint8Array(await file.arrayBuffer()) };
 };
 
@@ -121,6 +129,6 @@ const parseMultipart = async (body: Buffer<ArrayBuffer>, type: string): Promise<
     // oxlint-disable-next-line typescript/no-deprecated
     return await new Response(body, { headers: { "content-type": type } }).formData();
   } catch (cause) {
-    throw new InvalidInput("multipart", { cause });
+    throw new InvalidInput("The multipart body could not be parsed", { cause });
   }
 };

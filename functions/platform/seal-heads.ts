@@ -1,45 +1,53 @@
-import type { Head } from "../../schemas/checkpoint.ts";
-import { canonical, chainStart } from "../../schemas/values/audit-chain.ts";
+import type { ChainHead } from "../../schemas/checkpoint.ts";
+import { canonicalJson, genesisHash } from "../../schemas/values/audit-chain.ts";
 import { reportFailure } from "./report-failure.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
-const tries = 8;
+const maxAttempts = 8;
 
 /**
- * Gathers where every chain ends that moved since the last checkpoint, and signs it as the next one.
- * What is written later over a sealed end no longer fits it. `others` are ends that nobody notes when
- * they move. Safe to repeat, and cheap when nothing moved.
+ * Writes the next signed audit checkpoint, with the head of every chain that changed since the last
+ * one. Rewriting a chain afterwards no longer matches it. `untrackedHeads` are heads whose changes
+ * `movedHeads` does not record. Idempotent, and cheap when nothing changed.
  */
-export const sealHeads =
-  (world: Pick<World, "checkpoints" | "clock" | "digester" | "movedHeads">) =>
-  async (others: readonly Head[] = []): Promise<void> => {
-    const { checkpoints, clock, digester, movedHeads } = world;
-    for (let attempt = 1; attempt <= tries; attempt += 1) {
-      const moved = await movedHeads.all();
-      if (moved.length + others.length === 0) return;
-      const last = await checkpoints.newest();
-      const held = new Set(last?.heads.map(canonical));
-      const heads = [...moved, ...others.filter((head) => !held.has(canonical(head)))];
+export const writeAuditCheckpoint =
+  (deps: Pick<Deps, "checkpoints" | "clock" | "digester" | "movedHeads">) =>
+  async (untrackedHeads: readonly ChainHead[] = []): Promise<void> => {
+    const { checkpoints, clock, digester, movedHeads } = deps;
+    for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
+      const moved = await movedHeads.listAll();
+      if (moved.length + untrackedHeads.length === 0) return;
+      const last = await checkpoints.findLatest();
+      const checkpointed = new Set(last?.heads.map(canonicalJson));
+      const heads = [
+        ...moved,
+        ...untrackedHeads.filter((head) => !checkpointed.has(canonicalJson(head))),
+      ];
       if (heads.length === 0) return;
       const next = {
         number: (last?.number ?? 0) + 1,
         at: clock.now(),
         heads,
-        previous: last ? digester(canonical(last)) : chainStart,
+        previous: last ? digester(canonicalJson(last)) : genesisHash,
       };
-      // Somebody else sealed at the same moment: what is left goes into the next one.
+      // Another writer took this checkpoint number. The remaining heads go into the next one.
       if (!(await checkpoints.add(next))) continue;
-      await movedHeads.sealed(moved);
+      await movedHeads.markCheckpointed(moved);
       return;
     }
   };
 
-/** The same after something that must not fail for it: the sweep seals what was left. */
-export const sealHeadsNow = async (world: Parameters<typeof sealHeads>[0]): Promise<void> => {
+/**
+ * Writes an audit checkpoint, and reports a failure instead of throwing so that the caller's action
+ * still succeeds.
+ */
+export const tryWriteAuditCheckpoint = async (
+  deps: Parameters<typeof writeAuditCheckpoint>[0],
+): Promise<void> => {
   try {
-    await sealHeads(world)();
+    await writeAuditCheckpoint(deps)();
   } catch (error) {
-    // The hourly run writes it.
+    // The hourly sweep writes the checkpoint instead.
     reportFailure(error, {
       metric: "CheckpointFailures",
       operation: "Write audit checkpoint",

@@ -1,10 +1,13 @@
-import type { World } from "../ports/deps.ts";
-import type { Asked } from "./request.ts";
+import type { Deps } from "../ports/deps.ts";
+import type { ParsedRequest } from "./request.ts";
 
-/** The table of the spreadsheet that came as a form's `file`, or why there is none. */
-export const sentTable =
-  ({ readTable }: Pick<World, "readTable">) =>
-  async (uploaded: Asked["uploaded"]) => {
-    const sent = (await uploaded?.()) ?? { outcome: "none" as const };
-    return sent.outcome === "read" ? readTable(sent.bytes) : { outcome: sent.outcome };
+/**
+ * Parses the spreadsheet uploaded in a form's `file` field. Returns its table, or the reason why it
+ * could not be read.
+ */
+export const readUploadedTable =
+  ({ readTable }: Pick<Deps, "readTable">) =>
+  async (readUpload: ParsedRequest["readUpload"]) => {
+    const upload = (await readUpload?.()) ?? { outcome: "none" as const };
+    return upload.outcome === "read" ? readTable(upload.bytes) : { outcome: upload.outcome };
   };

@@ -3,10 +3,10 @@ import type { Context } from "aws-lambda";
 import * as z from "zod";
 import { withLogContext } from "./logger.ts";
 import { logInvocation } from "./middleware/log-invocation.ts";
-import { asOneVisit } from "./once.ts";
+import { withRequestCache } from "./once.ts";
 import { InvalidInput } from "./pure/errors.ts";
 
-type Step<In extends z.ZodType, Out extends z.ZodType> = {
+type StepSpec<In extends z.ZodType, Out extends z.ZodType> = {
   readonly name: string;
   readonly input: In;
   readonly output: Out;
@@ -17,12 +17,12 @@ type Step<In extends z.ZodType, Out extends z.ZodType> = {
  * Makes the Lambda handler of a workflow task, a schedule or an event. Input and output are
  * validated. Errors are logged and rethrown, because the state machines match on their names.
  */
-export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: Step<In, Out>) => {
+export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: StepSpec<In, Out>) => {
   const chain = middy<unknown, z.output<Out>>(
     async (event: unknown) => {
       const parsed = spec.input.safeParse(event);
       if (!parsed.success) throw new InvalidInput(`${spec.name}: ${z.prettifyError(parsed.error)}`);
-      return spec.output.parseAsync(await asOneVisit(() => spec.run(parsed.data)));
+      return spec.output.parseAsync(await withRequestCache(() => spec.run(parsed.data)));
     },
     // The state machines retry Lambda's timeout error but not middy's, which would come first and
     // fail the whole execution over one slow call.
@@ -40,7 +40,7 @@ export const step = <In extends z.ZodType, Out extends z.ZodType>(spec: Step<In,
     );
 };
 
-/** Not `mailId`: it ends in the recipient's id, which in an imported registry may be a name. */
+/** Not `toMailId`: it ends in the recipient's id, which in an imported registry may be a name. */
 const recordIdFields = ["nominationId", "decisionId", "sessionId"];
 
 const recordIdIn = (event: unknown): string | undefined => {

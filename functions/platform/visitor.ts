@@ -1,13 +1,13 @@
 import { createHash, randomBytes } from "node:crypto";
 import * as providers from "../adapters/providers.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { Viewer } from "./pure/page-context.ts";
 
 /**
- * The signed-in person and their current seats. Looked up on every request, so a seat that was
- * handed over stops granting access at once.
+ * Loads the signed-in person and their current seats from the session cookie. Runs on every
+ * request, so a seat that was handed over stops granting access at once.
  */
-export const viewerOf = async (cookie: string | undefined): Promise<Viewer | undefined> => {
+export const loadViewer = async (cookie: string | undefined): Promise<Viewer | undefined> => {
   if (cookie === undefined) return undefined;
   const sessionLookup = providers.webSessions.get().find(cookie);
   // Older cookies do not contain the person id, so the session has to be read first.
@@ -16,8 +16,8 @@ export const viewerOf = async (cookie: string | undefined): Promise<Viewer | und
   if (personId === undefined) return undefined;
   const [session, person, seats] = await Promise.all([
     sessionLookup,
-    providers.registry.get().person(personId),
-    providers.registry.get().seatsOf(personId, dayOf(providers.clock.get().now())),
+    providers.registry.get().findPerson(personId),
+    providers.registry.get().listSeatsByPerson(personId, toLocalDate(providers.clock.get().now())),
   ]);
   if (!session || person?.id !== session.personId || person.email !== session.email) {
     return undefined;
@@ -29,10 +29,10 @@ export const viewerOf = async (cookie: string | undefined): Promise<Viewer | und
  * Makes a CSRF token from a secret that only the caller has: the session cookie or the link token.
  * Nothing is stored. Each token is salted, so a compressed page's size does not leak it (BREACH).
  */
-export const nonceFor = (secret: string): string => deriveToken(randomBytes(9), secret);
+export const createCsrfToken = (secret: string): string => deriveToken(randomBytes(9), secret);
 
 /** Whether a CSRF token was derived from this secret. */
-export const isNonceFor = (secret: string, token: string | null): boolean =>
+export const isValidCsrfToken = (secret: string, token: string | null): boolean =>
   token !== null &&
   (token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret) ||
     token === unsaltedToken(secret));

@@ -1,22 +1,25 @@
-import type { Checkpoint, Head, KeptCheckpoint } from "../../schemas/checkpoint.ts";
+import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../schemas/checkpoint.ts";
 
-/** The same of every key that a proof rests on, by what it signs. */
-export type ProvingKeys = () => Promise<
+/**
+ * Returns the SHA-256 fingerprints of the public keys that an audit relies on: for decisions,
+ * ballots (`stamps`) and checkpoints.
+ */
+export type AuditKeyFingerprintLoader = () => Promise<
   Readonly<Record<"decisions" | "stamps" | "checkpoints", string>>
 >;
 
-/** Chains that moved since the last checkpoint. */
-export type MovedHeads = {
-  readonly all: () => Promise<Head[]>;
-  /** Takes those off the list that have not moved again. */
-  readonly sealed: (heads: readonly Head[]) => Promise<void>;
+/** Tracks the heads of the hash chains that changed since the last checkpoint. */
+export type PendingHeadStore = {
+  readonly listAll: () => Promise<ChainHead[]>;
+  /** Removes checkpointed heads from the list, unless they have changed again. */
+  readonly markCheckpointed: (heads: readonly ChainHead[]) => Promise<void>;
 };
 
-/** Signed checkpoints, each chained to the one before: written once, never replaced. */
-export type Checkpoints = {
-  readonly newest: () => Promise<Checkpoint | undefined>;
-  /** Signs and keeps the next one; answers no when there is one of its number. */
+/** Write-once storage for signed audit checkpoints, each chained to the previous one. */
+export type CheckpointStore = {
+  readonly findLatest: () => Promise<Checkpoint | undefined>;
+  /** Signs and stores a checkpoint. Returns false if its number already exists. */
   readonly add: (checkpoint: Checkpoint) => Promise<boolean>;
-  /** By their numbers, each as it was first written. */
-  readonly all: () => Promise<KeptCheckpoint[]>;
+  /** Lists the first stored version of each checkpoint, ordered by number. */
+  readonly listAll: () => Promise<LoadedCheckpoint[]>;
 };

@@ -1,59 +1,72 @@
-import type { Link, LinkPurpose, VoidReason } from "../../schemas/link.ts";
+import type { Link, LinkPurpose, LinkVoidReason } from "../../schemas/link.ts";
 import type { Passkey } from "../../schemas/passkey.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person } from "../../schemas/registry.ts";
-import type { WayIn, WebSession } from "../../schemas/web-session.ts";
+import type { OneTimeCredential, WebSession } from "../../schemas/web-session.ts";
 
-/** What proves, beyond a mail, that somebody is there in person. */
-export type Passkeys = {
-  /** Those that somebody has now. */
-  readonly of: (personId: string) => Promise<Passkey[]>;
+/**
+ * Registers and verifies WebAuthn passkeys, which prove identity more strongly than an emailed link
+ * or code.
+ */
+export type PasskeyStore = {
+  /** Lists a person's active passkeys. */
+  readonly listByPerson: (personId: string) => Promise<Passkey[]>;
   /**
-   * The person's passkey that gave this answer to this challenge; undefined when none did. Where nobody is
-   * named, the passkey says whose it is, and must have recognised its owner.
+   * Verifies an authentication response against the challenge and returns the passkey that signed
+   * it, or undefined. Without `personId`, the passkey identifies its owner and user verification is
+   * required.
    */
-  readonly prove: (
+  readonly verify: (
     personId: string | undefined,
-    answer: string,
+    response: string,
     challenge: string,
   ) => Promise<Passkey | undefined>;
-  /** Adds one that a browser made for this challenge; answers whether it fits. */
-  readonly add: (
+  /**
+   * Verifies a registration response against the challenge and stores the new passkey. Returns
+   * false if verification fails.
+   */
+  readonly register: (
     owner: Pick<Passkey, "personId" | "name">,
-    made: string,
+    response: string,
     challenge: string,
   ) => Promise<boolean>;
   readonly remove: (passkeys: readonly Passkey[]) => Promise<void>;
 };
 
 /**
- * Links mailed to people. The mailer makes them; the store keeps hashes, and the raw token exists only
- * in the mail. An earlier one of the same person, subject and purpose works until the mail has left.
+ * Looks up and revokes emailed access links. The mailer creates them; only the token's hash is
+ * stored. An earlier link for the same person, subject and purpose stays valid until the new email
+ * has been sent.
  */
-export type Links = {
-  /** The link behind a raw token, whatever its state. */
+export type LinkStore = {
+  /** Finds the link for a raw token, even if it is expired or revoked. */
   readonly find: (token: string) => Promise<Link | undefined>;
-  /** Those of a subject that this system made and nobody ended: whom they were mailed to, and until when they work. */
-  readonly open: (subjectId: Id, purpose: LinkPurpose) => Promise<Link[]>;
-  readonly void: (
+  /**
+   * Lists a subject's links that are validly signed and not revoked. Expired links are included.
+   */
+  readonly listUnrevoked: (subjectId: Id, purpose: LinkPurpose) => Promise<Link[]>;
+  readonly revoke: (
     subjectId: Id,
-    reason: VoidReason,
-    only?: { readonly personId?: string; readonly purpose?: LinkPurpose },
+    reason: LinkVoidReason,
+    filter?: { readonly personId?: string; readonly purpose?: LinkPurpose },
   ) => Promise<void>;
 };
 
-export type WebSessions = {
-  /** Starts a session; the answer is the cookie's value, which is not stored. */
+/**
+ * Stores sign-in state: browser sessions, pending sign-ins, rate limit counters and known browsers.
+ */
+export type WebSessionStore = {
+  /** Starts a session and returns the cookie value. Only its hash is stored. */
   readonly start: (person: Person) => Promise<string>;
   readonly find: (cookie: string) => Promise<WebSession | undefined>;
   readonly end: (cookie: string) => Promise<void>;
-  /** Keeps a way in that this secret opens. */
-  readonly keepWay: (secret: string, way: WayIn) => Promise<void>;
-  /** Takes a way in away, so that it can be used once. */
-  readonly takeWay: (secret: string) => Promise<WayIn | undefined>;
-  /** Counts one more try; answers no when there were as many within the hour. */
-  readonly allows: (what: string, most: number) => Promise<boolean>;
-  /** Notes for a year that somebody came in by a browser. */
-  readonly remember: (browser: string, email: string) => Promise<void>;
-  readonly remembers: (browser: string, email: string) => Promise<boolean>;
+  /** Stores a pending sign-in under the hash of its secret. */
+  readonly savePendingSignIn: (secret: string, signIn: OneTimeCredential) => Promise<void>;
+  /** Returns and deletes a pending sign-in, so that its secret works only once. */
+  readonly consumePendingSignIn: (secret: string) => Promise<OneTimeCredential | undefined>;
+  /** Counts an attempt against an hourly rate limit. Returns false if the limit is reached. */
+  readonly tryConsumeRateLimit: (key: string, maxPerHour: number) => Promise<boolean>;
+  /** Remembers for a year that this email address signed in from this browser. */
+  readonly rememberBrowser: (browser: string, email: string) => Promise<void>;
+  readonly isKnownBrowser: (browser: string, email: string) => Promise<boolean>;
 };

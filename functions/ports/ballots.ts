@@ -1,9 +1,9 @@
 import type {
   BallotBox,
-  CastFor,
+  ProxyCast,
   Mandate,
-  SealedBallot,
-  StampedBallot,
+  EncryptedBallot,
+  SignedBallot,
   Succession,
   VoterMarker,
 } from "../../schemas/ballots/ballot-box.ts";
@@ -12,82 +12,88 @@ import type { Id, Instant } from "../../schemas/primitives.ts";
 import type { Ballot, RoundKey } from "../../schemas/session.ts";
 import type {
   AgreedBallot,
-  PaperReading,
+  OpinionTranscription,
   WrittenOpinion,
 } from "../../schemas/ballots/written-opinion.ts";
 
-/** What became of an attempt to cast. */
+/** The result of an attempt to cast a ballot. */
 export type CastOutcome =
   | { readonly outcome: "cast"; readonly cast: number; readonly members: number }
   | { readonly outcome: "already-cast" }
   | { readonly outcome: "closed" }
-  /** The member has named a deputy, who alone may vote as long as that stands. */
+  /** The member has appointed a deputy, and only the deputy may vote while the mandate lasts. */
   | { readonly outcome: "deputed" }
-  /** Whoever came is no longer, or never was, the member's deputy. */
+  /** The caller is not, or is no longer, the member's deputy. */
   | { readonly outcome: "mandate-ended" }
-  /** The member's seat has another voter now. */
+  /** The member's seat has passed to another voter. */
   | { readonly outcome: "seat-passed" };
 
-/** The ballot boxes: their own table, their own grants. */
-export type BallotBoxes = {
+/**
+ * Stores ballot boxes, encrypted ballots and voter markers, in a separate table with its own IAM
+ * grants.
+ */
+export type BallotBoxStore = {
   readonly open: (box: BallotBox) => Promise<void>;
   readonly find: (sessionId: Id, round: number) => Promise<BallotBox | undefined>;
-  /** Whether this voter has a marker; never when it was made. */
+  /** Returns whether the voter has a marker. The time of voting is not stored. */
   readonly hasVoted: (sessionId: Id, round: number, personId: string) => Promise<boolean>;
   /**
-   * Marker, sealed ballot, count, closing time and who may act in one transaction. A ballot that lies in the box
-   * already, because an earlier attempt went unheard, was cast. What is written for a member goes in
-   * when the box is closed, and only then.
+   * Writes the voter marker, encrypted ballot and count in one transaction that also checks the
+   * closing time and who may vote. Idempotent: retrying the same ballot reports `cast`. A written
+   * opinion is accepted only after the box has closed.
    */
   readonly cast: (
-    ballot: StampedBallot,
+    ballot: SignedBallot,
     personId: string,
     now: Instant,
-    how?: CastFor,
+    castFor?: ProxyCast,
     mails?: readonly Mail[],
   ) => Promise<CastOutcome>;
-  /** The marker of a voter; undefined before the vote. */
-  readonly marker: (
+  /** Finds a voter's marker; undefined if they have not voted. */
+  readonly findMarker: (
     sessionId: Id,
     round: number,
     personId: string,
   ) => Promise<VoterMarker | undefined>;
-  /** Whether a ballot of this id lies in the box. */
-  readonly holds: (sessionId: Id, round: number, id: string) => Promise<boolean>;
+  /** Returns whether the box contains a ballot with this id. */
+  readonly hasBallot: (sessionId: Id, round: number, id: string) => Promise<boolean>;
   /**
-   * Closes the box and answers with it. One that was cancelled stays so; one whose closing was moved
-   * stays open until then, or until it is full.
+   * Closes the box and returns it. A cancelled box stays cancelled. A box whose closing time was
+   * moved stays open until that time, or until every member has voted.
    */
   readonly close: (sessionId: Id, round: number, now: Instant) => Promise<BallotBox>;
   /**
-   * Moves the closing of a box that takes ballots at a moment, or, without one, of a box that nobody has
-   * closed yet; answers whether it did.
+   * Changes the closing time of an open box and returns whether it did. With `now`, the current
+   * closing time must not have passed.
    */
-  readonly moveClosing: (
+  readonly setClosingTime: (
     sessionId: Id,
     round: number,
     to: Instant,
     now?: Instant,
   ) => Promise<boolean>;
   /**
-   * Ends a box without a count and answers with it, as it then is; one that was closed stays so, and where
-   * `empty` is asked for, one in which a ballot lies.
+   * Cancels a box without a count and returns its resulting state. A closed box is left unchanged,
+   * and so is a box with ballots if `onlyIfEmpty` is set.
    */
-  readonly cancel: (sessionId: Id, round: number, empty?: boolean) => Promise<BallotBox>;
-  /** Sealed ballots in the order of their ids. Only after closing. */
-  readonly sealed: (sessionId: Id, round: number) => Promise<SealedBallot[]>;
-  /** Every marker with how its ballot came in, by person. */
-  readonly tookPart: (sessionId: Id, round: number) => Promise<VoterMarker[]>;
-  /** What was typed in for a member, whether or not the member has voted. */
-  readonly opinion: (
+  readonly cancel: (sessionId: Id, round: number, onlyIfEmpty?: boolean) => Promise<BallotBox>;
+  /** Lists the encrypted ballots, ordered by id. Call only after closing. */
+  readonly listBallots: (sessionId: Id, round: number) => Promise<EncryptedBallot[]>;
+  /** Lists the voter markers, which record how each ballot was cast, ordered by person. */
+  readonly listMarkers: (sessionId: Id, round: number) => Promise<VoterMarker[]>;
+  /** Finds the written opinion entered for a member, whether or not the member has voted. */
+  readonly findOpinion: (
     sessionId: Id,
     round: number,
     personId: string,
   ) => Promise<WrittenOpinion | undefined>;
-  /** All of them; only the count and the proof may list a box. */
-  readonly opinions: (sessionId: Id, round: number) => Promise<WrittenOpinion[]>;
-  /** Writes when the stored version is still the given one (0: new) and the box takes ballots. */
-  readonly keepOpinion: (
+  /** Lists all written opinions. Only the count and the audit have permission to list a box. */
+  readonly listOpinions: (sessionId: Id, round: number) => Promise<WrittenOpinion[]>;
+  /**
+   * Saves a written opinion with an optimistic lock on its version (0 for a new one), provided that
+   * the box still accepts ballots.
+   */
+  readonly saveOpinion: (
     opinion: WrittenOpinion,
     now: Instant,
     mails?: readonly Mail[],
@@ -95,110 +101,134 @@ export type BallotBoxes = {
 };
 
 /**
- * Who has voted in a round, kept where nothing can be taken away: a ballot that leaves its box together with
- * its marker is missed. It tells no more than the mail that brings the receipt.
+ * A write-once record of who voted in each round, used to detect a ballot that was deleted together
+ * with its voter marker. It reveals no more than the receipt email does.
  */
-export type CastSeals = {
+export type ParticipationLog = {
   readonly add: (sessionId: Id, round: number, personId: string, at: Instant) => Promise<void>;
-  /** Persons, by every seal that casting has made; only for the proof. */
-  readonly all: (sessionId: Id, round: number) => Promise<readonly string[]>;
+  /** Lists the ids of the voters with a validly signed record. Used only by the audit. */
+  readonly listVoterIds: (sessionId: Id, round: number) => Promise<readonly string[]>;
 };
 
-/** What became of a change to who answers for a seat. */
+/** The result of changing who votes for a seat. */
 export type SeatingOutcome =
   | "done"
-  /** This member has a deputy already, or none to take back. */
+  /** The member already has a deputy, or has no mandate to revoke. */
   | "stands"
-  /** The deputy votes for another member. */
+  /** The deputy already votes for another member. */
   | "taken"
-  /** The box takes no ballots any more, or who votes for whom has changed since it was read. */
+  /** The box no longer accepts ballots, or the seating changed since it was read. */
   | "changed"
   | "already-cast"
   | "closed";
 
 /**
- * Who answers for a member's seat in a round, where it is not the member: a deputy, or whoever took
- * the seat over. Kept beside the markers that both compete with. `seen` is the box's seating as it
- * was before a change was judged: only while it is still the same, nobody has voted for the seat and
- * the box is open, the change is made.
+ * Stores who votes in a member's place in a round: a deputy, or a successor to the seat. A change
+ * succeeds only while the box is open, no ballot has been cast for the seat, and the box's seating
+ * version still equals `seatingVersion`.
  */
-export type Seating = {
-  /** The deputy of a member. */
-  readonly deputy: (sessionId: Id, round: number, memberId: string) => Promise<Mandate | undefined>;
-  /** Who took over from a member. */
-  readonly successor: (
+export type SeatingStore = {
+  /** Finds the mandate of a member's deputy. */
+  readonly findMandate: (
+    sessionId: Id,
+    round: number,
+    memberId: string,
+  ) => Promise<Mandate | undefined>;
+  /** Finds the record of who took over a member's seat. */
+  readonly findSuccession: (
     sessionId: Id,
     round: number,
     memberId: string,
   ) => Promise<Succession | undefined>;
-  /** Everybody who answers for another's seat; only the count and the proof may list a box. */
-  readonly all: (
+  /**
+   * Lists all mandates and successions. Only the count and the audit have permission to list a box.
+   */
+  readonly listAll: (
     sessionId: Id,
     round: number,
   ) => Promise<{ readonly mandates: Mandate[]; readonly successions: Succession[] }>;
-  /** Names a deputy, who must be nobody else's. */
-  readonly name: (
+  /** Appoints a deputy, who must not be another member's deputy. */
+  readonly appointDeputy: (
     mandate: Mandate,
     now: Instant,
-    seen: number,
+    seatingVersion: number,
     mails?: readonly Mail[],
   ) => Promise<SeatingOutcome>;
-  /** Takes a naming back. */
-  readonly takeBack: (
+  /** Revokes a deputy's mandate. */
+  readonly revokeMandate: (
     mandate: Mandate,
     now: Instant,
     mails?: readonly Mail[],
   ) => Promise<SeatingOutcome>;
-  /** Gives a seat its next voter, and ends the deputy of whoever held it. */
-  readonly passOn: (succession: Succession, now: Instant, seen: number) => Promise<SeatingOutcome>;
-};
-
-/** Makes envelopes that only the count can open. Needs no other service, so casting is quick. */
-export type BallotSealer = {
-  /** An envelope whose size depends on the number of candidates alone. */
-  readonly seal: (ballot: Ballot, publicKey: string, candidates: number) => string;
-  /** The receipt of a ballot that is cast by a link: whoever has the link can have it again. */
-  readonly receipt: (sessionId: Id, round: number, token: string) => string;
-  /** Wraps a ballot that waits for the closing, with whose it is. */
-  readonly wrap: (agreed: AgreedBallot, publicKey: string) => string;
-  /** The id under which the ballot of a receipt lies in its box. */
-  readonly id: (sessionId: Id, round: number, receipt: string) => string;
-  /** The public code by which the owner of a receipt finds one of the own entries. */
-  readonly code: (receipt: string, nominationId: Id) => string;
+  /** Transfers a seat to its next voter and ends the mandate of the previous holder's deputy. */
+  readonly transferSeat: (
+    succession: Succession,
+    now: Instant,
+    seatingVersion: number,
+  ) => Promise<SeatingOutcome>;
 };
 
 /**
- * Signs a sealed ballot as one that was cast here. Only what casts may do this, so whoever writes
- * the table puts nothing into a box that would be counted.
+ * Encrypts ballots so that only the count can read them, and derives receipts and ids. Makes no
+ * network calls, so casting is fast.
  */
-export type BallotStamper = (ballot: SealedBallot) => Promise<StampedBallot>;
+export type BallotEncryptor = {
+  /** Encrypts a ballot, padded to a size that depends only on the number of candidates. */
+  readonly encrypt: (ballot: Ballot, publicKey: string, candidates: number) => string;
+  /**
+   * Derives the receipt from the voting link's token, so the link holder can get the same receipt
+   * again.
+   */
+  readonly deriveReceipt: (sessionId: Id, round: number, token: string) => string;
+  /** Encrypts a written opinion's ballot, with the member's identity, to be held until closing. */
+  readonly encryptPending: (agreed: AgreedBallot, publicKey: string) => string;
+  /** Derives the id under which a receipt's ballot is stored. */
+  readonly deriveBallotId: (sessionId: Id, round: number, receipt: string) => string;
+  /** Derives the public code by which a receipt's owner finds their vote on one nomination. */
+  readonly deriveEntryCode: (receipt: string, nominationId: Id) => string;
+};
 
-/** What was found in a box when it was opened. */
-export type OpenedBallots = {
+/**
+ * Signs an encrypted ballot. Only the casting Lambdas may use the key, so write access to the table
+ * is not enough to add a ballot that counts.
+ */
+export type BallotSigner = (ballot: EncryptedBallot) => Promise<SignedBallot>;
+
+/** The result of decrypting the ballots of a box. */
+export type DecryptedBallots = {
   readonly ballots: readonly Ballot[];
-  /** Ballots without a right stamp, which nobody looked into: they were exchanged or added. */
+  /**
+   * The number of ballots rejected unread for an invalid signature, which means that they were
+   * replaced or added.
+   */
   readonly refused: number;
   /** Whether the box requires signed ballots. A box of data format 1 does not. */
   readonly stamped: boolean;
 };
 
-/** Seals what was read on a paper so that only whoever has the paper's bytes can read it. */
-export type ReadingSealer = {
-  /** Of a size that depends on the number of candidates alone. */
-  readonly seal: (reading: PaperReading, paper: Uint8Array, candidates: number) => string;
-  readonly open: (sealed: string, paper: Uint8Array) => PaperReading;
+/**
+ * Encrypts the transcription of a scanned written opinion with a key derived from the scan, so that
+ * decrypting requires the scan's bytes.
+ */
+export type TranscriptionEncryptor = {
+  /** Encrypts a transcription, padded to a size that depends only on the number of candidates. */
+  readonly encrypt: (reading: OpinionTranscription, scan: Uint8Array, candidates: number) => string;
+  readonly decrypt: (ciphertext: string, scan: Uint8Array) => OpinionTranscription;
 };
 
-/** The keys of ballot boxes. Their private halves are wrapped, and only the count may unwrap. */
+/**
+ * Generates the key pair of a voting round and decrypts its ballots. The private key is stored
+ * encrypted; only the count and the audit may decrypt it.
+ */
 export type BallotKeys = {
-  readonly make: (sessionId: Id, round: number) => Promise<RoundKey>;
-  readonly open: (
-    sealed: readonly SealedBallot[],
+  readonly generate: (sessionId: Id, round: number) => Promise<RoundKey>;
+  readonly decryptBallots: (
+    sealed: readonly EncryptedBallot[],
     key: RoundKey,
     sessionId: Id,
-  ) => Promise<OpenedBallots>;
-  /** A ballot that has waited for the closing; undefined when it was altered. */
-  readonly unwrap: (
+  ) => Promise<DecryptedBallots>;
+  /** Decrypts a ballot that was held until closing. Returns undefined if it was tampered with. */
+  readonly decryptPending: (
     wrapped: string,
     key: RoundKey,
     sessionId: Id,

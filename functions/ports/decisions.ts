@@ -1,56 +1,74 @@
-import type { Decision, DecisionHead, IssuedFile, IssuedPaper } from "../../schemas/decision.ts";
+import type {
+  Decision,
+  DecisionReference,
+  IssuedFile,
+  IssuedDocument,
+} from "../../schemas/decision.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Page } from "./paging.ts";
 
-export type Decisions = {
+/** Stores award decisions and assigns their official numbers. */
+export type DecisionStore = {
   readonly find: (id: Id) => Promise<Decision | undefined>;
-  readonly byNumber: (number: number, year: number) => Promise<Decision | undefined>;
+  readonly findByNumber: (number: number, year: number) => Promise<Decision | undefined>;
   readonly save: (decision: Decision, mails?: readonly Mail[]) => Promise<Decision>;
-  /** All of these writes or none, each on the condition of its version; throws `StaleWrite`. */
-  readonly saveTogether: (decisions: readonly Decision[]) => Promise<void>;
-  /** The decision whose issued file has this SHA-256. */
-  readonly byFile: (sha256: string) => Promise<Decision | undefined>;
   /**
-   * Gives number and date once, in the transaction that moves the decision to `numbered`; a repeat
-   * answers with the number that it already has.
+   * Saves several decisions atomically, each with an optimistic lock. Throws `StaleWrite` on a
+   * conflict.
    */
-  readonly number: (decision: Decision, date: LocalDate) => Promise<Decision>;
-  /** What each number of a year leads to, from 1 up to one of them. */
-  readonly numbered: (year: number, last: number) => Promise<readonly (Id | undefined)[]>;
-  readonly heads: (seasonId: string) => Promise<DecisionHead[]>;
-  /** So many of them, the newest first, from where the part before ended. */
-  readonly ofSeasonFrom: (
+  readonly saveMany: (decisions: readonly Decision[]) => Promise<void>;
+  /** Finds the decision whose issued file has this SHA-256 hash. */
+  readonly findByFileHash: (sha256: string) => Promise<Decision | undefined>;
+  /**
+   * Assigns the next number and the date, in the transaction that moves the decision to `numbered`.
+   * Idempotent: a numbered decision is returned unchanged.
+   */
+  readonly assignNumber: (decision: Decision, date: LocalDate) => Promise<Decision>;
+  /** Returns the decision id for each number of a year from 1 to `last`; undefined marks a gap. */
+  readonly listIdsByNumber: (year: number, last: number) => Promise<readonly (Id | undefined)[]>;
+  readonly listSummaries: (seasonId: string) => Promise<DecisionReference[]>;
+  /** Lists one page of a season's decisions, newest first. */
+  readonly listPageBySeason: (
     seasonId: string,
-    most: number,
+    limit: number,
     cursor?: string,
   ) => Promise<Page<Decision>>;
-  /** Those that are on their way, by due date: all, or the first. */
-  readonly unfinished: (most?: number) => Promise<Decision[]>;
+  /**
+   * Lists decisions that are neither published nor cancelled, by due date, optionally up to a
+   * limit.
+   */
+  readonly listUnfinished: (limit?: number) => Promise<Decision[]>;
 };
 
-/** The organisation's signature over a whole PDF. */
+/** Adds the organisation's digital signature to a PDF, covering the whole file. */
 export type DecisionSigner = (pdf: {
   readonly bytes: Uint8Array;
   readonly at: Instant;
   readonly reason: string;
 }) => Promise<Uint8Array>;
 
-/** What a PDF's signature says, checked without asking anyone; `publicKey` is a SHA-256. */
+/**
+ * Verifies a PDF's signature without contacting a certificate authority. `signer.publicKey` is the
+ * SHA-256 hash of the key.
+ */
 export type SignatureReader = (pdf: Uint8Array) => Promise<{
   readonly valid: boolean;
   readonly coversWholeFile: boolean;
   readonly signer: { readonly name: string; readonly publicKey: string } | null;
   readonly digest: string;
-  /** What it was made for, in its own words; empty without a signature. */
+  /** The signature's Reason field; empty if the file is unsigned. */
   readonly reason: string;
-  /** Whom the certificate names, whether it is a sample, and what keeps it from a configured root. */
+  /**
+   * The certificate's subject, whether it is a sample, and any errors in its chain to a configured
+   * root.
+   */
   readonly certificate: {
     readonly name: string;
     readonly sample: boolean;
     readonly faults: readonly string[];
   } | null;
-  /** When somebody else says that the signature was there. */
+  /** The time stamp from a time-stamping authority, if there is one. */
   readonly stamp: {
     readonly at: Instant;
     readonly authority: string;
@@ -58,23 +76,36 @@ export type SignatureReader = (pdf: Uint8Array) => Promise<{
   } | null;
 }>;
 
-/** The data that a decision's file carries; undefined without any. Worth as much as the signature over it. */
-export type PaperReader = (pdf: Uint8Array) => IssuedPaper | undefined;
+/**
+ * Extracts the JSON data embedded in a decision PDF, or returns undefined. Trust it only if the
+ * PDF's signature is valid.
+ */
+export type DecisionDataReader = (pdf: Uint8Array) => IssuedDocument | undefined;
 
-/** What keeps the configured seal and certificate from being used at a moment, for an administrator. */
+/**
+ * Validates the configured seal image and certificate at the given time. Returns error messages for
+ * an administrator.
+ */
 export type SealCheck = (at: Instant) => Promise<readonly string[]>;
 
-/** SHA-256 of the public half of the key that signs decisions. */
-export type SigningKey = () => Promise<string>;
+/** Returns the SHA-256 fingerprint of the public key that signs decisions. */
+export type SigningKeyFingerprintLoader = () => Promise<string>;
 
-/** Where issued decisions lie: written once, never replaced. */
+/** Write-once storage for issued decision PDFs. */
 export type DecisionArchive = {
-  /** Keeps a file unless one is there already; answers with the one that is there. */
-  readonly keep: (name: string, bytes: Uint8Array, until: Instant) => Promise<IssuedFile>;
-  readonly read: (file: KeptFile) => Promise<Uint8Array>;
-  /** The files below a name, each as it was first written, whatever was done to it since. */
-  readonly below: (name: string) => Promise<KeptFile[]>;
+  /** Stores a file unless the name already exists, and returns the stored file in either case. */
+  readonly saveIfAbsent: (
+    name: string,
+    bytes: Uint8Array,
+    retainUntil: Instant,
+  ) => Promise<IssuedFile>;
+  readonly read: (file: StoredFileRef) => Promise<Uint8Array>;
+  /**
+   * Lists the first version of each file under a name prefix, ignoring later overwrites and
+   * deletions.
+   */
+  readonly listByPrefix: (name: string) => Promise<StoredFileRef[]>;
 };
 
-/** Where a file lies, and which of its versions is meant. */
-export type KeptFile = Pick<IssuedFile, "key" | "versionId">;
+/** Identifies one version of an S3 object. */
+export type StoredFileRef = Pick<IssuedFile, "key" | "versionId">;

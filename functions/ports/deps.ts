@@ -1,105 +1,110 @@
-import type { CertificatesPaper } from "../../schemas/papers/certificate-paper.ts";
-import type { LetterPaper } from "../../schemas/papers/letter-paper.ts";
+import type { CertificatesDocument } from "../../schemas/papers/certificate-paper.ts";
+import type { LetterDocument } from "../../schemas/papers/letter-paper.ts";
 import type {
-  DecisionPaper,
-  MinutesPaper,
-  PaperMode,
-  ScannedCode,
+  DecisionDocument,
+  MinutesDocument,
+  DocumentMode,
+  QrCodeShape,
 } from "../../schemas/papers/paper.ts";
-import type { Checkpoints, MovedHeads, ProvingKeys } from "./audit.ts";
-import type { Links, Passkeys, WebSessions } from "./auth.ts";
+import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
+import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
 import type {
-  BallotBoxes,
+  BallotBoxStore,
   BallotKeys,
-  BallotSealer,
-  BallotStamper,
-  CastSeals,
-  ReadingSealer,
-  Seating,
+  BallotEncryptor,
+  BallotSigner,
+  ParticipationLog,
+  TranscriptionEncryptor,
+  SeatingStore,
 } from "./ballots.ts";
 import type {
   DecisionArchive,
   DecisionSigner,
-  Decisions,
-  PaperReader,
+  DecisionStore,
+  DecisionDataReader,
   SealCheck,
   SignatureReader,
-  SigningKey,
+  SigningKeyFingerprintLoader,
 } from "./decisions.ts";
-import type { Stalls, Standings } from "./desk.ts";
-import type { DocumentMaker, PaperMaker, TableReader, WorkbookMaker } from "./documents.ts";
-import type { DossierFiles, Inspector, OpinionScans } from "./files.ts";
-import type { MailRecords, Mailer } from "./mail.ts";
+import type { StallStore, WaitingCountStore } from "./desk.ts";
+import type {
+  DocxRenderer,
+  PdfRenderer,
+  SpreadsheetReader,
+  WorkbookRenderer,
+} from "./documents.ts";
+import type { DossierFileStore, FileInspector, OpinionScanStore } from "./files.ts";
+import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
-import type { Nominations, PeopleLists } from "./nominations.ts";
+import type { NominationStore, PeopleListStore } from "./nominations.ts";
 import type { Registry } from "./registry.ts";
-import type { ReportSums } from "./reports.ts";
-import type { RegistrySheets, SeatChanges } from "./seat-changes.ts";
-import type { Sessions } from "./sessions.ts";
-import type { Clock, Digester, Random } from "./system.ts";
-import type { Changes, HookCaller, Hooks } from "./webhooks.ts";
-import type { Executions } from "./workflows.ts";
+import type { ReportSumStore } from "./reports.ts";
+import type { RegistrySheetStore, SeatChangeStore } from "./seat-changes.ts";
+import type { SessionStore } from "./sessions.ts";
+import type { Clock, Hasher, Random } from "./system.ts";
+import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
+import type { WorkflowClient } from "./workflows.ts";
 
 /**
- * All that the product needs from outside. An act names the parts that it uses, `Pick<World, "clock" | "links">`,
- * and gets no others.
+ * All external dependencies of the application. Each function declares the ones that it uses, such
+ * as `Pick<Deps, "clock" | "links">`, and receives no others.
  */
-export type World = {
+export type Deps = {
   readonly archive: DecisionArchive;
-  readonly ballotBoxes: BallotBoxes;
+  readonly ballotBoxes: BallotBoxStore;
   readonly ballotKeys: BallotKeys;
-  readonly ballotSealer: BallotSealer;
-  readonly callHook: HookCaller;
-  readonly castSeals: CastSeals;
-  readonly changes: Changes;
-  readonly checkpoints: Checkpoints;
+  readonly ballotSealer: BallotEncryptor;
+  readonly callHook: WebhookSender;
+  readonly castSeals: ParticipationLog;
+  readonly changes: ChangeFeed;
+  readonly checkpoints: CheckpointStore;
   readonly clock: Clock;
   readonly dataFormat: DataFormatStore;
-  readonly decisions: Decisions;
-  readonly digester: Digester;
-  readonly drawCertificates: PaperMaker<CertificatesPaper>;
-  readonly drawDecision: PaperMaker<DecisionPaper>;
-  readonly drawLetter: PaperMaker<LetterPaper>;
-  readonly drawCode: (address: string) => ScannedCode;
-  readonly drawMinutes: PaperMaker<MinutesPaper>;
-  readonly executions: Executions;
-  readonly files: DossierFiles;
-  readonly hooks: Hooks;
-  readonly inspector: Inspector;
-  readonly links: Links;
+  readonly decisions: DecisionStore;
+  readonly digester: Hasher;
+  readonly drawCertificates: PdfRenderer<CertificatesDocument>;
+  readonly drawDecision: PdfRenderer<DecisionDocument>;
+  readonly drawLetter: PdfRenderer<LetterDocument>;
+  readonly drawCode: (url: string) => QrCodeShape;
+  readonly drawMinutes: PdfRenderer<MinutesDocument>;
+  readonly executions: WorkflowClient;
+  readonly files: DossierFileStore;
+  readonly hooks: WebhookStore;
+  readonly inspector: FileInspector;
+  readonly links: LinkStore;
   readonly mailer: Mailer;
-  readonly mailRecords: MailRecords;
-  readonly makeDocument: DocumentMaker;
-  readonly makeWorkbook: WorkbookMaker;
-  /** Whether decisions carry the organisation's own seal, or a sample. */
-  readonly mode: PaperMode;
-  readonly movedHeads: MovedHeads;
-  readonly nominations: Nominations;
-  readonly opinionScans: OpinionScans;
-  readonly passkeys: Passkeys;
-  readonly peopleLists: PeopleLists;
-  /** Waits so many milliseconds, where an answer's time would tell something. */
+  readonly mailRecords: MailRecordStore;
+  readonly makeDocument: DocxRenderer;
+  readonly makeWorkbook: WorkbookRenderer;
+  /** Whether decisions carry the organisation's real seal or a sample. */
+  readonly mode: DocumentMode;
+  readonly movedHeads: PendingHeadStore;
+  readonly nominations: NominationStore;
+  readonly opinionScans: OpinionScanStore;
+  readonly passkeys: PasskeyStore;
+  readonly peopleLists: PeopleListStore;
+  /** Sleeps for the given time. Used where the response time would otherwise leak information. */
   readonly pause: (milliseconds: number) => Promise<void>;
-  /** Where people reach the pages. */
+  /** The public base URL of the site. */
   readonly publicUrl: string;
-  readonly provingKeys: ProvingKeys;
+  readonly provingKeys: AuditKeyFingerprintLoader;
   readonly random: Random;
-  readonly readPaper: PaperReader;
-  readonly readingSealer: ReadingSealer;
+  readonly readPaper: DecisionDataReader;
+  readonly readingSealer: TranscriptionEncryptor;
   readonly readSignature: SignatureReader;
-  readonly readTable: TableReader;
+  readonly readTable: SpreadsheetReader;
   readonly registry: Registry;
-  readonly registrySheets: RegistrySheets;
-  /** Absent with the sample seal, which claims nothing. */
+  readonly registrySheets: RegistrySheetStore;
+  /** Undefined with the sample seal, which needs no validation. */
   readonly sealCheck: SealCheck | undefined;
-  readonly reportSums: ReportSums;
-  readonly seatChanges: SeatChanges;
-  readonly seating: Seating;
-  readonly sessions: Sessions;
-  readonly stalls: Stalls;
-  readonly standings: Standings;
+  readonly reportSums: ReportSumStore;
+  readonly seatChanges: SeatChangeStore;
+  readonly seating: SeatingStore;
+  readonly sessions: SessionStore;
+  readonly stalls: StallStore;
+  readonly standings: WaitingCountStore;
   readonly sign: DecisionSigner;
-  readonly signingKey: SigningKey;
-  readonly stampBallot: BallotStamper;
-  readonly webSessions: WebSessions;
+  readonly signingKey: SigningKeyFingerprintLoader;
+  readonly stampBallot: BallotSigner;
+  readonly webSessions: WebSessionStore;
 };

@@ -1,32 +1,35 @@
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Stall, Waiting } from "../../schemas/stage.ts";
+import type { Stall, WaitingCount } from "../../schemas/stage.ts";
 import type { Page } from "./paging.ts";
 
-/** Open nominations that do not move, and why: found by the sweep, so that a page reads what it shows. */
-export type Stalls = {
-  /** So many of them, the worst first. */
-  readonly worst: (most: number, cursor?: string) => Promise<Page<Stall>>;
-  /** Those of some nominations. */
-  readonly of: (nominationIds: readonly Id[]) => Promise<Stall[]>;
-  readonly all: () => Promise<Stall[]>;
-  /** Keeps why nominations do not move, or, without a reason, that they do. */
-  readonly note: (
-    found: readonly { readonly nominationId: Id; readonly stall: Stall | undefined }[],
+/**
+ * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read
+ * only what they show.
+ */
+export type StallStore = {
+  /** Lists one page of stalls, most severe first. */
+  readonly listBySeverity: (limit: number, cursor?: string) => Promise<Page<Stall>>;
+  /** Loads the stalls of the given nominations. Nominations that are not stalled are omitted. */
+  readonly findMany: (nominationIds: readonly Id[]) => Promise<Stall[]>;
+  readonly listAll: () => Promise<Stall[]>;
+  /** Saves the stall of each nomination, or clears it where `stall` is undefined. */
+  readonly saveMany: (
+    updates: readonly { readonly nominationId: Id; readonly stall: Stall | undefined }[],
   ) => Promise<void>;
 };
 
-/** How many open nominations wait for whom and since when, counted by the sweep. */
-export type Standings = {
-  /** Those that were counted when all were last looked at. */
-  readonly waiting: () => Promise<{
+/** Stores the sweep's counts of open nominations, grouped by what they wait for and since when. */
+export type WaitingCountStore = {
+  /** Returns the counts of the last completed sweep, and when they were taken. */
+  readonly getLatest: () => Promise<{
     readonly at: Instant | undefined;
-    readonly waiting: Waiting[];
+    readonly waiting: WaitingCount[];
   }>;
-  /** Those that were counted since a look began that has not come to its end. */
-  readonly begun: () => Promise<Waiting[]>;
-  readonly keep: (
-    look: "whole" | "begun",
+  /** Returns the partial counts of the sweep in progress. */
+  readonly getPartial: () => Promise<WaitingCount[]>;
+  readonly save: (
+    sweep: "whole" | "begun",
     at: Instant,
-    waiting: readonly Waiting[],
+    waiting: readonly WaitingCount[],
   ) => Promise<void>;
 };

@@ -1,17 +1,20 @@
 import type { WordDocument } from "../../schemas/papers/word-document.ts";
 import type { TableRow, Workbook } from "../../schemas/papers/workbook.ts";
 
-/** Draws a paper: a pure function of its data, the same bytes again. */
-export type PaperMaker<Paper> = (paper: Paper) => Promise<Uint8Array>;
+/** Renders a document as a PDF. Deterministic: the same data gives the same bytes. */
+export type PdfRenderer<Content> = (content: Content) => Promise<Uint8Array>;
 
-/** Makes one file of tables, in which no text is ever a formula. */
-export type WorkbookMaker = (workbook: Workbook) => Promise<Uint8Array>;
+/** Renders an `.xlsx` workbook. Text is never written as a formula. */
+export type WorkbookRenderer = (workbook: Workbook) => Promise<Uint8Array>;
 
-/** Writes a paper as a `.docx` file that somebody goes on with. */
-export type DocumentMaker = (document: WordDocument) => Promise<Uint8Array>;
+/** Renders a document as an editable `.docx` file. */
+export type DocxRenderer = (document: WordDocument) => Promise<Uint8Array>;
 
-/** Reads the table of a spreadsheet that somebody sent; `old` is one from before 2007 or with a password. */
-export type TableReader = (
+/**
+ * Parses an uploaded spreadsheet into rows. The outcome `old` means a pre-2007 or
+ * password-protected file.
+ */
+export type SpreadsheetReader = (
   file: Uint8Array,
 ) => Promise<
   | { readonly outcome: "read"; readonly rows: readonly TableRow[] }

@@ -1,77 +1,89 @@
 import type { Slot } from "../../schemas/catalogue/slots.ts";
 import type { UploadTarget } from "../../schemas/upload-key.ts";
 import type { AcceptedFile } from "../../schemas/dossier.ts";
-import type { Inspection } from "../../schemas/inspection.ts";
+import type { FileInspection } from "../../schemas/inspection.ts";
 import type { OpinionScan } from "../../schemas/ballots/opinion.ts";
 import type { Id } from "../../schemas/primitives.ts";
 
-/** A form that the browser posts straight to the store. */
+/** A presigned form that the browser posts directly to S3. */
 export type UploadForm = {
   readonly url: string;
   readonly fields: Readonly<Record<string, string>>;
-  readonly largest: number;
+  readonly maxBytes: number;
 };
 
-/** A file as it came in. */
+/** An uploaded file before inspection, with the name and media type that the browser sent. */
 export type UploadedFile = {
   readonly bytes: Uint8Array;
   readonly name: string;
   readonly declaredType: string;
 };
 
-export type DossierFiles = {
+/** Stores uploaded files and creates presigned upload forms and download URLs. */
+export type DossierFileStore = {
   /**
-   * A form that adds files to one slot, or replaces the file with the id `replaces` (`"all"`: every
-   * file of the slot). The store enforces key, size and expiry.
+   * Creates a form that adds files to a slot, or replaces the file with the id `replaces` (`"all"`
+   * for every file of the slot). S3 enforces the key, size and expiry.
    */
-  readonly uploadForm: (
+  readonly createUploadForm: (
     nominationId: Id,
     slot: Slot,
     returnTo: string,
     replaces?: string,
   ) => Promise<UploadForm>;
-  /** What an upload's key says; undefined when it is none of ours. */
-  readonly placeOf: (key: string) => UploadTarget | undefined;
-  /** A form for the scan of an absent member's opinion; with `add`, for a further page of it. */
-  readonly opinionForm: (
+  /** Parses the S3 key of an upload. Returns undefined if it is not a dossier upload key. */
+  readonly parseUploadKey: (key: string) => UploadTarget | undefined;
+  /**
+   * Creates a form for the scan of an absent member's written opinion. With `add`, the upload is an
+   * additional page.
+   */
+  readonly createOpinionUploadForm: (
     sessionId: Id,
     personId: string,
     returnTo: string,
     mode?: "add",
   ) => Promise<UploadForm>;
-  readonly opinionPlaceOf: (
+  readonly parseOpinionKey: (
     key: string,
-  ) => { readonly sessionId: Id; readonly personId: string; readonly adds: boolean } | undefined;
-  /** The bytes of an upload, or of a paper that was kept. */
-  readonly receive: (
+  ) =>
+    | { readonly sessionId: Id; readonly personId: string; readonly isExtraPage: boolean }
+    | undefined;
+  /** Downloads an upload or a stored file. */
+  readonly download: (
     key: string,
     versionId: string,
   ) => Promise<UploadedFile | "too-large" | undefined>;
-  /** Keeps the very bytes that were checked, and answers with their pinned version. */
-  readonly keep: (
+  /** Stores the exact bytes that were inspected, and returns their S3 key and version. */
+  readonly save: (
     ownerId: Id,
     fileId: Id,
     bytes: Uint8Array,
     mediaType: string,
   ) => Promise<{ readonly key: string; readonly versionId: string }>;
-  /** SHA-256 of the bytes that lie there now. */
-  readonly digestOf: (file: Pick<AcceptedFile, "key" | "versionId">) => Promise<string>;
-  /** An address that shows exactly the checked bytes, for five minutes; `Altered` when others lie there. */
-  readonly viewUrl: (
+  /** Computes the SHA-256 hash of the stored object. */
+  readonly computeHash: (file: Pick<AcceptedFile, "key" | "versionId">) => Promise<string>;
+  /**
+   * Creates a download URL that is valid for five minutes. Throws `Altered` if the stored bytes no
+   * longer match the file's hash.
+   */
+  readonly createViewUrl: (
     file: Pick<AcceptedFile, "key" | "versionId" | "sha256" | "mediaType" | "type" | "name">,
   ) => Promise<string>;
 };
 
-/** Papers sent in as absent members' opinions, refused ones included. */
-export type OpinionScans = {
-  /** Those of one member, oldest first. */
-  readonly of: (sessionId: Id, personId: string) => Promise<OpinionScan[]>;
-  readonly keep: (scan: OpinionScan) => Promise<void>;
+/** Stores the records of scanned written opinions from absent members, including rejected scans. */
+export type OpinionScanStore = {
+  /** Lists one member's scans, oldest first. */
+  readonly listByMember: (sessionId: Id, personId: string) => Promise<OpinionScan[]>;
+  readonly save: (scan: OpinionScan) => Promise<void>;
 };
 
-/** Judges a file by its content, in bounded time and memory. Never throws for bad content. */
-export type Inspector = (file: {
+/**
+ * Validates an uploaded file by its content, in bounded time and memory. Never throws for bad
+ * content.
+ */
+export type FileInspector = (file: {
   readonly bytes: Uint8Array;
-  /** As the browser said; an empty or general one claims nothing. */
+  /** The media type sent by the browser. An empty or generic type is ignored. */
   readonly declaredType: string;
-}) => Promise<Inspection>;
+}) => Promise<FileInspection>;

@@ -1,50 +1,62 @@
 import type { Mail, MailRecord } from "../../schemas/mail.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 
-/** Sends once for each mail id. A mail is a record first, and waits there until it can leave. */
+/**
+ * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays
+ * queued until it can be sent.
+ */
 export type Mailer = {
-  /** Writes mails and sends them. Throws when they cannot be written, so that a step comes again. */
-  readonly send: (...mails: readonly Mail[]) => Promise<void>;
-  /** Sends a mail that has the words of others in it, which waited for it and then wait no more. */
-  readonly sendFor: (held: readonly MailRecord[], mail: Mail) => Promise<void>;
   /**
-   * Sends mails that were written together with what they tell, and answers whether all have gone.
-   * Never throws: what fails now is done by the sweep.
+   * Queues emails and sends them. Throws if they cannot be stored, so that the workflow step is
+   * retried.
    */
-  readonly sendWritten: (...mails: readonly Mail[]) => Promise<boolean>;
+  readonly send: (...mails: readonly Mail[]) => Promise<void>;
+  /** Sends a digest email, then marks the held emails that it includes as delivered with it. */
+  readonly sendDigest: (held: readonly MailRecord[], mail: Mail) => Promise<void>;
   /**
-   * Sends a mail now or never, with a secret in the place of its link. What is kept of it lacks its words,
-   * so nobody reads the secret there; one that the service does not take is lost, and the answer is no.
+   * Sends emails that were already queued in another transaction, and returns whether all
+   * succeeded. Never throws: the sweep retries failures.
+   */
+  readonly sendQueued: (...mails: readonly Mail[]) => Promise<boolean>;
+  /**
+   * Sends an email immediately, with the secret in place of its link placeholder. The body is never
+   * stored, so it cannot be retried. Returns false if the mail service does not accept it.
    */
   readonly sendSecret: (mail: Mail, secret: string) => Promise<boolean>;
-  /** Sends what still waits as it is wanted now, if it is, and answers how many wait no more. */
-  readonly sendWaiting: (asWanted: (mail: Mail) => Promise<Mail | undefined>) => Promise<number>;
-  /** Whether this mail was written: it has gone, or it will. */
+  /**
+   * Retries queued emails. `refresh` returns the current version of an email, or undefined to drop
+   * it. Returns how many left the queue.
+   */
+  readonly retryPending: (refresh: (mail: Mail) => Promise<Mail | undefined>) => Promise<number>;
+  /** Returns whether an email with this id has been sent or queued. */
   readonly has: (mailId: string) => Promise<boolean>;
 };
 
-/** Mails that reached nobody, by the nomination, session, decision or reader that they are about. */
-export type MailsInVain = ReadonlyMap<
+/**
+ * Undelivered emails, grouped by the id of the nomination, session, decision or recipient that they
+ * concern.
+ */
+export type UndeliveredMails = ReadonlyMap<
   string,
   readonly Pick<MailRecord, "at" | "name" | "personId" | "state">[]
 >;
 
-/** What is kept of mails: which, to whom, when, and whether one came back. */
-export type MailRecords = {
-  /** Those about a nomination, a session or a decision. */
-  readonly about: (subjectId: Id) => Promise<MailRecord[]>;
+/** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */
+export type MailRecordStore = {
+  /** Lists the emails about a nomination, session or decision. */
+  readonly listBySubject: (subjectId: Id) => Promise<MailRecord[]>;
   /**
-   * The newest mails that came back, have not left for an hour, or found nobody who may do what they ask for. One that
-   * came back stays among them until `makeGood` finds that a later one has arrived.
+   * Lists the newest emails that bounced, have been queued for over an hour, or had no eligible
+   * recipient. A bounce stays listed until `resolveBounces` finds a later successful delivery.
    */
-  readonly inVain: (now: Instant) => Promise<MailsInVain>;
-  readonly makeGood: () => Promise<void>;
-  /** Those of a person that wait for the mail of the day, the oldest of them, with their words. */
-  readonly held: (personId: string) => Promise<MailRecord[]>;
-  /** Everybody for whom such mails wait. */
-  readonly readers: () => Promise<string[]>;
-  /** Those of these ids that were written. */
-  readonly many: (mailIds: readonly string[]) => Promise<MailRecord[]>;
-  /** Notes that a mail came back; undefined when it is none of ours. */
-  readonly bounced: (mailId: string) => Promise<MailRecord | undefined>;
+  readonly listUndelivered: (now: Instant) => Promise<UndeliveredMails>;
+  readonly resolveBounces: () => Promise<void>;
+  /** Lists the oldest emails held for a person's daily digest, with their content. */
+  readonly listHeldForDigest: (personId: string) => Promise<MailRecord[]>;
+  /** Lists the ids of the people who have emails held for a daily digest. */
+  readonly listDigestRecipients: () => Promise<string[]>;
+  /** Loads the records with the given ids, omitting those that do not exist. */
+  readonly findMany: (mailIds: readonly string[]) => Promise<MailRecord[]>;
+  /** Marks an email as bounced. Returns undefined for an unknown id. */
+  readonly markBounced: (mailId: string) => Promise<MailRecord | undefined>;
 };

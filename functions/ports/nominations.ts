@@ -3,84 +3,111 @@ import type { Decision } from "../../schemas/decision.ts";
 import type { DossierFile, DossierVersion } from "../../schemas/dossier.ts";
 import type { NewEvent, NominationEvent } from "../../schemas/event.ts";
 import type { Mail } from "../../schemas/mail.ts";
-import type { Begun, ListedNomination, Nomination, Published } from "../../schemas/nomination.ts";
+import type {
+  NominationSummary,
+  ListedNomination,
+  Nomination,
+  PublishedNomination,
+} from "../../schemas/nomination.ts";
 import type { Objection } from "../../schemas/objection.ts";
 import type { ListedPerson, PeopleList } from "../../schemas/people-list.ts";
 import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import type { Page, PlaceInList } from "./paging.ts";
+import type { Page, BatchPosition } from "./paging.ts";
 
-/** Everything that changes together with a nomination, in one transaction. */
+/** A nomination update and everything that is written with it in one transaction. */
 export type NominationChange = {
-  /** As it was read; its version is the condition. Absent when it is new. */
+  /**
+   * The nomination as it was read; its version is the optimistic lock. Absent for a new nomination.
+   */
   readonly before?: Nomination;
-  /** As it shall be; version, event count and chain head are set by the store. */
+  /** The new state. The store sets the version, event count and chain head. */
   readonly after: Nomination;
   /**
-   * The decision on whose list it stands, where the list means something else afterwards. Its version is a
-   * condition and moves on, so that nobody signs or numbers the list as it was.
+   * The decision that lists this nomination, if the change affects its list. The decision's version
+   * is checked and incremented, so that the outdated list cannot be signed or numbered.
    */
   readonly listedIn?: Pick<Decision, "id" | "version"> | undefined;
   readonly events: readonly NewEvent[];
-  /** The stage record to write; its version is the condition (0: it must not exist yet). */
+  /** The stage record to write. Its version is the optimistic lock (0 for a new record). */
   readonly stage?: StageRecord;
   readonly files?: readonly DossierFile[];
   readonly dossier?: DossierVersion;
   readonly objections?: readonly Objection[];
-  /** What people are told of it; the mailer sends them afterwards. */
+  /** Notifications to queue in the transaction. The mailer sends them afterwards. */
   readonly mails?: readonly Mail[];
 };
 
-/** Which of the open nominations are wanted; without `dueBefore`, whenever they are due. */
-export type OpenOnes = {
-  /** Nominees whose name ends so are found at once, and come before all others that fit. */
-  readonly called?: string;
-  readonly fits?: (nomination: ListedNomination) => boolean;
-  /** Of the others the store hands over none, so that the few are found among very many. */
+/** Filters for listing open nominations. Without `dueBefore`, any due date matches. */
+export type OpenNominationFilter = {
+  /**
+   * A nominee name suffix. Matches are looked up in the name index and come before all other
+   * results.
+   */
+  readonly nomineeName?: string;
+  readonly matches?: (nomination: ListedNomination) => boolean;
+  /** Returns only frozen nominations. DynamoDB applies this filter, since very few match. */
   readonly frozen?: boolean;
   readonly dueBefore?: Instant | undefined;
-  /** So many at once, where it is not for a page. */
-  readonly most?: number | undefined;
+  /** The maximum number of results; defaults to the page size. */
+  readonly limit?: number | undefined;
 };
 
-export type Nominations = {
+/** Stores nominations with their events, stages, files, dossier versions and objections. */
+export type NominationStore = {
   readonly find: (id: Id) => Promise<Nomination | undefined>;
   readonly findMany: (ids: readonly Id[]) => Promise<Nomination[]>;
-  /** Writes all of a change or nothing; throws `StaleWrite` when somebody wrote first. */
+  /**
+   * Writes the change atomically. Throws `StaleWrite` if the nomination changed since it was read.
+   */
   readonly save: (change: NominationChange) => Promise<Nomination>;
-  readonly stage: (id: Id, visit: number) => Promise<StageRecord | undefined>;
-  /** The stages in which these nominations stand, in no order; one that has not begun has none. */
-  readonly stagesOf: (
+  readonly findStage: (id: Id, stageSeq: number) => Promise<StageRecord | undefined>;
+  /**
+   * Loads the current stage record of each nomination, in no particular order. Stages that have not
+   * been opened are omitted.
+   */
+  readonly findCurrentStages: (
     nominations: readonly Pick<Nomination, "id" | "visit">[],
   ) => Promise<StageRecord[]>;
-  readonly events: (id: Id) => Promise<NominationEvent[]>;
-  /** Every file ever received, refused and removed ones included, oldest first. */
-  readonly files: (id: Id) => Promise<DossierFile[]>;
-  readonly dossier: (id: Id, version: number) => Promise<DossierVersion | undefined>;
-  /** Oldest first. */
-  readonly objections: (id: Id) => Promise<Objection[]>;
-  /** Those that nobody has answered, the oldest of them. */
-  readonly openObjections: () => Promise<Objection[]>;
-  /** What is published at a moment, and what ends first of it first. */
-  readonly published: (at: Instant, cursor?: string) => Promise<Page<Published>>;
-  /** Nominations of an organisation, newest first. */
-  readonly ofOwner: (
+  readonly listEvents: (id: Id) => Promise<NominationEvent[]>;
+  /** Lists every file ever received, including rejected and removed ones, oldest first. */
+  readonly listFiles: (id: Id) => Promise<DossierFile[]>;
+  readonly findDossier: (id: Id, version: number) => Promise<DossierVersion | undefined>;
+  /** Lists a nomination's objections, oldest first. */
+  readonly listObjections: (id: Id) => Promise<Objection[]>;
+  /** Lists the oldest unanswered objections, up to one page. */
+  readonly listOpenObjections: () => Promise<Objection[]>;
+  /**
+   * Lists the nominations that are published at the given time, those whose publication ends
+   * soonest first.
+   */
+  readonly listPublished: (at: Instant, cursor?: string) => Promise<Page<PublishedNomination>>;
+  /** Lists one page of an organisation's nominations, newest first. */
+  readonly listByOwner: (
     ownerId: string,
-    /** Where to go on: behind a page, or with what was begun before a moment. */
+    /** A page cursor, or a timestamp to list only nominations created before it. */
     cursor?: string | { readonly before: Instant },
   ) => Promise<Page<Nomination>>;
-  /** All that an organisation has begun from a day on. */
-  readonly begunBy: (ownerId: string, from: LocalDate) => Promise<Begun[]>;
-  /** Open nominations that wait for a seat, by due date: those to answer, or those to vote on. */
-  readonly heldBy: (seat: Seat, cursor?: string, votes?: boolean) => Promise<Page<Nomination>>;
-  /** Drafts that somebody writes for cooperatives, oldest first. */
-  readonly writtenBy: (personId: string) => Promise<Nomination[]>;
+  /** Lists summaries of the nominations that an organisation created on or after `from`. */
+  readonly listCreatedSince: (ownerId: string, from: LocalDate) => Promise<NominationSummary[]>;
   /**
-   * Nominations of a season that stand in a stage, longest waiting first. Those before a cluster's vote are
-   * asked for by cluster, and without one those of which it is not known yet.
+   * Lists the open nominations waiting for a seat, by due date: those to review or, with `votes`,
+   * those to vote on.
    */
-  readonly inStage: (
+  readonly listByHolder: (
+    seat: Seat,
+    cursor?: string,
+    votes?: boolean,
+  ) => Promise<Page<Nomination>>;
+  /** Lists the drafts that a person is writing on behalf of cooperatives, oldest first. */
+  readonly listDraftsByWriter: (personId: string) => Promise<Nomination[]>;
+  /**
+   * Lists a season's nominations in a stage, longest waiting first. The cluster vote stage is
+   * queried by `clusterId`; without it, only nominations whose cluster is not yet known are
+   * returned.
+   */
+  readonly listByStage: (
     seasonId: string,
     stage: StageName,
     part?: {
@@ -89,29 +116,41 @@ export type Nominations = {
       readonly cursor?: string | undefined;
     },
   ) => Promise<Page<ListedNomination>>;
-  /** Open nominations by due date: a page of all, or of those wanted, as far as one look through the list finds them. */
-  readonly open: (cursor?: string, wanted?: OpenOnes) => Promise<Page<ListedNomination>>;
   /**
-   * Hands over every open nomination, a part after the other, from where the last time ended. It ends at the end
-   * of the list, or when `look` answers that it was enough for now.
+   * Lists one page of open nominations by due date. A filtered call scans a bounded number of rows,
+   * so a short page may still have a cursor.
+   */
+  readonly listOpen: (
+    cursor?: string,
+    filter?: OpenNominationFilter,
+  ) => Promise<Page<ListedNomination>>;
+  /**
+   * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep
+   * stopped. Stops at the end of the list, or when `processBatch` returns true.
    */
   readonly sweep: (
-    look: (part: readonly Nomination[], place: PlaceInList) => Promise<boolean>,
+    processBatch: (part: readonly Nomination[], position: BatchPosition) => Promise<boolean>,
   ) => Promise<void>;
 };
 
-/** People who come as one spreadsheet to be nominated together. */
-export type PeopleLists = {
-  /** Keeps a new list with its people, of whom nobody is nominated yet. */
-  readonly keep: (
+/** Stores lists of people that were uploaded as one spreadsheet to be nominated together. */
+export type PeopleListStore = {
+  /** Stores a new list and its people. No nominations are created yet. */
+  readonly create: (
     list: Omit<PeopleList, "version">,
     people: readonly ListedPerson[],
   ) => Promise<void>;
   readonly find: (id: Id) => Promise<PeopleList | undefined>;
-  /** In the order of their rows. */
-  readonly people: (id: Id) => Promise<ListedPerson[]>;
-  /** Papers that stand for all of them, refused and removed ones included, oldest first. */
-  readonly files: (id: Id) => Promise<DossierFile[]>;
-  /** Writes, with papers that changed, when the stored version is still the given one; throws `StaleWrite`. */
+  /** Lists the people in spreadsheet row order. */
+  readonly listPeople: (id: Id) => Promise<ListedPerson[]>;
+  /**
+   * Lists the files shared by everyone on the list, including rejected and removed ones, oldest
+   * first.
+   */
+  readonly listFiles: (id: Id) => Promise<DossierFile[]>;
+  /**
+   * Saves the list and any changed files with an optimistic lock. Throws `StaleWrite` on a
+   * conflict.
+   */
   readonly save: (list: PeopleList, files?: readonly DossierFile[]) => Promise<PeopleList>;
 };

@@ -1,5 +1,5 @@
-/** A part of a list, and where the next part begins. */
-export type Page<Thing> = { readonly items: Thing[]; readonly next?: string };
+/** One page of results. `next` is the cursor of the following page, if there is one. */
+export type Page<Item> = { readonly items: Item[]; readonly next?: string };
 
-/** Whether a part of a list is its first, and its last. */
-export type PlaceInList = { readonly isFirst: boolean; readonly isLast: boolean };
+/** Whether a batch is the first or the last of its list. */
+export type BatchPosition = { readonly isFirst: boolean; readonly isLast: boolean };

@@ -1,31 +1,37 @@
-import type { CampaignYear, Pledge, PledgeSum, YearOfCampaign } from "../../schemas/pledge.ts";
+import type { CampaignYear, Pledge, PledgeSum, CampaignYearKey } from "../../schemas/pledge.ts";
 import type { Campaign } from "../../schemas/registry.ts";
 import type { NewSeatEvent } from "../../schemas/seat-change.ts";
 import type { Page } from "./paging.ts";
 
-/** Units that register for a year of a campaign, and pledge what they mean to reach. */
-export type Pledges = {
-  /** Every year of a campaign for which units could ever register, the latest first. */
-  readonly campaignYears: () => Promise<CampaignYear[]>;
+/** Stores campaign years and the pledges with which units register for them. */
+export type PledgeStore = {
+  /** Lists every campaign year that was ever open for registration, latest deadline first. */
+  readonly listCampaignYears: () => Promise<CampaignYear[]>;
   /**
-   * Lets units register, or longer than before, with the event that tells of it. Throws `IllegalMove` when they
-   * can already, or would pledge something else.
+   * Opens a campaign year for registration, or extends its deadline, and logs the event. Throws
+   * `IllegalMove` if the deadline is not later than the stored one or the pledge text differs.
    */
-  readonly launch: (
+  readonly launchCampaignYear: (
     year: CampaignYear,
-    /** Where it is new. */
+    /** The campaign to create, if it does not exist yet. */
     campaign: Campaign | undefined,
-    word: Pick<NewSeatEvent, "actor" | "facts">,
+    context: Pick<NewSeatEvent, "actor" | "facts">,
   ) => Promise<void>;
-  /** What these units registered, as far as they did. */
-  readonly pledges: (of: YearOfCampaign, organisationIds: readonly string[]) => Promise<Pledge[]>;
-  /** Writes when the stored version is still the given one (0: new); throws `StaleWrite`. */
-  readonly keepPledge: (pledge: Pledge, before: Pledge | undefined) => Promise<void>;
-  /** The units of an alliance that registered, by name. */
-  readonly pledgesIn: (
-    of: YearOfCampaign,
+  /** Loads the pledges of the given units. Units that have not registered are omitted. */
+  readonly findPledges: (
+    campaignYear: CampaignYearKey,
+    organisationIds: readonly string[],
+  ) => Promise<Pledge[]>;
+  /**
+   * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws
+   * `StaleWrite` on a conflict.
+   */
+  readonly savePledge: (pledge: Pledge, before: Pledge | undefined) => Promise<void>;
+  /** Lists one page of the pledges in an alliance, ordered by unit name. */
+  readonly listPledgesByAlliance: (
+    campaignYear: CampaignYearKey,
     allianceId: string,
     cursor?: string,
   ) => Promise<Page<Pledge>>;
-  readonly pledgeSums: (of: YearOfCampaign) => Promise<PledgeSum[]>;
+  readonly listPledgeSums: (campaignYear: CampaignYearKey) => Promise<PledgeSum[]>;
 };

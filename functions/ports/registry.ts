@@ -13,158 +13,198 @@ import type {
   Seat,
   UnitName,
 } from "../../schemas/registry.ts";
-import type { Scale } from "../../schemas/scale.ts";
+import type { ScoringScale } from "../../schemas/scale.ts";
 import type { NewSeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import type { Page } from "./paging.ts";
-import type { Pledges } from "./pledges.ts";
-import type { Precondition, SeatWord } from "./seat-log.ts";
+import type { PledgeStore } from "./pledges.ts";
+import type { Precondition, SeatChangeContext } from "./seat-log.ts";
 
-/** Somebody who holds a seat today. */
+/** A person together with the seat that they hold. */
 export type SeatHolder = { readonly person: Person; readonly role: PersonRole };
 
-/** A few rows of the registry. */
-export type KeptRows = Partial<Omit<RegistryFile, "pastAwards">>;
+/** The registry rows to write in one change, grouped by kind. */
+export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;
 
-/** By whom and why they changed, with what is written together with them. */
-export type KeptWord = Omit<NewSeatEvent, "at"> & {
+/**
+ * The audit event of a registry edit (actor and reason), with anything else to write in the same
+ * transaction.
+ */
+export type RegistryEditContext = Omit<NewSeatEvent, "at"> & {
   readonly precondition?: Precondition | undefined;
   readonly mails?: readonly Mail[];
   readonly proposal?: SeatProposal | undefined;
-  /** The cooperative whose request is answered with it; throws `StaleWrite` when somebody was faster. */
-  readonly answered?: Organisation;
+  /**
+   * The cooperative whose join request this edit answers. The write throws `StaleWrite` if the
+   * request changed concurrently.
+   */
+  readonly answeredRequest?: Organisation;
 };
 
-/** Who is who: organisations, people, seats, clusters, seasons. All reads are of a given day. */
-export type Registry = Pledges & {
-  readonly organisation: (id: string) => Promise<Organisation | undefined>;
-  readonly organisations: (ids: readonly string[]) => Promise<Organisation[]>;
-  /** The provincial alliance of a province on a day. */
-  readonly allianceOf: (province: string, day: LocalDate) => Promise<Organisation | undefined>;
-  /** Every provincial alliance, those that merged into others included. */
-  readonly alliances: () => Promise<Organisation[]>;
-  /** The units that an officer of this organisation may nominate: itself and its units. */
-  readonly organisationsOf: (province: string, day: LocalDate) => Promise<Organisation[]>;
-  /** A part of them in the order of their names, those of one kind after the other. */
-  readonly organisationsFrom: (
+/**
+ * Stores master data: organisations, people, seats, clusters and seasons. Methods that take a `day`
+ * return what is in force on that day.
+ */
+export type Registry = PledgeStore & {
+  readonly findOrganisation: (id: string) => Promise<Organisation | undefined>;
+  readonly findOrganisations: (ids: readonly string[]) => Promise<Organisation[]>;
+  /** Finds the provincial alliance of a province on the given day. */
+  readonly findAllianceByProvince: (
+    province: string,
+    day: LocalDate,
+  ) => Promise<Organisation | undefined>;
+  /** Lists all provincial alliances, including those that were merged into others. */
+  readonly listAlliances: () => Promise<Organisation[]>;
+  /** Lists all active organisations of a province: its alliance and its units. */
+  readonly listOrganisations: (province: string, day: LocalDate) => Promise<Organisation[]>;
+  /** Lists one page of a province's active organisations, ordered by kind and then by name. */
+  readonly listOrganisationsPage: (
     province: string,
     day: LocalDate,
     cursor?: string,
   ) => Promise<Page<Organisation>>;
-  readonly person: (id: string) => Promise<Person | undefined>;
-  readonly people: (ids: readonly string[]) => Promise<Person[]>;
-  readonly personByEmail: (email: string) => Promise<Person | undefined>;
-  /** The seats that a person holds on a day. */
-  readonly seatsOf: (personId: string, day: LocalDate) => Promise<PersonRole[]>;
-  /** The seats that a person holds on a day or will hold later. */
-  readonly seatsFrom: (personId: string, day: LocalDate) => Promise<PersonRole[]>;
-  /** How many units a province has, its alliance included. */
-  readonly unitsIn: (province: string, day: LocalDate) => Promise<number>;
-  /** Units of a province with a text in their names, marks aside: how many there are, and of very many some. */
-  readonly unitsNamed: (
+  readonly findPerson: (id: string) => Promise<Person | undefined>;
+  readonly findPeople: (ids: readonly string[]) => Promise<Person[]>;
+  readonly findPersonByEmail: (email: string) => Promise<Person | undefined>;
+  /** Lists the seats that a person holds on the given day. */
+  readonly listSeatsByPerson: (personId: string, day: LocalDate) => Promise<PersonRole[]>;
+  /** Lists the seats that a person holds on the given day or will hold later. */
+  readonly listCurrentAndFutureSeats: (personId: string, day: LocalDate) => Promise<PersonRole[]>;
+  /** Counts the units of a province, including its alliance. */
+  readonly countUnits: (province: string, day: LocalDate) => Promise<number>;
+  /**
+   * Searches a province for units whose name contains the text, ignoring diacritics. Returns the
+   * total count; `names` is truncated when there are many matches.
+   */
+  readonly searchUnits: (
     province: string,
     day: LocalDate,
     name: string,
-  ) => Promise<{ readonly names: readonly UnitName[]; readonly all: number }>;
-  /** The unit on record on a day that another one means by its name or registration number. */
-  readonly twinOf: (
+  ) => Promise<{ readonly names: readonly UnitName[]; readonly total: number }>;
+  /** Finds an active unit that the given unit duplicates, by name or registration number. */
+  readonly findDuplicateUnit: (
     unit: Pick<Organisation, "name" | "province" | "registrationNumber"> &
       Partial<Pick<Organisation, "id">>,
     day: LocalDate,
   ) => Promise<UnitName | undefined>;
-  /** The people who hold a seat on a day. */
-  readonly holdersOf: (seat: Seat, day: LocalDate) => Promise<SeatHolder[]>;
-  /** Everybody who holds a seat of an organisation on a day. */
-  readonly holdersAt: (organisationId: string, day: LocalDate) => Promise<SeatHolder[]>;
-  /** Every seat of an organisation, past ones included. */
-  readonly seatsAt: (organisationId: string) => Promise<PersonRole[]>;
+  /** Lists the people who hold a seat on the given day. */
+  readonly listSeatHolders: (seat: Seat, day: LocalDate) => Promise<SeatHolder[]>;
+  /** Lists the holders of all seats of an organisation on the given day. */
+  readonly listHoldersByOrganisation: (
+    organisationId: string,
+    day: LocalDate,
+  ) => Promise<SeatHolder[]>;
+  /** Lists all seats of an organisation, including past ones. */
+  readonly listSeatsByOrganisation: (organisationId: string) => Promise<PersonRole[]>;
   /**
-   * Officers of this name, and those of units of this name. It may begin anywhere, and ends as the name does.
-   * Where there are `more`, a longer part of the name finds them, or an address.
+   * Searches for officers by the end of their name, the end of their unit's name, or their email
+   * address. `hasMore` means that the result is truncated and needs a narrower search.
    */
-  readonly officersNamed: (
+  readonly searchOfficers: (
     name: string,
     day: LocalDate,
-  ) => Promise<{ readonly found: readonly SeatHolder[]; readonly more: boolean }>;
-  /** Whether anybody has held a role anywhere. */
-  readonly everHeld: (role: RoleName) => Promise<boolean>;
-  /** Everybody who holds a role anywhere on a day. Of officers there are tens of thousands. */
-  readonly holdersOfRole: (role: RoleName, day: LocalDate) => Promise<SeatHolder[]>;
-  /** Every role that somebody holds on a day, but for those of officers. */
-  readonly offices: (day: LocalDate) => Promise<PersonRole[]>;
-  /** Everybody who holds any role on a day, but for officers. */
-  readonly holdersOfOffice: (day: LocalDate) => Promise<SeatHolder[]>;
-  readonly cluster: (id: string, year: number) => Promise<Cluster | undefined>;
-  readonly clusters: (year: number) => Promise<Cluster[]>;
-  /** By what a cluster gives points in a year. */
-  readonly scale: (clusterId: string, year: number) => Promise<Scale | undefined>;
-  readonly scales: (year: number) => Promise<Scale[]>;
-  /** Writes a scale with the event that tells of it. Throws `IllegalMove` when points were given by the one before. */
-  readonly keepScale: (
-    scale: Pick<Scale, "clusterId" | "year" | "criteria">,
-    word: SeatWord,
-  ) => Promise<void>;
-  /** Notes that points are given by a scale; throws `StaleWrite` when it is another one by now. */
-  readonly useScale: (scale: Scale) => Promise<void>;
-  readonly season: (id: string) => Promise<Season | undefined>;
-  readonly seasons: () => Promise<Season[]>;
-  readonly campaign: (id: string) => Promise<Campaign | undefined>;
-  /** The campaigns under which seasons, or years of them, stand. */
-  readonly campaignsOf: (seasons: readonly Pick<Season, "campaignId">[]) => Promise<Campaign[]>;
-  readonly pastAwards: (organisationId: string) => Promise<PastAward[]>;
-  /** Writes awards that were decided here, each counted once however often it comes. */
-  readonly rememberAwards: (awards: readonly PastAward[]) => Promise<void>;
+  ) => Promise<{ readonly holders: readonly SeatHolder[]; readonly hasMore: boolean }>;
+  /** Returns whether the role has ever been held in any organisation. */
+  readonly wasRoleEverHeld: (role: RoleName) => Promise<boolean>;
   /**
-   * Ends a seat's holding on the day before and begins it for the next person, in one write that the log
-   * of seats tells of. Throws `IllegalMove` when the seat was passed on before.
+   * Lists the holders of a role across all organisations. For `officer` this returns tens of
+   * thousands.
    */
-  readonly handOver: (
+  readonly listHoldersByRole: (role: RoleName, day: LocalDate) => Promise<SeatHolder[]>;
+  /** Lists all seats held on the given day, except officers' seats. */
+  readonly listNonOfficerSeats: (day: LocalDate) => Promise<PersonRole[]>;
+  /** Lists the holders of all seats on the given day, except officers. */
+  readonly listNonOfficerHolders: (day: LocalDate) => Promise<SeatHolder[]>;
+  readonly findCluster: (id: string, year: number) => Promise<Cluster | undefined>;
+  readonly listClusters: (year: number) => Promise<Cluster[]>;
+  /** Finds a cluster's scoring scale for a year. */
+  readonly findScale: (clusterId: string, year: number) => Promise<ScoringScale | undefined>;
+  readonly listScales: (year: number) => Promise<ScoringScale[]>;
+  /**
+   * Saves a scoring scale and logs the event. Throws `IllegalMove` if the existing scale has
+   * already been used for scoring.
+   */
+  readonly saveScale: (
+    scale: Pick<ScoringScale, "clusterId" | "year" | "criteria">,
+    context: SeatChangeContext,
+  ) => Promise<void>;
+  /**
+   * Marks a scale as used for scoring, which locks it. Throws `StaleWrite` if it has been replaced
+   * since it was read.
+   */
+  readonly markScaleUsed: (scale: ScoringScale) => Promise<void>;
+  readonly findSeason: (id: string) => Promise<Season | undefined>;
+  readonly listSeasons: () => Promise<Season[]>;
+  readonly findCampaign: (id: string) => Promise<Campaign | undefined>;
+  /** Loads the campaigns that the given seasons or campaign years belong to. */
+  readonly findCampaignsForSeasons: (
+    seasons: readonly Pick<Season, "campaignId">[],
+  ) => Promise<Campaign[]>;
+  readonly listPastAwards: (organisationId: string) => Promise<PastAward[]>;
+  /** Records awards that were decided in this system. Idempotent: each award is counted once. */
+  readonly recordAwards: (awards: readonly PastAward[]) => Promise<void>;
+  /**
+   * Ends a holder's term and starts the successor's on the next day, in one transaction with the
+   * seat log event. Throws `IllegalMove` if the seat was already handed over.
+   */
+  readonly handOverSeat: (
     from: PersonRole,
     to: PersonRole,
     person: Person,
-    word?: SeatWord,
+    context?: SeatChangeContext,
   ) => Promise<void>;
   /**
-   * Ends a seat's holding, `until` its last day, with nobody to follow, in one write that the log of seats
-   * tells of. Throws `IllegalMove` when it has ended or passed on before.
+   * Ends a holder's term without a successor, in one transaction with the seat log event. `until`
+   * is the last day. Throws `IllegalMove` if the term already ended or was handed over.
    */
-  readonly endSeat: (held: PersonRole, word: SeatWord) => Promise<void>;
-  /** Cooperatives that asked to be on record and wait, for an answer or for what follows from it; oldest first. */
-  readonly joining: () => Promise<Organisation[]>;
-  /** A part of those that wait for an answer, oldest first; in some provinces, or everywhere. */
-  readonly asking: (
+  readonly endSeat: (seat: PersonRole, context: SeatChangeContext) => Promise<void>;
+  /** Lists cooperatives whose join request awaits an answer or its follow-up, oldest first. */
+  readonly listOpenJoinRequests: () => Promise<Organisation[]>;
+  /** Lists one page of unanswered join requests, oldest first. `undefined` means all provinces. */
+  readonly listUnansweredJoinRequests: (
     provinces: readonly string[] | undefined,
     from?: string,
   ) => Promise<Page<Organisation>>;
   /**
-   * Writes the next version of a cooperative's request, which gives it no place on record. Throws `StaleWrite`
-   * when somebody was faster.
+   * Saves the next version of a cooperative's join request, without listing the cooperative in the
+   * registry. Throws `StaleWrite` on a conflict.
    */
-  readonly join: (
+  readonly saveJoinRequest: (
     unit: Organisation,
-    more?: Pick<KeptRows, "people" | "roles"> & { readonly mails?: readonly Mail[] },
+    related?: Pick<RegistryRows, "people" | "roles"> & { readonly mails?: readonly Mail[] },
   ) => Promise<void>;
-  /** Writes what somebody changed on the pages, together with the event that tells of it. */
-  readonly keep: (rows: KeptRows, word: KeptWord) => Promise<void>;
+  /** Saves an edit made through the web UI, in one transaction with its log event. */
+  readonly saveEdit: (rows: RegistryRows, context: RegistryEditContext) => Promise<void>;
   /**
-   * Records that an alliance takes the place of its predecessors from its first day on, with the event that
-   * tells of it. Throws `IllegalMove` when one of them has ended or merged before.
+   * Replaces the predecessors with the merged alliance from its first day on, and logs the event.
+   * Throws `IllegalMove` if a predecessor has already ended or merged.
    */
-  readonly merge: (heir: Organisation, word: SeatWord) => Promise<void>;
+  readonly mergeAlliances: (
+    mergedAlliance: Organisation,
+    context: SeatChangeContext,
+  ) => Promise<void>;
   /**
-   * Takes a merger back whose day has not come: the alliances go on as if there had been none. Throws
-   * `IllegalMove` when there is none to come.
+   * Cancels a merger that has not taken effect yet, which restores the predecessors. Throws
+   * `IllegalMove` if no merger is pending.
    */
-  readonly unmerge: (heirId: string, word: SeatWord) => Promise<void>;
-  /** Regulations that were entered by hand and agreed to, without those that were withdrawn. */
-  readonly regulations: () => Promise<VoteRegulation[]>;
+  readonly cancelMerger: (mergedAllianceId: string, context: SeatChangeContext) => Promise<void>;
   /**
-   * Writes that a regulation counts from its day on, or that it is withdrawn, with the event that tells of it.
-   * Throws `IllegalMove` when it contradicts another one, or is in force already.
+   * Lists the voting regulations that were entered manually and approved, except withdrawn ones.
    */
-  readonly regulate: (regulation: VoteRegulation, word: SeatWord) => Promise<void>;
-  /** Notes of organisations, many at a time, what follows from a merger: their province, and `followed`. */
-  readonly follow: (organisations: readonly Organisation[]) => Promise<void>;
-  /** Loads a data file; the log of seats names the deciding ones that it fills. */
-  readonly load: (file: RegistryFile) => Promise<void>;
+  readonly listRegulations: () => Promise<VoteRegulation[]>;
+  /**
+   * Adds or withdraws a voting regulation and logs the event. Throws `IllegalMove` if it conflicts
+   * with another regulation, or is withdrawn after taking effect.
+   */
+  readonly saveRegulation: (
+    regulation: VoteRegulation,
+    context: SeatChangeContext,
+  ) => Promise<void>;
+  /**
+   * Saves the effects of a merger on many organisations, in batches: their `province` and
+   * `followed` fields.
+   */
+  readonly saveMergerEffects: (organisations: readonly Organisation[]) => Promise<void>;
+  /** Imports a registry data file and records the deciding seats that it fills in the seat log. */
+  readonly importFile: (file: RegistryFile) => Promise<void>;
 };

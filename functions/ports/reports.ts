@@ -1,18 +1,24 @@
 import type {
   AwardSum,
-  ComparedSession,
+  SessionRankComparisons,
   GrantSum,
   NominationSum,
   StageSum,
 } from "../../schemas/report-sums.ts";
 
-/** What reports count, added up when it was written: few rows, however much they are the sum of. */
-export type ReportSums = {
-  readonly nominations: () => Promise<NominationSum[]>;
-  readonly awards: () => Promise<AwardSum[]>;
-  /** So many of the sessions that closed by the end of a year and have something to compare, the latest first. */
-  readonly compared: (year: number, most: number) => Promise<ComparedSession[]>;
-  /** Those of half a year, `2021-H1`, or of a whole one, `2021`. */
-  readonly granted: (period: string) => Promise<GrantSum[]>;
-  readonly dealtWith: (period: string) => Promise<StageSum[]>;
+/**
+ * Reads the pre-aggregated totals for reports. Totals are updated on each write, so a report reads
+ * only a few rows.
+ */
+export type ReportSumStore = {
+  readonly listNominationSums: () => Promise<NominationSum[]>;
+  readonly listAwardSums: () => Promise<AwardSum[]>;
+  /**
+   * Lists the vote and score comparisons of sessions that closed by the end of `year`, latest
+   * first, up to a limit.
+   */
+  readonly listComparedSessions: (year: number, limit: number) => Promise<SessionRankComparisons[]>;
+  /** Lists the totals of granted awards for a half year (`2021-H1`) or a year (`2021`). */
+  readonly listGrantSums: (period: string) => Promise<GrantSum[]>;
+  readonly listStageSums: (period: string) => Promise<StageSum[]>;
 };

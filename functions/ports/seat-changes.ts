@@ -1,53 +1,67 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Id, LocalDate } from "../../schemas/primitives.ts";
-import type { RegistrySheet, SheetChange, Unit } from "../../schemas/registry-sheet.ts";
+import type {
+  RegistryImport,
+  RegistryImportChange,
+  UnitWithOfficers,
+} from "../../schemas/registry-sheet.ts";
 import type { Person } from "../../schemas/registry.ts";
 import type {
   NewSeatEvent,
   SeatEvent,
-  SeatLogEnd,
+  SeatLogHead,
   SeatProposal,
 } from "../../schemas/seat-change.ts";
 import type { Precondition } from "./seat-log.ts";
 
-/** Lists of cooperatives that come and go as spreadsheets. One is written whole, or not at all. */
-export type RegistrySheets = {
-  /** Every active organisation of these provinces. */
-  readonly units: (provinces: readonly string[], day: LocalDate) => Promise<Unit[]>;
-  /** Those who have one of these addresses. */
-  readonly people: (emails: readonly string[]) => Promise<Person[]>;
-  /** Keeps a list that was checked, which changes nothing yet. */
-  readonly keep: (
-    sheet: Omit<RegistrySheet, "state">,
-    changes: readonly SheetChange[],
+/**
+ * Supports importing and exporting lists of cooperatives as spreadsheets. An import is applied
+ * completely or not at all.
+ */
+export type RegistrySheetStore = {
+  /** Lists the active organisations of the given provinces, with their officers. */
+  readonly listUnits: (provinces: readonly string[], day: LocalDate) => Promise<UnitWithOfficers[]>;
+  /** Finds the people who have one of the given email addresses. */
+  readonly findPeopleByEmail: (emails: readonly string[]) => Promise<Person[]>;
+  /** Stores a validated import for review. The registry does not change yet. */
+  readonly save: (
+    sheet: Omit<RegistryImport, "state">,
+    changes: readonly RegistryImportChange[],
   ) => Promise<void>;
-  readonly find: (id: Id) => Promise<RegistrySheet | undefined>;
+  readonly find: (id: Id) => Promise<RegistryImport | undefined>;
   /**
-   * Makes all of a list count, by one event. Throws `IllegalMove` when its provinces have changed since it was
-   * checked, and `StaleWrite` when it counts already.
+   * Commits an import with a single log event; its rows are written afterwards. Throws
+   * `IllegalMove` if its provinces changed since validation, and `StaleWrite` if it is already
+   * committed.
    */
-  readonly count: (sheet: RegistrySheet, word: Omit<NewSeatEvent, "at">) => Promise<void>;
+  readonly commit: (sheet: RegistryImport, event: Omit<NewSeatEvent, "at">) => Promise<void>;
   /**
-   * Writes the last list that counts on, for so many seconds, and answers which share of it is written. Any
-   * earlier one is.
+   * Continues writing the rows of the latest committed import for up to `seconds`, and returns the
+   * fraction written (0 to 1). Earlier imports are always complete.
    */
-  readonly writeOn: (seconds: number, only?: Id) => Promise<number>;
+  readonly resumeImport: (seconds: number, sheetId?: Id) => Promise<number>;
 };
 
-/** Who gets a deciding seat waits for a second person; what becomes of any seat stands in a log. */
-export type SeatChanges = {
+/**
+ * Stores the seat log and proposals to change a deciding seat, which need a second person's
+ * approval.
+ */
+export type SeatChangeStore = {
   readonly find: (id: Id) => Promise<SeatProposal | undefined>;
-  /** Those that nobody has answered, also when their time is over. */
-  readonly waiting: () => Promise<SeatProposal[]>;
-  /** Writes a proposal and the event that tells of it; throws `StaleWrite` when somebody was faster. */
+  /** Lists unanswered proposals, including expired ones. */
+  readonly listPending: () => Promise<SeatProposal[]>;
+  /** Saves a proposal together with its log event. Throws `StaleWrite` on a conflict. */
   readonly save: (
     proposal: SeatProposal,
     event: NewSeatEvent,
     mails?: readonly Mail[],
     precondition?: Precondition,
   ) => Promise<void>;
-  /** What happened to seats, each event chained to the one before, oldest first: all of it, or the end. */
-  readonly log: (latest?: number) => Promise<SeatEvent[]>;
-  /** The end of that chain. */
-  readonly end: () => Promise<SeatLogEnd>;
+  /**
+   * Lists the events of the hash-chained seat log, oldest first: all of them, or only the last
+   * `latest`.
+   */
+  readonly listEvents: (latest?: number) => Promise<SeatEvent[]>;
+  /** Returns the seat log's current version and head hash. */
+  readonly getLogHead: () => Promise<SeatLogHead>;
 };

@@ -1,13 +1,19 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { NewSeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
 
-/** Throws to stop a registry write. No other logged change can come between this check and the write. */
+/**
+ * A check that throws to abort a registry write. No other logged change can happen between the
+ * check and the write.
+ */
 export type Precondition = () => Promise<void>;
 
-/** By whose word a seat passes, what the log says of it, and the proposal that is answered with it. */
-export type SeatWord = Pick<NewSeatEvent, "actor" | "facts"> & {
+/**
+ * The context of a logged seat change: the actor, the facts to log, and the proposal that the
+ * change answers.
+ */
+export type SeatChangeContext = Pick<NewSeatEvent, "actor" | "facts"> & {
   readonly precondition?: Precondition | undefined;
   readonly proposal?: SeatProposal | undefined;
-  /** Written together with the change, so that nobody loses or gets a seat unheard. */
+  /** Queued in the same transaction, so that a seat never changes without a notification. */
   readonly mails?: readonly Mail[];
 };

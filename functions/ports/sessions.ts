@@ -1,41 +1,51 @@
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import type { Session, SessionHead } from "../../schemas/session.ts";
+import type { Session, SessionSummary } from "../../schemas/session.ts";
 import type { Page } from "./paging.ts";
 
-/** What a session is opened from, as it was read. */
-export type SeenList = {
-  /** How many sessions its body had opened in the season. */
+/**
+ * The state that a new session is based on, as it was read. Used as an optimistic lock when opening
+ * the session.
+ */
+export type SessionOpeningSnapshot = {
+  /** The number of sessions that the voting body had opened in the season. */
   readonly openings: number;
   readonly nominations: readonly Pick<Nomination, "id" | "version">[];
 };
 
-export type Sessions = {
+/** Stores voting sessions. */
+export type SessionStore = {
   readonly find: (id: Id) => Promise<Session | undefined>;
-  /** Writes when the stored version is still the given one (0: new); throws `StaleWrite`. */
+  /**
+   * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws
+   * `StaleWrite` on a conflict.
+   */
   readonly save: (session: Session) => Promise<Session>;
   /**
-   * Writes a new session while what it is made from still stands; throws `StaleWrite` when its body has
-   * opened another one since, or one of its nominees has changed.
+   * Creates a session if the snapshot is still current. Throws `StaleWrite` if the voting body has
+   * opened another session since, or a nomination has changed.
    */
-  readonly open: (session: Session, seen: SeenList) => Promise<Session>;
-  /** Those that are needed of all sessions of a body in a season, one of this very moment included. */
-  readonly ofBody: (
-    of: Pick<SessionHead, "seasonId" | "body" | "clusterId">,
-    needed: (head: SessionHead) => boolean,
+  readonly create: (session: Session, snapshot: SessionOpeningSnapshot) => Promise<Session>;
+  /**
+   * Lists a voting body's sessions in a season that match the predicate. Strongly consistent:
+   * includes a session that was just opened.
+   */
+  readonly listByBody: (
+    scope: Pick<SessionSummary, "seasonId" | "body" | "clusterId">,
+    predicate: (head: SessionSummary) => boolean,
   ) => Promise<{ readonly sessions: Session[]; readonly openings: number }>;
-  /** Those of several bodies whose nominees still wait for what they decide, without their lists. */
-  readonly headsUnderWay: (
-    of: readonly Pick<SessionHead, "seasonId" | "body" | "clusterId">[],
-  ) => Promise<SessionHead[]>;
-  /** Newest first. */
-  readonly ofSeason: (seasonId: string) => Promise<SessionHead[]>;
-  /** So many of them, from where the part before ended. */
-  readonly ofSeasonFrom: (
+  /** Lists summaries of the given bodies' sessions whose nominees still await the outcome. */
+  readonly listInProgress: (
+    scope: readonly Pick<SessionSummary, "seasonId" | "body" | "clusterId">[],
+  ) => Promise<SessionSummary[]>;
+  /** Lists summaries of all sessions of a season, newest first. */
+  readonly listBySeason: (seasonId: string) => Promise<SessionSummary[]>;
+  /** Lists one page of summaries of a season's sessions, newest first. */
+  readonly listPageBySeason: (
     seasonId: string,
-    most: number,
+    limit: number,
     cursor?: string,
-  ) => Promise<Page<SessionHead>>;
-  /** Sessions whose workflow still runs, by closing time: all, or the first. */
-  readonly unfinished: (most?: number) => Promise<SessionHead[]>;
+  ) => Promise<Page<SessionSummary>>;
+  /** Lists sessions whose workflow is still running, by closing time, optionally up to a limit. */
+  readonly listUnfinished: (limit?: number) => Promise<SessionSummary[]>;
 };

@@ -1,21 +1,26 @@
 import type { Id, Instant } from "../../schemas/primitives.ts";
 
-/** Now. The only source of time. */
+/**
+ * Provides the current time. All code reads the time through this port, so tests can control it.
+ */
 export type Clock = { readonly now: () => Instant };
 
-/** The only source of chance. */
+/** Generates ids, tokens and codes. Application code gets all randomness through this port. */
 export type Random = {
-  /** A new identifier: `n` nomination, `f` file, `s` session, `d` decision, `l` list, `h` hook. */
+  /**
+   * Generates a prefixed id: `n` nomination, `f` file, `s` session, `d` decision, `l` list, `h`
+   * webhook.
+   */
   readonly id: (kind: "n" | "f" | "s" | "d" | "l" | "h") => Id;
-  /** 256 random bits, base64url. */
+  /** Generates 256 random bits, base64url-encoded. */
   readonly token: () => string;
-  /** Eight digits that somebody types from a mail. */
+  /** Generates an eight-digit one-time code to send by email. */
   readonly code: () => string;
-  /** Sixteen characters of a receipt that can be read aloud. */
+  /** Generates a 16-character receipt code without easily confused characters. */
   readonly receipt: () => string;
-  /** The same things in an order that tells nothing. */
-  readonly shuffled: <Thing>(things: readonly Thing[]) => Thing[];
+  /** Returns a copy of the items in random order. */
+  readonly shuffle: <Item>(items: readonly Item[]) => Item[];
 };
 
-/** SHA-256 of a text, in hexadecimal. */
-export type Digester = (text: string) => string;
+/** Returns the SHA-256 hash of a string, in hexadecimal. */
+export type Hasher = (text: string) => string;

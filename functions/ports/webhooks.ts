@@ -1,23 +1,23 @@
-import type { Hook, ListedChange } from "../../schemas/hook.ts";
+import type { Webhook, ChangeFeedEntry } from "../../schemas/hook.ts";
 import type { Instant } from "../../schemas/primitives.ts";
 
-/** What happened to all nominations, in its order. */
-export type Changes = {
-  /** The place in the list from which on one is told what happens after a moment. */
-  readonly placeAt: (at: Instant) => string;
-  /** So many at most of those after a place, until a moment. */
-  readonly after: (place: string, until: Instant) => Promise<ListedChange[]>;
+/** A chronological feed of the events of all nominations. */
+export type ChangeFeed = {
+  /** Returns the cursor from which the feed lists events after the given time. */
+  readonly getCursorAt: (at: Instant) => string;
+  /** Lists one batch of the events after a cursor, up to the time `until`. */
+  readonly listAfter: (cursor: string, until: Instant) => Promise<ChangeFeedEntry[]>;
 };
 
-/** Systems of other offices that are told of changes. */
-export type Hooks = {
-  readonly all: () => Promise<Hook[]>;
-  /** Writes when the stored version is still the given one; throws `StaleWrite`. */
-  readonly save: (hook: Hook) => Promise<void>;
+/** Stores the webhook subscriptions through which external systems are notified of changes. */
+export type WebhookStore = {
+  readonly listActive: () => Promise<Webhook[]>;
+  /** Saves a webhook with an optimistic lock on its version. Throws `StaleWrite` on a conflict. */
+  readonly save: (hook: Webhook) => Promise<void>;
 };
 
-/** Sends one call, signed; answers why it was not taken, or nothing when it was. */
-export type HookCaller = (
-  hook: Pick<Hook, "secret" | "url">,
+/** Sends one signed webhook request. Returns the reason for a failure, or undefined on success. */
+export type WebhookSender = (
+  hook: Pick<Webhook, "secret" | "url">,
   call: { readonly id: string; readonly at: Instant; readonly body: string },
 ) => Promise<string | undefined>;

@@ -1,34 +1,49 @@
 import type { Decision } from "../../schemas/decision.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import type { SessionHead } from "../../schemas/session.ts";
+import type { SessionSummary } from "../../schemas/session.ts";
 
-/** What became of a resumption. */
-export type Resumed = "resumed" | "already-gone";
+/**
+ * The result of resuming a workflow with a task token. `already-gone` means that the token was
+ * used, timed out or is invalid.
+ */
+export type ResumeResult = "resumed" | "already-gone";
 
-/** A record, and how many workflows were started for it. */
-export type Run = { readonly id: Id; readonly runs?: number | undefined };
+/**
+ * Identifies the latest workflow execution of a record: its id, and how many executions were
+ * started for it.
+ */
+export type ExecutionRef = { readonly id: Id; readonly runs?: number | undefined };
 
-/** The three machines. Executions are named after their record, so a second start is refused. */
-export type Executions = {
-  /** Begins where the nomination stands. `runs` counts from 2 where a workflow that gave up is started anew. */
+/**
+ * Starts, resumes and inspects the nomination, session and decision workflows. Executions are named
+ * after their record, so starting is idempotent.
+ */
+export type WorkflowClient = {
+  /**
+   * Starts the workflow at the nomination's current stage. `runs` is 2 or more when a failed
+   * workflow is restarted.
+   */
   readonly startNomination: (
     nomination: Pick<Nomination, "id" | "route" | "current" | "visit" | "state" | "runs">,
   ) => Promise<void>;
   readonly startSession: (
-    session: Pick<SessionHead, "id" | "round" | "runs">,
+    session: Pick<SessionSummary, "id" | "round" | "runs">,
     secondsToAnswer: number,
   ) => Promise<void>;
   readonly startDecision: (
     decision: Pick<Decision, "id" | "runs">,
     secondsToAnswer: number,
   ) => Promise<void>;
-  readonly resume: (taskToken: string, result: unknown) => Promise<Resumed>;
-  /** Whose last workflow gave up, many at one question: the newest thousand of each way to do so. */
-  readonly gaveUp: (machine: "nomination") => Promise<(record: Run) => boolean>;
-  /** Whether the last workflow of a record runs, ended, or never was. */
-  readonly look: (
+  readonly resume: (taskToken: string, result: unknown) => Promise<ResumeResult>;
+  /**
+   * Returns a predicate for whether a record's latest execution failed, timed out or was aborted.
+   * Covers the newest 1,000 executions of each status.
+   */
+  readonly loadFailureCheck: (machine: "nomination") => Promise<(record: ExecutionRef) => boolean>;
+  /** Returns the status of a record's latest execution. */
+  readonly getStatus: (
     machine: "nomination" | "session" | "decision",
-    record: Run,
+    record: ExecutionRef,
   ) => Promise<"running" | "ended" | "absent">;
 };

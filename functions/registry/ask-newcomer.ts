@@ -1,34 +1,35 @@
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../schemas/registry.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { Telling } from "../nominations/tell-today.ts";
-import type { World } from "../ports/deps.ts";
-import { passWorkOn } from "./pass-work-on.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { DailyDigestDeps } from "../nominations/tell-today.ts";
+import type { Deps } from "../ports/deps.ts";
+import { forwardPendingWork } from "./pass-work-on.ts";
 
-/** What it takes to ask somebody about what waits. */
-export type AskingNewcomer = Telling & Pick<World, "decisions">;
+/** Dependencies for sending a newly appointed holder their pending work. */
+export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions">;
 
 /**
- * Tells somebody who got roles that nobody left of everything that waits for them: it may have come before there was
- * anybody to ask. A decision that another holder was asked to sign stays with that one. Safe to repeat.
+ * Notifies a newly appointed holder of the work pending for their roles, which may have arrived
+ * while the seat was vacant. A decision that another holder was already asked to sign stays with
+ * that holder. Idempotent.
  */
-export const askNewcomer =
-  (world: AskingNewcomer) =>
-  async (organisationId: string, roles: readonly RoleName[], next: Person): Promise<void> => {
-    const { registry, clock, mailRecords } = world;
-    const day = dayOf(clock.now());
+export const notifyNewHolder =
+  (deps: NotifyNewHolderDeps) =>
+  async (organisationId: string, roles: readonly RoleName[], newHolder: Person): Promise<void> => {
+    const { registry, clock, mailRecords } = deps;
+    const day = toLocalDate(clock.now());
     for (const role of roles) {
       const seat = { role, organisationId };
-      const ids = (await registry.holdersOf(seat, day)).map(({ person }) => person.id);
-      if (!ids.includes(next.id)) continue;
-      const isUnasked = async (decisionId: Id) =>
-        !(await mailRecords.about(decisionId)).some(
+      const holderIds = (await registry.listSeatHolders(seat, day)).map(({ person }) => person.id);
+      if (!holderIds.includes(newHolder.id)) continue;
+      const isUnassigned = async (decisionId: Id) =>
+        !(await mailRecords.listBySubject(decisionId)).some(
           ({ kind, personId, state }) =>
             kind === "sign-asked" &&
             state !== "bounced" &&
-            personId !== next.id &&
-            ids.includes(personId),
+            personId !== newHolder.id &&
+            holderIds.includes(personId),
         );
-      await passWorkOn(world)(seat, next, undefined, isUnasked);
+      await forwardPendingWork(deps)(seat, newHolder, undefined, isUnassigned);
     }
   };

@@ -1,14 +1,17 @@
 import type { Person } from "../../schemas/registry.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { Telling } from "../nominations/tell-today.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { DailyDigestDeps } from "../nominations/tell-today.ts";
 import { inviteAtNewAddress } from "../votes/invite-at-new-address.ts";
-import type { World } from "../ports/deps.ts";
-import type { SeatWord } from "../ports/seat-log.ts";
-import { passWorkOn } from "./pass-work-on.ts";
-import { recordCorrected } from "./people.mails.ts";
+import type { Deps } from "../ports/deps.ts";
+import type { SeatChangeContext } from "../ports/seat-log.ts";
+import { forwardPendingWork } from "./pass-work-on.ts";
+import { recordCorrectedMails } from "./people.mails.ts";
 
-/** What the registry said of somebody and shall say; `occasion` is the same for a repeat. */
-export type Correction = {
+/**
+ * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency
+ * key.
+ */
+export type PersonCorrection = {
   readonly was: Pick<Person, "email" | "name">;
   readonly now: Person;
   readonly by: string;
@@ -16,12 +19,15 @@ export type Correction = {
   readonly occasion: string;
 };
 
-/** Writes a correction, with the mails that tell of it at the address of before and at a new one. */
-export const writeCorrection =
-  ({ registry }: Pick<World, "registry">) =>
+/**
+ * Stores a correction of a person's record and queues the notification emails to the old and the
+ * new address.
+ */
+export const saveCorrection =
+  ({ registry }: Pick<Deps, "registry">) =>
   (
-    correction: Correction,
-    word: Pick<SeatWord, "actor" | "precondition" | "proposal">,
+    correction: PersonCorrection,
+    audit: Pick<SeatChangeContext, "actor" | "precondition" | "proposal">,
   ): Promise<void> => {
     const { was, now, reason } = correction;
     const facts = {
@@ -31,23 +37,23 @@ export const writeCorrection =
       toName: now.name,
       email: now.email,
       reason,
-      ...(word.proposal && { proposal: word.proposal.id }),
+      ...(audit.proposal && { proposal: audit.proposal.id }),
     };
-    const mails = recordCorrected(correction);
-    return registry.keep({ people: [now] }, { kind: "corrected", facts, mails, ...word });
+    const mails = recordCorrectedMails(correction);
+    return registry.saveEdit({ people: [now] }, { kind: "corrected", facts, mails, ...audit });
   };
 
 /**
- * Sends those mails, and asks again at a new address for all that waits: links that went to the one of
- * before are void. Safe to repeat.
+ * Sends a correction's queued emails. If the address changed, also resends all pending requests to
+ * the new one, because links sent to the old one are void. Idempotent.
  */
-export const followCorrection =
-  (world: Telling & Pick<World, "decisions">) =>
-  async (correction: Correction): Promise<void> => {
+export const followUpOnCorrection =
+  (deps: DailyDigestDeps & Pick<Deps, "decisions">) =>
+  async (correction: PersonCorrection): Promise<void> => {
     const { was, now, occasion } = correction;
-    await world.mailer.sendWritten(...recordCorrected(correction));
+    await deps.mailer.sendQueued(...recordCorrectedMails(correction));
     if (was.email === now.email) return;
-    for (const seat of await world.registry.seatsOf(now.id, dayOf(world.clock.now())))
-      await passWorkOn(world)(seat, now, `c${occasion}`);
-    await inviteAtNewAddress(world)(now, occasion);
+    for (const seat of await deps.registry.listSeatsByPerson(now.id, toLocalDate(deps.clock.now())))
+      await forwardPendingWork(deps)(seat, now, `c${occasion}`);
+    await inviteAtNewAddress(deps)(now, occasion);
   };

@@ -1,15 +1,15 @@
 import type { Actor } from "../../schemas/event.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayBefore, dayOf } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
+import { dayBefore, toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 import type { Precondition } from "../ports/seat-log.ts";
-import { seatEnded } from "./ending.mails.ts";
+import { seatEndedMail } from "./ending.mails.ts";
 
-type Ending = {
+type EndSeatInput = {
   readonly holding: SeatHolder;
-  /** The last day, or a past one for whoever leaves at once. */
+  /** Last day in the seat. Any past day means that the holder leaves immediately. */
   readonly until: LocalDate;
   readonly reason: string;
   readonly actor: Actor;
@@ -18,29 +18,36 @@ type Ending = {
 };
 
 /**
- * Writes that somebody leaves a seat whom nobody follows, and tells that person. What was done until now stays
- * done by right. Throws `IllegalMove` when the seat has ended or passed on before.
+ * Ends a seat without a successor and notifies the holder. Their earlier actions remain valid.
+ * Throws `IllegalMove` if the seat has already ended or been handed over.
  */
 export const endSeat =
-  ({ registry, clock, mailer }: Pick<World, "clock" | "mailer" | "registry">) =>
-  async ({ holding, until, reason, actor, proposal, precondition }: Ending): Promise<void> => {
+  ({ registry, clock, mailer }: Pick<Deps, "clock" | "mailer" | "registry">) =>
+  async ({
+    holding,
+    until,
+    reason,
+    actor,
+    proposal,
+    precondition,
+  }: EndSeatInput): Promise<void> => {
     const { person, role } = holding;
-    const yesterday = dayBefore(dayOf(clock.now()));
-    const last = until < yesterday ? yesterday : until;
-    const body = await registry.organisation(role.organisationId);
-    const mails = [seatEnded(role, body?.name ?? role.organisationId, person, last)];
+    const yesterday = dayBefore(toLocalDate(clock.now()));
+    const lastDay = until < yesterday ? yesterday : until;
+    const organisation = await registry.findOrganisation(role.organisationId);
+    const mails = [seatEndedMail(role, organisation?.name ?? role.organisationId, person, lastDay)];
     const facts = {
       role: role.role,
       organisation: role.organisationId,
       from: person.id,
       fromName: person.name,
-      until: last,
+      until: lastDay,
       reason,
       ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
     };
     await registry.endSeat(
-      { ...role, until: last },
+      { ...role, until: lastDay },
       { actor, facts, proposal, mails, precondition },
     );
-    await mailer.sendWritten(...mails);
+    await mailer.sendQueued(...mails);
   };

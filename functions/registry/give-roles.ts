@@ -1,14 +1,14 @@
 import type { Actor } from "../../schemas/event.ts";
 import type { Person, RoleName } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { Precondition } from "../ports/seat-log.ts";
-import { rolesGiven } from "./people.mails.ts";
+import { rolesAssignedMail } from "./people.mails.ts";
 
-/** Roles at one organisation that nobody leaves for it: who gets them, and by whose word. */
-type Given = {
+/** Roles to assign at one organisation, their new holder, and who authorised the assignment. */
+type RoleAssignment = {
   readonly organisationId: string;
   readonly roles: readonly RoleName[];
   readonly next: Person;
@@ -19,17 +19,21 @@ type Given = {
   readonly precondition?: Precondition;
 };
 
-/** Writes that somebody holds roles from today on, and tells that person of all by one mail. */
-export const giveRoles =
-  (world: Pick<World, "clock" | "mailer" | "publicUrl" | "registry">) =>
-  async (given: Given): Promise<void> => {
-    const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } = given;
+/**
+ * Assigns roles to a person from today, without replacing any holder, and notifies them in a single
+ * email.
+ */
+export const assignRoles =
+  (deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">) =>
+  async (assignment: RoleAssignment): Promise<void> => {
+    const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } =
+      assignment;
     if (roles.length === 0) return;
-    const { registry, clock, mailer, publicUrl } = world;
-    const day = dayOf(clock.now());
-    const organisation = await registry.organisation(organisationId);
-    if (!organisation) throw new NotFound("organisation");
-    const mails = [rolesGiven({ roles, organisation, next, day, publicUrl })];
+    const { registry, clock, mailer, publicUrl } = deps;
+    const day = toLocalDate(clock.now());
+    const organisation = await registry.findOrganisation(organisationId);
+    if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
+    const mails = [rolesAssignedMail({ roles, organisation, next, day, publicUrl })];
     const facts = {
       role: roles.join(" "),
       organisation: organisationId,
@@ -39,10 +43,10 @@ export const giveRoles =
       ...(reason && { reason }),
       ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
     };
-    const held = { organisationId, personId: next.id, from: day, givenBy: [...givenBy] };
-    await registry.keep(
-      { people: [next], roles: roles.map((role) => ({ role, ...held })) },
+    const term = { organisationId, personId: next.id, from: day, givenBy: [...givenBy] };
+    await registry.saveEdit(
+      { people: [next], roles: roles.map((role) => ({ role, ...term })) },
       { kind: "appointed", actor, facts, mails, proposal, precondition },
     );
-    await mailer.sendWritten(...mails);
+    await mailer.sendQueued(...mails);
   };

@@ -1,63 +1,75 @@
 import type { Actor } from "../../schemas/event.ts";
 import type { Organisation } from "../../schemas/registry.ts";
-import { dayOf, inForce } from "../../schemas/values/dates.ts";
+import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import { isListed } from "../platform/pure/listed.ts";
-import { actorIn, deskSeat, seatOf } from "../platform/pure/permissions.ts";
-import type { World } from "../ports/deps.ts";
+import { isListedOrganisation } from "../platform/pure/listed.ts";
+import { actorFromSeat, findDeskSeat, findViewerSeat } from "../platform/pure/permissions.ts";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * The provinces whose cooperatives and officers somebody keeps: all for the desk and administrators, the
- * own for a provincial reviewer. Nobody else gets further.
+ * Lists the provinces whose cooperatives and officers the viewer manages: all for the desk and
+ * administrators, their own for a provincial reviewer. Throws `Forbidden` for anyone else.
  */
-export const keptProvinces =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
+export const loadManagedProvinces =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
   async (viewer: Viewer): Promise<readonly string[]> => {
-    const today = dayOf(clock.now());
-    const reviewed = viewer.seats
+    const today = toLocalDate(clock.now());
+    const reviewedAllianceIds = viewer.seats
       .filter(({ role }) => role === "reviewer")
       .map(({ organisationId }) => organisationId);
-    const kept = (await registry.alliances())
-      .filter((alliance) => inForce(alliance, today))
-      .filter(({ id }) => deskSeat(viewer) !== undefined || reviewed.includes(id))
+    const provinces = (await registry.listAlliances())
+      .filter((alliance) => isInForce(alliance, today))
+      .filter(({ id }) => findDeskSeat(viewer) !== undefined || reviewedAllianceIds.includes(id))
       .map(({ province }) => province);
-    if (kept.length === 0) throw new Forbidden("registry");
-    return kept.toSorted((one, two) => one.localeCompare(two, "vi"));
+    if (provinces.length === 0)
+      throw new Forbidden("The viewer manages no province in the registry");
+    return provinces.toSorted((a, b) => a.localeCompare(b, "vi"));
   };
 
-/** An organisation on record that somebody may keep; to anybody else there is none. */
-export const keptOrganisation =
-  (world: Pick<World, "clock" | "registry">) =>
+/**
+ * Loads a listed organisation that the viewer manages. Throws `NotFound` for any other, so that its
+ * existence is not revealed.
+ */
+export const loadManagedOrganisation =
+  (deps: Pick<Deps, "clock" | "registry">) =>
   async (viewer: Viewer, id: string): Promise<Organisation> => {
     const [provinces, found] = await Promise.all([
-      keptProvinces(world)(viewer),
-      world.registry.organisation(id),
+      loadManagedProvinces(deps)(viewer),
+      deps.registry.findOrganisation(id),
     ]);
-    return keptIn(provinces, viewer, found);
+    return requireManagedOrganisation(provinces, viewer, found);
   };
 
-/** The same where it and the provinces are known; throws `NotFound`. */
-export const keptIn = (
+/**
+ * Returns an already loaded organisation if it is listed and the viewer manages it, given the
+ * viewer's provinces. Throws `NotFound` otherwise.
+ */
+export const requireManagedOrganisation = (
   provinces: readonly string[],
   viewer: Viewer,
   found: Organisation | undefined,
 ): Organisation => {
-  const mayKeep = found && (deskSeat(viewer) !== undefined || provinces.includes(found.province));
-  if (!mayKeep || !isListed(found)) throw new NotFound("organisation");
+  const canManage =
+    found && (findDeskSeat(viewer) !== undefined || provinces.includes(found.province));
+  if (!canManage || !isListedOrganisation(found))
+    throw new NotFound("Organisation was not found among those that the viewer manages");
   return found;
 };
 
-/** Who keeps the registry, as its log names them. */
-export const keeperOf = (viewer: Viewer): Actor => {
-  const seat = seatOf(viewer, ["administrator", "desk", "reviewer"]);
-  return seat ? actorIn(seat) : { kind: "system" };
+/** Returns the actor to record in the seat log for a viewer who manages the registry. */
+export const managerActor = (viewer: Viewer): Actor => {
+  const seat = findViewerSeat(viewer, ["administrator", "desk", "reviewer"]);
+  return seat ? actorFromSeat(seat) : { kind: "system" };
 };
 
-/** Whether dossiers of a unit are on their way, so that it cannot end; drafts are not. */
-export const isBusy =
-  ({ nominations }: Pick<World, "nominations">) =>
+/**
+ * Returns whether a unit has submitted nominations still in progress, which prevents ending it.
+ * Drafts do not count.
+ */
+export const hasNominationsInProgress =
+  ({ nominations }: Pick<Deps, "nominations">) =>
   async (id: string): Promise<boolean> =>
-    (await nominations.begunBy(id, "")).some(
+    (await nominations.listCreatedSince(id, "")).some(
       ({ state }) => state === "in-stage" || state === "returned",
     );

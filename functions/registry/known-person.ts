@@ -1,18 +1,19 @@
 import type { Person } from "../../schemas/registry.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * Somebody known by the address, or a new person whose id follows from it: a repeat makes no twin. Whoever has
- * the address that somebody else had before is another person.
+ * Returns the person with an email address, or a new unsaved person whose id is derived from it, so
+ * that retries create no duplicate. If the address's previous owner has that id, another is
+ * derived.
  */
-export const knownPerson =
-  ({ registry, digester }: Pick<World, "digester" | "registry">) =>
+export const findOrBuildPerson =
+  ({ registry, digester }: Pick<Deps, "digester" | "registry">) =>
   async ({ name, email }: Omit<Person, "id">): Promise<Person> => {
-    const known = await registry.personByEmail(email);
-    if (known) return known;
-    for (let named = email; ; named += " again") {
-      const id = `p-${digester(named).slice(0, 16)}`;
-      const person = await registry.person(id);
+    const existing = await registry.findPersonByEmail(email);
+    if (existing) return existing;
+    for (let seed = email; ; seed += " again") {
+      const id = `p-${digester(seed).slice(0, 16)}`;
+      const person = await registry.findPerson(id);
       if (!person || person.email === email) return person ?? { id, name, email };
     }
   };

@@ -1,28 +1,28 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { inForce } from "../../schemas/values/dates.ts";
+import { isInForce } from "../../schemas/values/dates.ts";
 
-/** An administrator's last day. */
-export type Ending = { readonly personId: string; readonly until: LocalDate };
+/** An administrator and their last day in the role. */
+export type AdministratorEnding = { readonly personId: string; readonly until: LocalDate };
 
 /**
- * Whether an ending takes away the only administrator of any day from today on. `seats` includes past and future
- * terms; `pending` endings count as if they were approved.
+ * Returns whether an ending removes the only administrator of any day from today on. `seats`
+ * includes past and future terms; `pending` endings count as if they were approved.
  */
 export const leavesNoAdministrator = (
   seats: readonly PersonRole[],
-  ending: Ending,
-  pending: readonly Ending[],
+  ending: AdministratorEnding,
+  pending: readonly AdministratorEnding[],
   today: LocalDate,
 ): boolean => {
   const terms = seats.filter(({ role }) => role === "administrator");
-  const isAdministered = (day: LocalDate, endings: readonly Ending[]) =>
+  const isAdministered = (day: LocalDate, endings: readonly AdministratorEnding[]) =>
     terms.some(
       (term) =>
-        inForce(term, day) &&
+        isInForce(term, day) &&
         // An ending shortens the current term only.
         !(
-          inForce(term, today) &&
+          isInForce(term, today) &&
           endings.some(({ personId, until }) => personId === term.personId && until < day)
         ),
     );

@@ -1,20 +1,23 @@
-import type { SigningForm } from "../../schemas/catalogue/signing-forms.ts";
+import type { SigningCapacity } from "../../schemas/catalogue/signing-forms.ts";
 import type { Actor } from "../../schemas/event.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { Telling } from "../nominations/tell-today.ts";
-import { passSeatsOn } from "../votes/pass-seats-on.ts";
-import type { World } from "../ports/deps.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { DailyDigestDeps } from "../nominations/tell-today.ts";
+import { handOverSeatInSessions } from "../votes/pass-seats-on.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 import type { Precondition } from "../ports/seat-log.ts";
-import { endedBefore, heldNext } from "./hand-over/hand-over.rules.ts";
-import { type PassedOn, passWorkOn } from "./pass-work-on.ts";
-import { seatChanged } from "./seat-changes.mails.ts";
+import { termEndingBefore, successorTerm } from "./hand-over/hand-over.rules.ts";
+import { type ForwardedWork, forwardPendingWork } from "./pass-work-on.ts";
+import { handOverMails } from "./seat-changes.mails.ts";
 
-/** A seat that has just passed; `occasion` is the same for a repeat, and for nothing else of the day. */
-type Passed = {
+/**
+ * A hand-over that has just been stored. `occasion` is its idempotency key, unique among that day's
+ * hand-overs.
+ */
+type CompletedHandOver = {
   readonly seat: Seat;
   readonly from: Person;
   readonly next: Person;
@@ -22,50 +25,57 @@ type Passed = {
   readonly occasion: string;
 };
 
-/** A holding that goes to the next person today: by what right, and by whose word. */
-type Passing = {
+/** A hand-over taking effect today: the outgoing holder, the successor and who authorised it. */
+type HandOverInput = {
   readonly holding: SeatHolder;
   readonly next: Person;
-  readonly signsAs: SigningForm | undefined;
+  readonly signsAs: SigningCapacity | undefined;
   readonly actor: Actor;
-  /** Whoever had a part in it besides whoever leaves. */
+  /** Ids of the people who had a part in the appointment, other than the outgoing holder. */
   readonly givenBy: readonly string[];
   readonly proposal?: SeatProposal;
   readonly precondition?: Precondition;
-  /** The same as for what follows. */
+  /** Idempotency key; the follow-up must use the same one. */
   readonly occasion: string;
 };
 
-/** Writes that a seat passes from today on, with the mails to both people. Throws `IllegalMove` when it was passed on before. */
-export const passSeat =
-  (world: Pick<World, "clock" | "registry">) =>
-  async ({ holding, next, signsAs, givenBy, occasion, ...word }: Passing): Promise<void> => {
-    const today = dayOf(world.clock.now());
+/**
+ * Stores the hand-over of a seat, effective today, and queues the emails to both people. Throws
+ * `IllegalMove` if the seat was already handed over.
+ */
+export const handOverSeat =
+  (deps: Pick<Deps, "clock" | "registry">) =>
+  async ({ holding, next, signsAs, givenBy, occasion, ...audit }: HandOverInput): Promise<void> => {
+    const today = toLocalDate(deps.clock.now());
     const { person, role } = holding;
-    const { proposal } = word;
-    const held = heldNext(role, { personId: next.id, signsAs, givenBy: [...givenBy] }, today);
+    const { proposal } = audit;
+    const nextTerm = successorTerm(
+      role,
+      { personId: next.id, signsAs, givenBy: [...givenBy] },
+      today,
+    );
     const facts = {
-      ...seatFacts(role, person, next),
+      ...seatChangeLogFacts(role, person, next),
       ...(signsAs !== undefined && { signsAs }),
       ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
     };
-    const mails = await mailsToBoth(world, { seat: role, from: person, next, occasion });
-    const told = { ...word, facts, mails };
-    await world.registry.handOver(endedBefore(role, today), held, next, told);
+    const mails = await buildHandOverMails(deps, { seat: role, from: person, next, occasion });
+    const auditWithMails = { ...audit, facts, mails };
+    await deps.registry.handOverSeat(termEndingBefore(role, today), nextTerm, next, auditWithMails);
   };
 
-const mailsToBoth = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
-  passed: Omit<Passed, "by">,
+const buildHandOverMails = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  handOver: Omit<CompletedHandOver, "by">,
 ): Promise<Mail[]> => {
-  const { organisationId } = passed.seat;
-  const body = await registry.organisation(organisationId);
-  const day = dayOf(clock.now());
-  return seatChanged({ ...passed, organisation: body?.name ?? organisationId, day });
+  const { organisationId } = handOver.seat;
+  const organisation = await registry.findOrganisation(organisationId);
+  const day = toLocalDate(clock.now());
+  return handOverMails({ ...handOver, organisation: organisation?.name ?? organisationId, day });
 };
 
-/** How the log of seats names a change. */
-export const seatFacts = (
+/** Returns the fields that describe a change of seat holder in the seat log. */
+export const seatChangeLogFacts = (
   { role, organisationId }: Seat,
   from: Pick<Person, "id" | "name"> | undefined,
   { id, name, email }: Person,
@@ -79,14 +89,14 @@ export const seatFacts = (
 });
 
 /**
- * What follows from a seat that has passed: both people are told, and whoever has it now is asked for
- * everything that waits for it. Safe to repeat.
+ * Runs the follow-up of a hand-over: notifies both people and moves the seat's pending work to the
+ * successor. Idempotent.
  */
-export const followPassing =
-  (world: Telling & Pick<World, "ballotBoxes" | "decisions" | "seating">) =>
-  async ({ seat, from, next, by, occasion }: Passed): Promise<PassedOn> => {
-    await world.mailer.send(...(await mailsToBoth(world, { seat, from, next, occasion })));
-    const work = await passWorkOn(world)(seat, next);
-    await passSeatsOn(world)({ seat, from: from.id, next, by });
+export const followUpOnHandOver =
+  (deps: DailyDigestDeps & Pick<Deps, "ballotBoxes" | "decisions" | "seating">) =>
+  async ({ seat, from, next, by, occasion }: CompletedHandOver): Promise<ForwardedWork> => {
+    await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));
+    const work = await forwardPendingWork(deps)(seat, next);
+    await handOverSeatInSessions(deps)({ seat, from: from.id, next, by });
     return work;
   };

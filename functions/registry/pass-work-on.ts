@@ -3,58 +3,78 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import { askingSigner, signingSeat } from "../decisions/ask-signer.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { recusedAt } from "../nominations/recusals.ts";
-import { askingForReviewer } from "../nominations/tell-people.ts";
-import { tellNow, type Telling } from "../nominations/tell-today.ts";
-import type { World } from "../ports/deps.ts";
-
-/** How many nominations and decisions wait for the next person, as far as they were looked at. */
-export type PassedOn = { readonly asked: number; readonly left: number };
-
-/** What one request has the time for. */
-const most = 100;
+import { buildSignatureRequestEmails, signingSeat } from "../decisions/ask-signer.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { loadRecusedHolders } from "../nominations/recusals.ts";
+import { buildNoReviewerAlerts } from "../nominations/tell-people.ts";
+import { sendDigestNow, type DailyDigestDeps } from "../nominations/tell-today.ts";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * Tells the next holder of a seat, and nobody else, of everything that waits for it. Links of the person before are
- * void already, because they name somebody who holds the seat no more. An `occasion` sends the list once more, where
- * its reader cannot open the one of today.
+ * Number of pending nominations and decisions sent to a seat's new holder (`asked`), and the number
+ * beyond the per-request limit (`left`).
  */
-export const passWorkOn =
-  (world: Telling & Pick<World, "decisions">) =>
+export type ForwardedWork = { readonly asked: number; readonly left: number };
+
+/** Limit per kind of item, so that one request finishes before its timeout. */
+const maxItemsPerRequest = 100;
+
+/**
+ * Notifies a seat's new holder, and only them, of all its pending work. The previous holder's links
+ * are already void, because they name a person who no longer holds the seat. Pass `occasion` to
+ * resend the list when the recipient cannot open today's email.
+ */
+export const forwardPendingWork =
+  (deps: DailyDigestDeps & Pick<Deps, "decisions">) =>
   async (
     seat: Seat,
-    next: Person,
+    newHolder: Person,
     occasion?: string,
-    /** Whether to ask for this signature; whoever takes another's place is asked for all. */
-    isWanted: (decisionId: Id) => Promise<boolean> = () => Promise.resolve(true),
-  ): Promise<PassedOn> => {
-    const waiting = await everythingHeld(world, seat);
-    await fewAtOnce(waiting.slice(0, most), (nomination) => markRecused(world, nomination, seat));
-    await tellNow(world)(next, occasion);
-    const unsigned = await unsignedBy(world, seat);
-    await fewAtOnce(unsigned.slice(0, most), async (decision) => {
-      if (await isWanted(decision.id))
-        await world.mailer.send(...onlyTo(next, await askingSigner(world)(decision, true)));
+    /**
+     * Whether to request a decision's signature. By default, as for a successor, all are requested.
+     */
+    shouldRequestSignature: (decisionId: Id) => Promise<boolean> = () => Promise.resolve(true),
+  ): Promise<ForwardedWork> => {
+    const waiting = await loadHeldNominations(deps, seat);
+    await mapInBatches(waiting.slice(0, maxItemsPerRequest), (nomination) =>
+      markRecused(deps, nomination, seat),
+    );
+    await sendDigestNow(deps)(newHolder, occasion);
+    const unsigned = await loadUnsignedDecisions(deps, seat);
+    await mapInBatches(unsigned.slice(0, maxItemsPerRequest), async (decision) => {
+      if (await shouldRequestSignature(decision.id))
+        await deps.mailer.send(
+          ...filterMailsFor(newHolder, await buildSignatureRequestEmails(deps)(decision, true)),
+        );
     });
-    const asked = Math.min(waiting.length, most) + Math.min(unsigned.length, most);
+    const asked =
+      Math.min(waiting.length, maxItemsPerRequest) + Math.min(unsigned.length, maxItemsPerRequest);
     return { asked, left: waiting.length + unsigned.length - asked };
   };
 
-/** The others who hold the seat were asked before; the desk learns where nobody may answer. */
-const onlyTo = ({ id }: Person, mails: readonly Mail[]): Mail[] =>
+/**
+ * Other holders of the seat were already notified. Recusal emails are kept, because they tell the
+ * desk when no one may answer.
+ */
+const filterMailsFor = ({ id }: Person, mails: readonly Mail[]): Mail[] =>
   mails.filter(({ to, kind }) => to.personId === id || kind.endsWith("-recused"));
 
-/** Notes who of today's holders may not judge a review that waits; the desk is asked where nobody may. */
-const markRecused = async (world: Telling, nomination: Nomination, seat: Seat): Promise<void> => {
-  const { nominations, mailer } = world;
-  const stage = await nominations.stage(nomination.id, nomination.visit);
+/**
+ * Records which current holders are recused from a pending review, and asks the desk for a reviewer
+ * if all of them are.
+ */
+const markRecused = async (
+  deps: DailyDigestDeps,
+  nomination: Nomination,
+  seat: Seat,
+): Promise<void> => {
+  const { nominations, mailer } = deps;
+  const stage = await nominations.findStage(nomination.id, nomination.visit);
   if (stage?.kind !== "review" || stage.answer) return;
-  const recused = await recusedAt(world)(nomination, stage.stage, seat);
+  const recused = await loadRecusedHolders(deps)(nomination, stage.stage, seat);
   if (recused.join() === (stage.recused ?? []).join()) return;
   const marked = { ...stage, recused };
-  const mails = await askingForReviewer(world)(nomination, marked, `h${stage.version}`);
+  const mails = await buildNoReviewerAlerts(deps)(nomination, marked, `h${stage.version}`);
   await nominations.save({
     before: nomination,
     after: nomination,
@@ -62,31 +82,31 @@ const markRecused = async (world: Telling, nomination: Nomination, seat: Seat): 
     stage: marked,
     mails,
   });
-  await mailer.sendWritten(...mails);
+  await mailer.sendQueued(...mails);
 };
 
-const unsignedBy = async (
-  { decisions }: Pick<World, "decisions">,
+const loadUnsignedDecisions = async (
+  { decisions }: Pick<Deps, "decisions">,
   seat: Seat,
 ): Promise<Decision[]> => {
-  const signs =
+  const isSigningSeat =
     seat.role === signingSeat.role && seat.organisationId === signingSeat.organisationId;
-  if (!signs) return [];
-  return (await decisions.unfinished()).filter(({ state }) => state === "waiting");
+  if (!isSigningSeat) return [];
+  return (await decisions.listUnfinished()).filter(({ state }) => state === "waiting");
 };
 
-const everythingHeld = async (
-  { nominations }: Pick<World, "nominations">,
+const loadHeldNominations = async (
+  { nominations }: Pick<Deps, "nominations">,
   seat: Seat,
 ): Promise<Nomination[]> => {
-  const all: Nomination[] = [];
-  for (const votes of [false, true]) {
+  const held: Nomination[] = [];
+  for (const isVote of [false, true]) {
     let cursor: string | undefined;
     do {
-      const page = await nominations.heldBy(seat, cursor, votes);
-      all.push(...page.items);
+      const page = await nominations.listByHolder(seat, cursor, isVote);
+      held.push(...page.items);
       cursor = page.next;
-    } while (cursor !== undefined && all.length < 10 * most);
+    } while (cursor !== undefined && held.length < 10 * maxItemsPerRequest);
   }
-  return all;
+  return held;
 };

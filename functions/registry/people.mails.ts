@@ -1,20 +1,21 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../schemas/registry.ts";
-import type { Block } from "../platform/mails/letter.ts";
-import { longDate } from "../../schemas/values/dates.ts";
-import { roleMail } from "./seat-changes.mails.ts";
-import { registryWords } from "./show/registry.messages.ts";
+import type { MailBlock } from "../platform/mails/letter.ts";
+import { formatLongDate } from "../../schemas/values/dates.ts";
+import { buildRoleMail } from "./seat-changes.mails.ts";
+import { registryMessages } from "./show/registry.messages.ts";
 
-/** Mails go out in Vietnamese: most readers have chosen no language. */
-const words = {
+/** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
   role: "Vai trò",
   organisation: "Đơn vị",
   since: "Từ ngày",
-  wrong: "Nếu đây là nhầm lẫn, xin gọi số điện thoại ở cuối thư.",
+  ifUnexpected: "Nếu đây là nhầm lẫn, xin gọi số điện thoại ở cuối thư.",
   button: "Vào Suy Tôn",
-  given: {
+  assigned: {
     subject: (roles: string) => `Ông/bà nhận vai trò ${roles}`,
-    tell: "Từ hôm nay ông/bà giữ vai trò dưới đây. Ông/bà đăng nhập và nhận thư bằng chính địa chỉ này: mỗi lần đăng nhập, một mã được gửi qua thư.",
+    intro:
+      "Từ hôm nay ông/bà giữ vai trò dưới đây. Ông/bà đăng nhập và nhận thư bằng chính địa chỉ này: mỗi lần đăng nhập, một mã được gửi qua thư.",
     next: {
       officer: "Việc đầu tiên: đăng nhập và lập hồ sơ đề nghị khen thưởng cho đơn vị.",
       reviewer:
@@ -24,20 +25,20 @@ const words = {
   },
   corrected: {
     subject: "Danh bạ đã sửa tên hoặc địa chỉ thư của ông/bà",
-    tell: "Danh bạ của Suy Tôn vừa được sửa như dưới đây. Vai trò của ông/bà không thay đổi.",
+    intro: "Danh bạ của Suy Tôn vừa được sửa như dưới đây. Vai trò của ông/bà không thay đổi.",
     moved:
       "Từ nay thư và mã đăng nhập chỉ đến địa chỉ mới. Các đường dẫn đã gửi đến địa chỉ cũ hết dùng được; đường dẫn mới về những việc đang chờ được gửi riêng.",
     before: "Trước đây",
     now: "Từ nay",
     by: "Người sửa",
     reason: "Lý do",
-    wrong:
+    ifUnexpected:
       "Nếu ông/bà không biết việc này hoặc thông tin mới không đúng, xin gọi ngay số điện thoại ở cuối thư.",
   },
 };
 
-/** Somebody who has just got roles at an organisation. */
-type Given = {
+/** A person who has just been assigned roles at an organisation. */
+type RolesAssignedInput = {
   readonly roles: readonly RoleName[];
   readonly organisation: Organisation;
   readonly next: Person;
@@ -45,29 +46,37 @@ type Given = {
   readonly publicUrl: string;
 };
 
-/** Tells somebody of new roles, which nobody left, and what to do first. */
-export const rolesGiven = ({ roles, organisation, next, day, publicUrl }: Given): Mail => {
-  const named = roles.map((role) => registryWords.vi.roleNames[role]).join("; ");
-  const first = (["reviewer", "officer"] as const).find((role) => roles.includes(role));
+/** Builds the email that tells a person about newly assigned roles and what to do first. */
+export const rolesAssignedMail = ({
+  roles,
+  organisation,
+  next,
+  day,
+  publicUrl,
+}: RolesAssignedInput): Mail => {
+  const roleNames = roles.map((role) => registryMessages.vi.roleNames[role]).join("; ");
+  const mainRole = (["reviewer", "officer"] as const).find((role) => roles.includes(role));
   const id = `seat-given-${day}-${roles.join("-")}-${organisation.id}`.slice(0, 100);
-  return roleMail("seat-changed", id, next, words.given.subject(named), [
-    { kind: "paragraph", text: words.given.tell },
+  return buildRoleMail("seat-changed", id, next, messages.assigned.subject(roleNames), [
+    { kind: "paragraph", text: messages.assigned.intro },
     {
       kind: "facts",
       rows: [
-        { label: words.role, value: named },
-        { label: words.organisation, value: organisation.name },
-        { label: words.since, value: longDate(day, "vi") },
+        { label: messages.role, value: roleNames },
+        { label: messages.organisation, value: organisation.name },
+        { label: messages.since, value: formatLongDate(day, "vi") },
       ],
     },
-    { kind: "paragraph", text: words.given.next[first ?? "other"] },
-    { kind: "button", label: words.button, url: publicUrl },
-    { kind: "paragraph", text: words.wrong },
+    { kind: "paragraph", text: messages.assigned.next[mainRole ?? "other"] },
+    { kind: "button", label: messages.button, url: publicUrl },
+    { kind: "paragraph", text: messages.ifUnexpected },
   ]);
 };
 
-/** What the registry said of somebody, and says now; `occasion` tells one correction from another. */
-type Corrected = {
+/**
+ * A person's record before and after a correction. `occasion` is the correction's idempotency key.
+ */
+type RecordCorrectedInput = {
   readonly was: Pick<Person, "email" | "name">;
   readonly now: Person;
   readonly by: string;
@@ -75,12 +84,21 @@ type Corrected = {
   readonly occasion: string;
 };
 
-/** Tells somebody that the record was corrected: at the address of before, and at a new one. */
-export const recordCorrected = ({ was, now, by, reason, occasion }: Corrected): Mail[] => {
-  const moved = was.email !== now.email;
-  const { corrected } = words;
-  const blocks: Block[] = [
-    { kind: "paragraph", text: corrected.tell },
+/**
+ * Builds the emails that report a corrected record: one to the old address, and one to the new
+ * address if it changed.
+ */
+export const recordCorrectedMails = ({
+  was,
+  now,
+  by,
+  reason,
+  occasion,
+}: RecordCorrectedInput): Mail[] => {
+  const emailChanged = was.email !== now.email;
+  const { corrected } = messages;
+  const blocks: MailBlock[] = [
+    { kind: "paragraph", text: corrected.intro },
     {
       kind: "facts",
       rows: [
@@ -90,14 +108,14 @@ export const recordCorrected = ({ was, now, by, reason, occasion }: Corrected): 
         { label: corrected.by, value: by },
       ],
     },
-    ...(moved ? [{ kind: "paragraph", text: corrected.moved } as const] : []),
-    { kind: "paragraph", text: corrected.wrong },
+    ...(emailChanged ? [{ kind: "paragraph", text: corrected.moved } as const] : []),
+    { kind: "paragraph", text: corrected.ifUnexpected },
   ];
-  const addressed = { old: { ...now, email: was.email }, ...(moved && { new: now }) };
-  return Object.entries(addressed).map(([which, to]) =>
-    roleMail(
+  const recipients = { old: { ...now, email: was.email }, ...(emailChanged && { new: now }) };
+  return Object.entries(recipients).map(([label, to]) =>
+    buildRoleMail(
       "seat-changed",
-      `record-corrected-${occasion}-${which}`,
+      `record-corrected-${occasion}-${label}`,
       to,
       corrected.subject,
       blocks,

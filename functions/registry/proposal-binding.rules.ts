@@ -1,32 +1,36 @@
 import type { Organisation, Person } from "../../schemas/registry.ts";
 import type { SeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
-import { isGuarded } from "../../schemas/rules/seat-log.rules.ts";
+import { isGuardedSeat } from "../../schemas/rules/seat-log.rules.ts";
 
 type LogEntry = Pick<SeatEvent, "at" | "facts" | "kind">;
 
 /** The registry's current records of everything that a proposal names. */
 type CurrentRecords = {
-  /** The proposer, the leaver and the recipient, as far as they are on record. */
+  /** The proposer, the outgoing holder and the recipient, if they are in the registry. */
   readonly people: readonly Person[];
   /** The person who signs in with the proposed address. */
   readonly addressOwner: Person | undefined;
   /** The alliances of a merger. */
   readonly alliances: readonly Organisation[];
-  /** The end of the seat log, reaching back to the proposal. */
+  /** The latest seat log entries, reaching back to the proposal. */
   readonly log: readonly LogEntry[];
 };
 
-/** Whether a log entry records that this proposal was made. */
-export const isEntryOf = ({ id }: SeatProposal, { kind, facts }: LogEntry): boolean =>
+/** Returns whether a seat log entry records the creation of the given proposal. */
+export const isProposalLogEntry = ({ id }: SeatProposal, { kind, facts }: LogEntry): boolean =>
   kind === "proposed" && facts["proposal"] === id;
 
 /**
- * Whether anything that a proposal shows to its approvers has changed since it was made. The log catches a change
- * that was reverted; the records catch one made by a registry file. Only fields that every release stored are used.
+ * Returns whether anything that a proposal shows to its approvers has changed since it was made.
+ * The log catches a change that was reverted; the records catch one made by a registry file. Only
+ * fields that every release stored are used.
  */
-export const hasChanged = (proposal: SeatProposal, current: CurrentRecords): boolean => {
+export const haveProposalDetailsChanged = (
+  proposal: SeatProposal,
+  current: CurrentRecords,
+): boolean => {
   const { log } = current;
-  const position = log.findIndex((entry) => isEntryOf(proposal, entry));
+  const position = log.findIndex((entry) => isProposalLogEntry(proposal, entry));
   const since = position < 0 ? log.filter(({ at }) => at >= proposal.at) : log.slice(position + 1);
   return (
     peopleDiffer(proposal, current, log[position]?.facts["fromName"]) ||
@@ -67,18 +71,18 @@ const affects = (proposal: SeatProposal, { kind, facts }: LogEntry): boolean => 
   if (kind === "corrected" && facts["person"] !== undefined)
     return [by.personId, to.personId, from].includes(facts["person"]);
   if (merges ?? regulates) return false;
-  const sameBody = facts["organisation"] === seat.organisationId;
-  if (kind === "corrected") return sameBody;
+  const sameOrganisation = facts["organisation"] === seat.organisationId;
+  if (kind === "corrected") return sameOrganisation;
   if (kind !== "appointed" && kind !== "passed" && kind !== "ended") return false;
 
   const roles = facts["role"]?.split(" ") ?? [];
   const sameRole = roles.includes(seat.role);
-  if (sameRole && sameBody && from !== undefined && facts["from"] === from) return true;
+  if (sameRole && sameOrganisation && from !== undefined && facts["from"] === from) return true;
   const toRecipient = facts["to"] === to.personId;
-  // The approver was told of one seat, but the address or the passkeys now guard another too.
-  if (corrects ?? removes) return toRecipient && roles.some((role) => isGuarded({ role }));
+  // The approver was shown one seat, but the address or the passkeys now protect another too.
+  if (corrects ?? removes) return toRecipient && roles.some((role) => isGuardedSeat({ role }));
   if (ends !== undefined || !sameRole) return false;
   // An alliance has one voter, so a vacancy can be filled only once.
-  const vacancyFilled = seat.role === "cluster-voter" && sameBody && from === undefined;
+  const vacancyFilled = seat.role === "cluster-voter" && sameOrganisation && from === undefined;
   return toRecipient || vacancyFilled;
 };

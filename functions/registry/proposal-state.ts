@@ -1,20 +1,23 @@
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
 import { leavesNoAdministrator } from "./last-administrator.rules.ts";
-import { isToCome } from "../../schemas/rules/merger.rules.ts";
-import { hasChanged, isEntryOf } from "./proposal-binding.rules.ts";
-import { standsAgainst } from "../../schemas/rules/regulation-conflicts.rules.ts";
+import { isPendingMerger } from "../../schemas/rules/merger.rules.ts";
+import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
+import { findRegulationConflict } from "../../schemas/rules/regulation-conflicts.rules.ts";
 import type { ProposalState } from "./second-word.rules.ts";
 
-type Deps = Pick<World, "clock" | "registry" | "seatChanges">;
+type ProposalStateDeps = Pick<Deps, "clock" | "registry" | "seatChanges">;
 
 /** Log entries read first; the whole log is read only for a proposal older than these. */
-const recentEntries = 200;
+const recentLogEntryCount = 200;
 
-/** Whether a proposal can still be approved, and if not, why. */
+/**
+ * Loads a proposal's state: `waiting` if it can still be approved, otherwise its answer or the
+ * reason it no longer can.
+ */
 export const loadProposalState = async (
-  deps: Deps,
+  deps: ProposalStateDeps,
   proposal: SeatProposal,
 ): Promise<ProposalState> => {
   if (proposal.answer) return proposal.answer.given;
@@ -24,57 +27,70 @@ export const loadProposalState = async (
   const [overtaken, changed, seats] = await Promise.all([
     isOvertaken(deps, proposal),
     isChanged(deps, proposal),
-    deps.registry.seatsAt(seat.organisationId),
+    deps.registry.listSeatsByOrganisation(seat.organisationId),
   ]);
   if (overtaken) return "overtaken";
   if (changed) return "changed";
   if (seat.role !== "administrator" || from === undefined || ends === undefined) return "waiting";
   const ending = { personId: from, until: ends };
-  return leavesNoAdministrator(seats, ending, [], dayOf(now)) ? "lastAdministrator" : "waiting";
+  return leavesNoAdministrator(seats, ending, [], toLocalDate(now))
+    ? "lastAdministrator"
+    : "waiting";
 };
 
-/** The proposals that can still be approved. */
+/** Returns the proposals that can still be approved. */
 export const filterOpenProposals = async (
-  deps: Deps,
+  deps: ProposalStateDeps,
   proposals: readonly SeatProposal[],
 ): Promise<SeatProposal[]> => {
   const unexpired = proposals.filter(({ expires }) => deps.clock.now() < expires);
-  const states = await Promise.all(unexpired.map((one) => loadProposalState(deps, one)));
+  const states = await Promise.all(unexpired.map((proposal) => loadProposalState(deps, proposal)));
   return unexpired.filter((_proposal, index) => states[index] === "waiting");
 };
 
-/** Whether the leaver has left, the alliances have merged or another regulation applies already. */
-const isOvertaken = async ({ registry, clock }: Deps, proposal: SeatProposal): Promise<boolean> => {
+/**
+ * Returns whether events made a proposal void: the outgoing holder has left, the alliances have
+ * merged or a conflicting regulation exists.
+ */
+const isOvertaken = async (
+  { registry, clock }: ProposalStateDeps,
+  proposal: SeatProposal,
+): Promise<boolean> => {
   const { corrects, from, merges, regulates, seat } = proposal;
-  const today = dayOf(clock.now());
-  if (regulates) return standsAgainst(regulates, await registry.regulations()) !== undefined;
+  const today = toLocalDate(clock.now());
+  if (regulates)
+    return findRegulationConflict(regulates, await registry.listRegulations()) !== undefined;
   if (from !== undefined) {
-    // A correction is also guarded by a seat that has not begun.
-    const seats = await (corrects ? registry.seatsFrom : registry.seatsOf)(from, today);
+    // For a correction, a seat that has not begun yet counts too.
+    const seats = await (
+      corrects ? registry.listCurrentAndFutureSeats : registry.listSeatsByPerson
+    )(from, today);
     const holds = seats.some(
       ({ role, organisationId }) => role === seat.role && organisationId === seat.organisationId,
     );
     if (!holds) return true;
   }
   if (merges?.undone) {
-    const heir = await registry.organisation(merges.heir.id);
-    return !heir || !isToCome(heir, today);
+    const successor = await registry.findOrganisation(merges.heir.id);
+    return !successor || !isPendingMerger(successor, today);
   }
-  const predecessors = await registry.organisations(merges?.heir.predecessors ?? []);
+  const predecessors = await registry.findOrganisations(merges?.heir.predecessors ?? []);
   return predecessors.some(({ until }) => until !== undefined);
 };
 
 const isChanged = async (
-  { registry, seatChanges }: Deps,
+  { registry, seatChanges }: ProposalStateDeps,
   proposal: SeatProposal,
 ): Promise<boolean> => {
   const { by, from, merges, to } = proposal;
   const [people, addressOwner, alliances, recent] = await Promise.all([
-    registry.people([by.personId, to.personId, ...(from === undefined ? [] : [from])]),
-    registry.personByEmail(to.email),
-    registry.organisations(merges ? [merges.heir.id, ...merges.heir.predecessors] : []),
-    seatChanges.log(recentEntries),
+    registry.findPeople([by.personId, to.personId, ...(from === undefined ? [] : [from])]),
+    registry.findPersonByEmail(to.email),
+    registry.findOrganisations(merges ? [merges.heir.id, ...merges.heir.predecessors] : []),
+    seatChanges.listEvents(recentLogEntryCount),
   ]);
-  const log = recent.some((entry) => isEntryOf(proposal, entry)) ? recent : await seatChanges.log();
-  return hasChanged(proposal, { people, addressOwner, alliances, log });
+  const log = recent.some((entry) => isProposalLogEntry(proposal, entry))
+    ? recent
+    : await seatChanges.listEvents();
+  return haveProposalDetailsChanged(proposal, { people, addressOwner, alliances, log });
 };

@@ -1,37 +1,37 @@
 import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
-import type { SigningForm } from "../../schemas/catalogue/signing-forms.ts";
+import type { SigningCapacity } from "../../schemas/catalogue/signing-forms.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import { linkPlace, type Mail } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { Person, PersonRole, Seat } from "../../schemas/registry.ts";
 import type { NewSeatEvent, SeatProposal } from "../../schemas/seat-change.ts";
 import { dayBefore, endOfDay } from "../../schemas/values/dates.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
-import { actorIn } from "../platform/pure/permissions.ts";
-import { dueAfter } from "../../schemas/values/working-days.ts";
-import type { World } from "../ports/deps.ts";
+import { actorFromSeat } from "../platform/pure/permissions.ts";
+import { dueAfterWorkingDays } from "../../schemas/values/working-days.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
-import { endingProposed } from "./ending.mails.ts";
-import { mergerProposed } from "./merger.mails.ts";
-import { mergerFacts, type Merger } from "../../schemas/rules/merger.rules.ts";
-import { seatFacts } from "./pass-seat.ts";
+import { seatEndingProposedMail } from "./ending.mails.ts";
+import { mergerProposedMail } from "./merger.mails.ts";
+import { mergerLogFacts, type Merger } from "../../schemas/rules/merger.rules.ts";
+import { seatChangeLogFacts } from "./pass-seat.ts";
 import { loadProposalState } from "./proposal-state.ts";
-import { seatProposed } from "./seat-changes.mails.ts";
-import { regulationFacts } from "./regulate/regulation.rules.ts";
-import { regulationProposed } from "./regulation.mails.ts";
-import { secondVoices } from "./second-word.ts";
+import { seatProposedMail } from "./seat-changes.mails.ts";
+import { regulationLogFacts } from "./regulate/regulation.rules.ts";
+import { regulationProposedMail } from "./regulation.mails.ts";
+import { findSecondApprovers } from "./second-word.ts";
 
 /**
- * What an administrator wants; `shown` tells one showing of the form from the next. Nobody leaves a seat that is
- * one more.
+ * The change being proposed. `formVersion` identifies one rendering of the form, so that
+ * resubmitting it creates no second proposal. `leaving` is absent when a holder is added.
  */
-type Wanted = {
+type ProposalInput = {
   readonly by: { readonly person: Person; readonly seat: PersonRole };
   readonly seat: Seat;
   readonly leaving?: Person;
   readonly next: Person;
-  readonly signsAs: SigningForm | undefined;
+  readonly signsAs: SigningCapacity | undefined;
   readonly reason: string;
-  readonly shown: string;
+  readonly formVersion: string;
   readonly removes?: "passkeys";
   readonly corrects?: SeatProposal["corrects"];
   readonly merges?: Merger;
@@ -39,30 +39,29 @@ type Wanted = {
   readonly ends?: SeatProposal["ends"];
 };
 
-/** `nobody`: there is no second person who might agree, so nothing was written. */
-type Proposed =
+/** `nobody`: no second approver is available, so nothing was stored. */
+type ProposeResult =
   | { readonly outcome: "proposed"; readonly proposal: SeatProposal }
   | { readonly outcome: "nobody" };
 
 /**
- * Records that a deciding seat shall change hands, which changes nothing yet, and asks everybody who may
- * agree. Safe to repeat: the same form makes one proposal, and nobody is mailed twice.
+ * Stores a proposal for a registry change that needs a second approval, and emails every possible
+ * approver. Nothing changes until one agrees. Idempotent: resubmitting the form creates no second
+ * proposal or email.
  */
 export const proposeChange =
-  (
-    world: Pick<World, "clock" | "digester" | "mailer" | "publicUrl" | "registry" | "seatChanges">,
-  ) =>
-  async (wanted: Wanted): Promise<Proposed> => {
-    const proposal = proposalOf(world, wanted);
-    const voices = await secondVoices(world)(proposal);
-    if (voices.length === 0) return { outcome: "nobody" };
-    const { by, leaving, next, reason, corrects, ends } = wanted;
-    const facts = namedInLog(proposal) ?? seatFacts(proposal.seat, leaving, next);
-    const mails = await asking(world, proposal, leaving, voices);
+  (deps: Pick<Deps, "clock" | "digester" | "mailer" | "publicUrl" | "registry" | "seatChanges">) =>
+  async (input: ProposalInput): Promise<ProposeResult> => {
+    const proposal = buildProposal(deps, input);
+    const approvers = await findSecondApprovers(deps)(proposal);
+    if (approvers.length === 0) return { outcome: "nobody" };
+    const { by, leaving, next, reason, corrects, ends } = input;
+    const facts = nonSeatLogFacts(proposal) ?? seatChangeLogFacts(proposal.seat, leaving, next);
+    const mails = await buildApprovalMails(deps, proposal, leaving, approvers);
     const event: NewSeatEvent = {
       kind: "proposed",
       at: proposal.at,
-      actor: actorIn(by.seat),
+      actor: actorFromSeat(by.seat),
       facts: {
         ...facts,
         reason,
@@ -72,29 +71,33 @@ export const proposeChange =
       },
     };
     try {
-      await world.seatChanges.save(proposal, event, mails);
+      await deps.seatChanges.save(proposal, event, mails);
     } catch (error) {
-      const earlier = error instanceof StaleWrite && (await world.seatChanges.find(proposal.id));
+      const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
       if (!earlier) throw error;
-      // The same form was sent before. If that proposal is void, this one needs an id of its own.
-      if ((await loadProposalState(world, earlier)) === "changed")
-        return proposeChange(world)({ ...wanted, shown: `${wanted.shown}+` });
+      // The form was resubmitted. If the earlier proposal is void because its details changed, this
+      // one needs a new id.
+      if ((await loadProposalState(deps, earlier)) === "changed")
+        return proposeChange(deps)({ ...input, formVersion: `${input.formVersion}+` });
     }
-    await world.mailer.send(...mails);
+    await deps.mailer.send(...mails);
     return { outcome: "proposed", proposal };
   };
 
-/** How the log names a proposal by which no seat changes hands. */
-export const namedInLog = ({
+/**
+ * Returns the seat log fields for a merger or regulation proposal; undefined for any other
+ * proposal.
+ */
+export const nonSeatLogFacts = ({
   merges,
   regulates,
   reason,
 }: SeatProposal): Readonly<Record<string, string>> | undefined =>
-  merges ? mergerFacts(merges, reason) : regulates && regulationFacts(regulates);
+  merges ? mergerLogFacts(merges, reason) : regulates && regulationLogFacts(regulates);
 
-const proposalOf = (
-  { clock, digester }: Pick<World, "clock" | "digester">,
-  wanted: Wanted,
+const buildProposal = (
+  { clock, digester }: Pick<Deps, "clock" | "digester">,
+  input: ProposalInput,
 ): SeatProposal => {
   const {
     by,
@@ -103,17 +106,17 @@ const proposalOf = (
     next,
     signsAs,
     reason,
-    shown,
+    formVersion,
     removes,
     corrects,
     merges,
     regulates,
     ends,
-  } = wanted;
+  } = input;
   const at = clock.now();
   const { role, organisationId } = seat;
   const from = leaving?.id;
-  const named = [
+  const idParts = [
     role,
     organisationId,
     from,
@@ -121,17 +124,17 @@ const proposalOf = (
     signsAs,
     reason,
     by.person.id,
-    shown,
+    formVersion,
     next.name,
     ...(merges ? [JSON.stringify(merges)] : []),
     ...(regulates ? [JSON.stringify(regulates)] : []),
     ...(ends === undefined ? [] : [ends]),
   ];
-  const expires = dueAfter(at, seatRules.workingDaysToAgree);
-  const last = regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
-  const lastDay = last && endOfDay(last);
+  const expires = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
+  const deadlineDay = regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
+  const deadline = deadlineDay && endOfDay(deadlineDay);
   return {
-    id: `h-${digester(JSON.stringify(named)).slice(0, 16)}` satisfies Id,
+    id: `h-${digester(JSON.stringify(idParts)).slice(0, 16)}` satisfies Id,
     seat: { role, organisationId },
     reason,
     at,
@@ -145,24 +148,25 @@ const proposalOf = (
     ...(ends !== undefined && { ends }),
     to: { personId: next.id, name: next.name, email: next.email },
     by: { personId: by.person.id, name: by.person.name, email: by.person.email },
-    // Agreed to later, a rule would not hold from its day on, and a merger could not be taken back.
-    expires: lastDay !== undefined && lastDay < expires ? lastDay : expires,
+    // A regulation must be approved by its effective date, and a merger's cancellation before the
+    // merger takes effect.
+    expires: deadline !== undefined && deadline < expires ? deadline : expires,
   };
 };
 
-/** A mail with a link of its own for everybody who may give the second word. */
-const asking = async (
-  { registry, publicUrl }: Pick<World, "publicUrl" | "registry">,
+/** Builds one email per possible second approver, each with its own link. */
+const buildApprovalMails = async (
+  { registry, publicUrl }: Pick<Deps, "publicUrl" | "registry">,
   proposal: SeatProposal,
   from: Person | undefined,
-  voices: readonly SeatHolder[],
+  approvers: readonly SeatHolder[],
 ): Promise<Mail[]> => {
-  const body = await registry.organisation(proposal.seat.organisationId);
-  const facts = { proposal, organisation: body?.name ?? "", fromName: from?.name };
-  const url = `${publicUrl}/seat/${linkPlace}`;
-  const proposed = mailFor(proposal);
-  return voices.map(({ person, role }) => ({
-    ...proposed(facts, person, url),
+  const organisation = await registry.findOrganisation(proposal.seat.organisationId);
+  const facts = { proposal, organisation: organisation?.name ?? "", fromName: from?.name };
+  const url = `${publicUrl}/seat/${linkTokenPlaceholder}`;
+  const buildMail = selectProposalMail(proposal);
+  return approvers.map(({ person, role }) => ({
+    ...buildMail(facts, person, url),
     link: {
       purpose: "seat",
       subjectId: proposal.id,
@@ -176,8 +180,8 @@ const asking = async (
   }));
 };
 
-const mailFor = ({ merges, regulates, ends }: SeatProposal) => {
-  if (merges) return mergerProposed;
-  if (regulates) return regulationProposed;
-  return ends === undefined ? seatProposed : endingProposed;
+const selectProposalMail = ({ merges, regulates, ends }: SeatProposal) => {
+  if (merges) return mergerProposedMail;
+  if (regulates) return regulationProposedMail;
+  return ends === undefined ? seatProposedMail : seatEndingProposedMail;
 };

@@ -1,100 +1,115 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Person } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import type { Block } from "../platform/mails/letter.ts";
-import { dateAndTime, shortDate } from "../../schemas/values/dates.ts";
+import type { MailBlock } from "../platform/mails/letter.ts";
+import { formatDateTime, formatShortDate } from "../../schemas/values/dates.ts";
 import { regulationRows } from "./regulate/regulation.rules.ts";
-import { roleMail } from "./seat-changes.mails.ts";
+import { buildRoleMail } from "./seat-changes.mails.ts";
 
-/** Mails go out in Vietnamese: most readers have chosen no language. */
-const words = {
+/** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
   subject: (until: string, number: string) =>
     `Cần ý kiến, hạn ${until}: quy định ${number} về bỏ phiếu`,
-  ask: (by: string) =>
+  proposedIntro: (by: string) =>
     `${by} đề nghị áp dụng quy định mới dưới đây khi kiểm phiếu. Không ai đổi được quy tắc bỏ phiếu một mình, nên cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Trang trả lời cho thấy kết quả nào của các phiên đã qua sẽ khác.`,
   button: "Xem và trả lời",
-  silence:
+  ifUnanswered:
     "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực.",
   by: "Người đề nghị",
   until: "Hạn trả lời",
   reason: "Lý do",
   refused: {
     subject: (number: string) => `Không được đồng ý: quy định ${number} về bỏ phiếu`,
-    tell: (by: string) =>
+    intro: (by: string) =>
       `${by} không đồng ý với đề nghị dưới đây của ông/bà. Quy tắc bỏ phiếu vẫn như cũ.`,
   },
   agreed: {
     subject: (number: string) => `Đã được đồng ý: quy định ${number} về bỏ phiếu`,
-    tell: (by: string) =>
+    intro: (by: string) =>
       `${by} đã đồng ý với đề nghị dưới đây của ông/bà. Phiên mở từ ngày có hiệu lực trở đi theo quy định này; phiên đã gửi thư mời giữ quy tắc cũ. Trước ngày đó, ông/bà rút lại được trên trang “Danh bạ và vai trò”, mục “Văn bản”.`,
   },
   withdrawn: {
     subject: (number: string) => `Đã rút: quy định ${number} về bỏ phiếu`,
-    tell: (by: string) =>
+    intro: (by: string) =>
       `${by} đã rút quy định dưới đây trước khi có hiệu lực. Các phiên tiếp tục theo quy tắc hiện nay. Nếu ông/bà thấy việc này không đúng, xin gọi số điện thoại ở cuối thư.`,
   },
 };
 
-type Facts = { readonly proposal: Pick<SeatProposal, "by" | "expires" | "id" | "regulates"> };
+type MailContext = { readonly proposal: Pick<SeatProposal, "by" | "expires" | "id" | "regulates"> };
 
-const rowsOf = (
+const factsBlock = (
   regulates: SeatProposal["regulates"],
-  more: readonly (readonly [string, string])[] = [],
-): Block => ({
+  extraRows: readonly (readonly [string, string])[] = [],
+): MailBlock => ({
   kind: "facts",
   rows: [
     ...(regulates ? regulationRows(regulates, "vi") : []),
-    ...more.map(([label, value]) => ({ label, value })),
+    ...extraRows.map(([label, value]) => ({ label, value })),
   ],
 });
 
-/** Asks somebody whether a new rule of votes may count. */
-export const regulationProposed = ({ proposal }: Facts, to: Person, url: string): Mail => {
+/** Builds the email that asks a second approver to approve a new voting regulation. */
+export const regulationProposedMail = (
+  { proposal }: MailContext,
+  to: Person,
+  url: string,
+): Mail => {
   const { id, by, expires, regulates } = proposal;
-  const subject = words.subject(shortDate(expires.slice(0, 10)), regulates?.number ?? "");
-  const more = [[words.by, by.name] as const, [words.until, dateAndTime(expires, "vi")] as const];
-  return roleMail("seat-proposed", `seat-proposed-${id}`, to, subject, [
-    { kind: "paragraph", text: words.ask(by.name) },
-    rowsOf(regulates, more),
-    { kind: "button", label: words.button, url },
-    { kind: "paragraph", text: words.silence },
+  const subject = messages.subject(formatShortDate(expires.slice(0, 10)), regulates?.number ?? "");
+  const extraRows = [
+    [messages.by, by.name] as const,
+    [messages.until, formatDateTime(expires, "vi")] as const,
+  ];
+  return buildRoleMail("seat-proposed", `seat-proposed-${id}`, to, subject, [
+    { kind: "paragraph", text: messages.proposedIntro(by.name) },
+    factsBlock(regulates, extraRows),
+    { kind: "button", label: messages.button, url },
+    { kind: "paragraph", text: messages.ifUnanswered },
   ]);
 };
 
-/** Tells whoever proposed a rule that somebody said no. */
-export const regulationRefused = ({ proposal: { id, regulates } }: Facts, to: Person, by: string) =>
-  roleMail(
+/** Builds the email that tells the proposer that a voting regulation was refused. */
+export const regulationRefusedMail = (
+  { proposal: { id, regulates } }: MailContext,
+  to: Person,
+  by: string,
+) =>
+  buildRoleMail(
     "seat-refused",
     `seat-refused-${id}`,
     to,
-    words.refused.subject(regulates?.number ?? ""),
-    [{ kind: "paragraph", text: words.refused.tell(by) }, rowsOf(regulates)],
+    messages.refused.subject(regulates?.number ?? ""),
+    [{ kind: "paragraph", text: messages.refused.intro(by) }, factsBlock(regulates)],
   );
 
-/** Tells whoever proposed a rule that it will count. */
-export const regulationAgreed = ({ proposal: { id, regulates } }: Facts, to: Person, by: string) =>
-  roleMail(
+/** Builds the email that tells the proposer that a voting regulation was approved. */
+export const regulationAgreedMail = (
+  { proposal: { id, regulates } }: MailContext,
+  to: Person,
+  by: string,
+) =>
+  buildRoleMail(
     "seat-changed",
     `regulation-agreed-${id}`,
     to,
-    words.agreed.subject(regulates?.number ?? ""),
-    [{ kind: "paragraph", text: words.agreed.tell(by) }, rowsOf(regulates)],
+    messages.agreed.subject(regulates?.number ?? ""),
+    [{ kind: "paragraph", text: messages.agreed.intro(by) }, factsBlock(regulates)],
   );
 
-/** Tells somebody who had a part in a rule that it was withdrawn. */
-export const regulationWithdrawn = (
-  { proposal: { id, regulates } }: Facts,
+/** Builds the email that tells a regulation's proposer or approver that it was withdrawn. */
+export const regulationWithdrawnMail = (
+  { proposal: { id, regulates } }: MailContext,
   reason: string,
   to: Person,
   by: string,
 ): Mail =>
-  roleMail(
+  buildRoleMail(
     "seat-changed",
     `regulation-withdrawn-${id}`,
     to,
-    words.withdrawn.subject(regulates?.number ?? ""),
+    messages.withdrawn.subject(regulates?.number ?? ""),
     [
-      { kind: "paragraph", text: words.withdrawn.tell(by) },
-      rowsOf(regulates, [[words.reason, reason]]),
+      { kind: "paragraph", text: messages.withdrawn.intro(by) },
+      factsBlock(regulates, [[messages.reason, reason]]),
     ],
   );

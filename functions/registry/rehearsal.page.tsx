@@ -4,22 +4,22 @@ import type { CandidateResult } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { DataTable } from "../platform/components/data-table.tsx";
 import { SummaryList } from "../platform/components/summary-list.tsx";
-import { dayOf, shortDate } from "../../schemas/values/dates.ts";
+import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { awardTitle } from "../nominations/past-awards.rules.ts";
-import { resultSentence } from "../votes/results.rules.ts";
-import { voteWords } from "../votes/votes.messages.ts";
-import type { Difference, Rehearsal } from "./rehearsal.rules.ts";
-import { regulateWords } from "./regulate/regulate.messages.ts";
+import { describeResult } from "../votes/results.rules.ts";
+import { voteMessages } from "../votes/votes.messages.ts";
+import type { ResultDifference, RuleSimulation } from "./rehearsal.rules.ts";
+import { regulationMessages } from "./regulate/regulate.messages.ts";
 import { regulationRows } from "./regulate/regulation.rules.ts";
 
-type FactsProps = {
+type RegulationDetailsProps = {
   readonly language: Language;
   readonly regulation: VoteRegulation;
   readonly more?: readonly { readonly label: string; readonly value: string }[];
 };
 
-/** What a regulation is and changes; a link in it can be followed. */
-export const RegulationFacts = ({ language, regulation, more = [] }: FactsProps) => (
+/** Renders a regulation's details and changes. A value that is a URL becomes a link. */
+export const RegulationDetails = ({ language, regulation, more = [] }: RegulationDetailsProps) => (
   <SummaryList
     rows={[...regulationRows(regulation, language), ...more].map(({ label, value }) => ({
       label,
@@ -30,74 +30,76 @@ export const RegulationFacts = ({ language, regulation, more = [] }: FactsProps)
 
 type Props = {
   readonly language: Language;
-  readonly rehearsal: Rehearsal;
-  /** The way to older sessions, shown when there are any. */
+  readonly simulation: RuleSimulation;
+  /** Control that loads older sessions; shown only if there are any. */
   readonly more: Child;
 };
 
-/** Which results of past sessions a new rule would change, and how far it was looked. */
-export const RehearsedResults = ({ language, rehearsal, more }: Props) => {
-  const words = regulateWords[language].rehearsal;
-  const { differences, looked, days, called, next } = rehearsal;
+/**
+ * Renders the past results that a new voting rule would change, and which sessions were checked.
+ */
+export const SimulationResults = ({ language, simulation, more }: Props) => {
+  const messages = regulationMessages[language].simulation;
+  const { differences, recountedCount, days, alreadyInvited, next } = simulation;
   return (
     <section aria-labelledby="rehearsal">
-      <h2 id="rehearsal">{words.results}</h2>
+      <h2 id="rehearsal">{messages.results}</h2>
       <p>
         <strong>
-          {looked === 0
-            ? words.nothing
+          {recountedCount === 0
+            ? messages.nothing
             : differences.length === 0
-              ? words.same(looked)
-              : words.differ(differences.length, looked)}
+              ? messages.same(recountedCount)
+              : messages.differ(differences.length, recountedCount)}
         </strong>{" "}
-        {days && words.days(shortDate(days.first), shortDate(days.last))}{" "}
-        {next !== undefined && words.older}
+        {days && messages.days(formatShortDate(days.first), formatShortDate(days.last))}{" "}
+        {next !== undefined && messages.older}
       </p>
       {differences.length > 0 && (
         <DataTable
-          caption={words.results}
+          caption={messages.results}
           captionHidden
           columns={[
-            { key: "nominee", title: words.nominee },
-            { key: "session", title: words.session },
-            { key: "then", title: words.then },
-            { key: "now", title: words.now },
+            { key: "nominee", title: messages.nominee },
+            { key: "session", title: messages.session },
+            { key: "then", title: messages.then },
+            { key: "now", title: messages.now },
           ]}
-          rows={differences.map(({ session, then, now, rounds }) => ({
+          rows={differences.map(({ session, actual, simulated, rounds }) => ({
             nominee: (
               <div>
-                {then.name}
-                <span class="facts">{awardTitle(then.award, language)}</span>
+                {actual.name}
+                <span class="facts">{awardTitle(actual.award, language)}</span>
               </div>
             ),
             session: (
               <div>
                 <a href={`/sessions/${session.id}`}>{session.title}</a>
                 <span class="facts">
-                  {session.bodyName}, {shortDate(dayOf(session.opensAt))}
+                  {session.bodyName}, {formatShortDate(toLocalDate(session.opensAt))}
                 </span>
               </div>
             ),
-            then: outcomeOf(then, rounds.then, language),
-            now: outcomeOf(now, rounds.now, language),
+            then: renderOutcome(actual, rounds.actual, language),
+            now: renderOutcome(simulated, rounds.simulated, language),
           }))}
         />
       )}
       {next !== undefined && more}
-      {called.length > 0 && <p>{words.called(called.join("; "))}</p>}
+      {alreadyInvited.length > 0 && <p>{messages.alreadyInvited(alreadyInvited.join("; "))}</p>}
     </section>
   );
 };
 
-const outcomeOf = (
+const renderOutcome = (
   result: CandidateResult,
-  round: Difference["rounds"]["now"],
+  round: ResultDifference["rounds"]["simulated"],
   language: Language,
 ) => (
   <div>
     {result.why === "tie-at-last-place" && result.outcome === "not-chosen"
-      ? regulateWords[language].rehearsal.chair
-      : voteWords[language].outcomes[result.outcome]}
-    <span class="facts">{resultSentence(result, round, language)}</span>
+      ? regulationMessages[language].simulation.chair
+      : voteMessages[language].outcomes[result.outcome]}
+    <span class="facts">{describeResult(result, round, language)}</span>
   </div>
 );

@@ -1,59 +1,74 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { CandidateResult, Session, SessionResult } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { applyRegulation, sessionRule } from "../votes/applicable-rule.rules.ts";
-import { tally } from "../votes/count/tally.rules.ts";
-import { placesLeft } from "../votes/open/places.rules.ts";
-import { finalResults, lastTie } from "../votes/results.rules.ts";
-import { candidatesOf, hasPlaces, withPlaceKinds } from "../../schemas/rules/rounds.rules.ts";
-import { asCounted } from "../votes/seats.rules.ts";
+import { tallyRound } from "../votes/count/tally.rules.ts";
+import { remainingFlagPlaces } from "../votes/open/places.rules.ts";
+import { finalResults, findFinalTie } from "../votes/results.rules.ts";
+import {
+  roundCandidates,
+  hasLimitedPlaces,
+  withPlaceKinds,
+} from "../../schemas/rules/rounds.rules.ts";
+import { withCountedElectorate } from "../votes/seats.rules.ts";
 import { publishedResults, type PublishedResult } from "../votes/secrecy.rules.ts";
 
-/** A result that would be another one by a new rule. */
-export type Difference = {
+/** A past voting result that would differ under a new rule. */
+export type ResultDifference = {
   readonly session: Pick<Session, "id" | "title" | "bodyName" | "opensAt">;
-  readonly then: PublishedResult;
-  readonly now: PublishedResult;
-  /** After how many rounds each of them stands. */
-  readonly rounds: { readonly then: number; readonly now: number };
+  readonly actual: PublishedResult;
+  readonly simulated: PublishedResult;
+  /** Number of rounds that each of the two results took. */
+  readonly rounds: { readonly actual: number; readonly simulated: number };
 };
 
-/** What a new rule would have changed, in the sessions that were looked at. */
-export type Rehearsal = {
-  readonly differences: readonly Difference[];
-  /** Sessions that were counted again. */
-  readonly looked: number;
-  /** The days on which the first and the last of all that were read opened; nothing when there are none. */
+/** What a proposed voting rule would have changed in the past sessions that were checked. */
+export type RuleSimulation = {
+  readonly differences: readonly ResultDifference[];
+  /** Number of sessions recounted. */
+  readonly recountedCount: number;
+  /** Opening dates of the first and last session read; absent if there were none. */
   readonly days?: { readonly first: LocalDate; readonly last: LocalDate };
-  /** Sessions that will open when the rule is in force, and keep the one by which their members were invited. */
-  readonly called: readonly string[];
-  /** Where older ones begin, when there are more. */
+  /**
+   * Titles of sessions that open after the rule takes effect but keep the rule under which their
+   * members were invited.
+   */
+  readonly alreadyInvited: readonly string[];
+  /** Cursor for older sessions, if there are more. */
   readonly next?: string;
 };
 
 /**
- * The results of an announced session that would be others, had it been counted by a regulation.
- * Withheld counts are left out, because trying rules on them would reveal them.
+ * Returns the results of an announced session that would differ if it were counted under a
+ * regulation. Withheld counts are left out, because trying rules on them would reveal them.
  */
-export const differencesIn = (session: Session, regulation: VoteRegulation): Difference[] => {
-  const again = countedAgain(session, regulation);
-  const before = finalResults(session);
-  return finalResults(again).flatMap((now) => {
-    const then = before.find(({ nominationId }) => nominationId === now.nominationId);
-    if (!then || then.withheld || cameTo(then) === cameTo(now)) return [];
-    const rounds = { then: session.results.length, now: again.results.length };
-    return [{ session, then, now, rounds }];
+export const findResultDifferences = (
+  session: Session,
+  regulation: VoteRegulation,
+): ResultDifference[] => {
+  const recounted = recountSession(session, regulation);
+  const actualResults = finalResults(session);
+  return finalResults(recounted).flatMap((simulated) => {
+    const actual = actualResults.find(
+      ({ nominationId }) => nominationId === simulated.nominationId,
+    );
+    if (!actual || actual.withheld || outcomeKey(actual) === outcomeKey(simulated)) return [];
+    const rounds = { actual: session.results.length, simulated: recounted.results.length };
+    return [{ session, actual, simulated, rounds }];
   });
 };
 
-/** A tie that the chair never had before it decides nothing yet. */
-const cameTo = ({ outcome, why }: CandidateResult) =>
+/** A tie that was never put to the chair is undecided, so it counts as a distinct outcome. */
+const outcomeKey = ({ outcome, why }: CandidateResult) =>
   why === "tie-at-last-place" ? `${outcome} ${why}` : outcome;
 
-/** The rounds of a session as the regulation has them, up to where it would have needed another vote. */
-const countedAgain = (session: Session, regulation: VoteRegulation): Session => {
-  const day = dayOf(session.opensAt);
+/**
+ * Recounts a session's rounds under a regulation, stopping where that would have needed a vote that
+ * never took place.
+ */
+const recountSession = (session: Session, regulation: VoteRegulation): Session => {
+  const day = toLocalDate(session.opensAt);
   const rules = Object.fromEntries(
     session.candidates.map(({ award }) => {
       const rule = sessionRule(session, award, day);
@@ -61,46 +76,46 @@ const countedAgain = (session: Session, regulation: VoteRegulation): Session => 
     }),
   );
   const { chairDecision, chairWait, ...rest } = session;
-  let again: Session = { ...rest, ...placesUnder(session, regulation), rules, results: [] };
+  let recounted: Session = { ...rest, ...placesUnder(session, regulation), rules, results: [] };
   for (const stored of session.results) {
     const { round, damage } = stored;
-    if (called(candidatesOf(again, round)) !== called(stored.candidates)) break;
-    const { candidates, ...numbers } = tally({
-      session: asCounted(again, stored),
+    if (candidateKey(roundCandidates(recounted, round)) !== candidateKey(stored.candidates)) break;
+    const { candidates, ...numbers } = tallyRound({
+      session: withCountedElectorate(recounted, stored),
       round,
       day,
-      ballots: ballotsOf(stored),
-      gone: leftOut(stored, "withdrawn"),
-      frozen: leftOut(stored, "frozen"),
+      ballots: reconstructBallots(stored),
+      gone: idsExcludedFor(stored, "withdrawn"),
+      frozen: idsExcludedFor(stored, "frozen"),
       damaged: damage !== undefined,
     });
-    const counted = candidates.map((one) => ({ reasons: [], entries: [], ...one }));
-    again = {
-      ...again,
-      results: [...again.results, { ...stored, ...numbers, candidates: counted }],
+    const counted = candidates.map((candidate) => ({ reasons: [], entries: [], ...candidate }));
+    recounted = {
+      ...recounted,
+      results: [...recounted.results, { ...stored, ...numbers, candidates: counted }],
     };
   }
-  // The chair settled one tie, and no other.
-  const sameTie = tieOf(again) === tieOf(session);
+  // The chair's decision carries over only if the recount produces the same tie.
+  const sameTie = tieKey(recounted) === tieKey(session);
   return {
-    ...again,
+    ...recounted,
     ...(sameTie && chairDecision && { chairDecision }),
     ...(sameTie && chairWait && { chairWait }),
   };
 };
 
-/** The session's own places, divided as the regulation says. */
+/** Returns the session's own places, divided as the regulation specifies. */
 const placesUnder = (
   { candidates, electorate, flagPlaces }: Session,
   { awards, changes }: VoteRegulation,
 ): Partial<Session> => {
-  const flag = candidates.find(hasPlaces);
+  const flag = candidates.find(hasLimitedPlaces);
   if (flagPlaces === undefined || !changes.placesByKind || !flag || !awards.includes(flag.award))
     return {};
   const allianceIds = electorate.map(({ organisationId }) => organisationId);
   return {
     placesByKind: undefined,
-    ...placesLeft({
+    ...remainingFlagPlaces({
       seasonPlaces: flagPlaces,
       byKind: changes.placesByKind,
       allianceIds,
@@ -110,19 +125,24 @@ const placesUnder = (
   };
 };
 
-const called = (nominees: readonly { readonly nominationId: string }[]): string =>
+const candidateKey = (nominees: readonly { readonly nominationId: string }[]): string =>
   nominees.map(({ nominationId }) => nominationId).join(" ");
 
-const tieOf = (session: Session): string => {
-  const tie = lastTie(session);
-  return tie ? `${called(tie.tied)} ${tie.places}` : "";
+const tieKey = (session: Session): string => {
+  const tie = findFinalTie(session);
+  return tie ? `${candidateKey(tie.tied)} ${tie.places}` : "";
 };
 
-const leftOut = ({ candidates }: SessionResult, why: CandidateResult["why"]): Set<string> =>
-  new Set(candidates.filter((one) => one.why === why).map(({ nominationId }) => nominationId));
+const idsExcludedFor = ({ candidates }: SessionResult, why: CandidateResult["why"]): Set<string> =>
+  new Set(
+    candidates.filter((candidate) => candidate.why === why).map(({ nominationId }) => nominationId),
+  );
 
-/** As many ballots as were counted, with the answers of all of them in the first: who gave which is not known. */
-const ballotsOf = (result: SessionResult) => {
+/**
+ * Reconstructs as many ballots as were counted. All answers go on the first, because who gave which
+ * is not known.
+ */
+const reconstructBallots = (result: SessionResult) => {
   const answers = publishedResults(result).flatMap(
     ({ nominationId, agree, disagree, returned, abstain }) =>
       (
@@ -136,5 +156,7 @@ const ballotsOf = (result: SessionResult) => {
         Array.from({ length: count }, () => ({ nominationId, choice })),
       ),
   );
-  return Array.from({ length: result.present }, (_, at) => ({ answers: at === 0 ? answers : [] }));
+  return Array.from({ length: result.present }, (_, index) => ({
+    answers: index === 0 ? answers : [],
+  }));
 };

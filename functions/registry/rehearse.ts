@@ -1,51 +1,61 @@
-import type { SessionHead } from "../../schemas/session.ts";
+import type { SessionSummary } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { appliesTo } from "../../schemas/rules/regulation-scope.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { differencesIn, type Rehearsal } from "./rehearsal.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { regulationAppliesTo } from "../../schemas/rules/regulation-scope.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { findResultDifferences, type RuleSimulation } from "./rehearsal.rules.ts";
 
-/** Sessions that are read for one page. */
-const most = 60;
+const maxSessionsPerPage = 60;
 
 /**
- * Counts announced sessions again, from the newest season back, as a regulation would have it. Reads stored
- * counts alone, and so many at once; `after` is where the part before ended.
+ * Recounts one page of announced sessions under a regulation, newest season first, using only
+ * stored counts. `after` is the cursor returned for the previous page.
  */
-export const rehearse =
-  ({ registry, sessions }: Pick<World, "registry" | "sessions">) =>
-  async (regulation: VoteRegulation, after = ""): Promise<Rehearsal> => {
-    const [seasons, unfinished] = await Promise.all([registry.seasons(), sessions.unfinished()]);
-    const [seasonId, from] = after.split(" ");
-    const known = seasons.findIndex(({ id }) => id === seasonId);
-    const heads: SessionHead[] = [];
-    let cursor = known < 0 ? undefined : from;
-    let rest = seasons.slice(Math.max(known, 0));
-    while (rest[0] && heads.length < most) {
-      const part = await sessions.ofSeasonFrom(rest[0].id, most - heads.length, cursor);
-      heads.push(...part.items);
-      cursor = part.next;
-      if (cursor === undefined) rest = rest.slice(1);
+export const simulateRegulation =
+  ({ registry, sessions }: Pick<Deps, "registry" | "sessions">) =>
+  async (regulation: VoteRegulation, after = ""): Promise<RuleSimulation> => {
+    const [seasons, unfinished] = await Promise.all([
+      registry.listSeasons(),
+      sessions.listUnfinished(),
+    ]);
+    const [seasonId, sessionCursor] = after.split(" ");
+    const seasonIndex = seasons.findIndex(({ id }) => id === seasonId);
+    const heads: SessionSummary[] = [];
+    let cursor = seasonIndex < 0 ? undefined : sessionCursor;
+    let remainingSeasons = seasons.slice(Math.max(seasonIndex, 0));
+    while (remainingSeasons[0] && heads.length < maxSessionsPerPage) {
+      const batch = await sessions.listPageBySeason(
+        remainingSeasons[0].id,
+        maxSessionsPerPage - heads.length,
+        cursor,
+      );
+      heads.push(...batch.items);
+      cursor = batch.next;
+      if (cursor === undefined) remainingSeasons = remainingSeasons.slice(1);
     }
-    const past = heads.filter((head) => head.state === "announced" && appliesTo(regulation, head));
-    const found = (await fewAtOnce(past, ({ id }) => sessions.find(id), 6)).filter(
+    const past = heads.filter(
+      (head) => head.state === "announced" && regulationAppliesTo(regulation, head),
+    );
+    const recountable = (await mapInBatches(past, ({ id }) => sessions.find(id), 6)).filter(
       (session) =>
         session?.candidates.some(({ award }) => regulation.awards.includes(award)) === true,
     );
-    const called = unfinished.filter(
+    const alreadyInvited = unfinished.filter(
       (head) =>
         head.state === "open" &&
-        appliesTo(regulation, head) &&
-        regulation.from <= dayOf(head.opensAt),
+        regulationAppliesTo(regulation, head) &&
+        regulation.from <= toLocalDate(head.opensAt),
     );
-    const days = heads.map(({ opensAt }) => dayOf(opensAt)).toSorted();
+    const days = heads.map(({ opensAt }) => toLocalDate(opensAt)).toSorted();
     const [first, last] = [days.at(0), days.at(-1)];
     return {
-      differences: found.flatMap((session) => (session ? differencesIn(session, regulation) : [])),
-      looked: found.length,
-      called: called.map(({ title }) => title),
+      differences: recountable.flatMap((session) =>
+        session ? findResultDifferences(session, regulation) : [],
+      ),
+      recountedCount: recountable.length,
+      alreadyInvited: alreadyInvited.map(({ title }) => title),
       ...(first !== undefined && last !== undefined && { days: { first, last } }),
-      ...(rest[0] && { next: [rest[0].id, cursor ?? []].flat().join(" ") }),
+      ...(remainingSeasons[0] && { next: [remainingSeasons[0].id, cursor ?? []].flat().join(" ") }),
     };
   };

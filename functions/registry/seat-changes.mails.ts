@@ -1,12 +1,12 @@
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { type Block, letter } from "../platform/mails/letter.ts";
-import { dateAndTime, longDate, shortDate } from "../../schemas/values/dates.ts";
-import { registryWords } from "./show/registry.messages.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/letter.ts";
+import { formatDateTime, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { registryMessages } from "./show/registry.messages.ts";
 
-/** Mails go out in Vietnamese: most readers have chosen no language. */
-const words = {
+/** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
   role: "Vai trò",
   organisation: "Đơn vị",
@@ -19,202 +19,221 @@ const words = {
   proposed: {
     subject: (until: string, role: string) =>
       `Cần ý kiến, hạn ${until}: thay người giữ vai trò ${role}`,
-    ask: (by: string) =>
+    proposedIntro: (by: string) =>
       `${by} đề nghị thay người giữ vai trò dưới đây. Đây là vai trò quyết định, nên không ai thay được một mình: cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     button: "Xem và trả lời",
-    silence:
+    ifUnanswered:
       "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực. Nếu thấy đề nghị này bất thường, xin chọn “Không đồng ý” và gọi ngay số điện thoại ở cuối thư.",
   },
   added: {
     subject: (until: string, role: string) =>
       `Cần ý kiến, hạn ${until}: thêm người giữ vai trò ${role}`,
-    ask: (by: string) =>
+    proposedIntro: (by: string) =>
       `${by} đề nghị giao vai trò dưới đây cho thêm một người. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên không ai giao được một mình: cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
   },
   record: {
     subject: (until: string, name: string) =>
       `Cần ý kiến trước ${until}: sửa tên, địa chỉ thư của ${name}`,
-    ask: (by: string) =>
+    proposedIntro: (by: string) =>
       `${by} đề nghị sửa tên hoặc địa chỉ thư của người giữ vai trò dưới đây. Người này ký, quyết định hoặc bỏ phiếu bằng thư gửi đến địa chỉ đó, nên cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người được sửa trước khi đồng ý.`,
     from: "Đang ghi",
     to: "Sửa thành",
     refused: {
       subject: (name: string) => `Không được đồng ý: sửa thông tin của ${name}`,
-      tell: (by: string) =>
+      intro: (by: string) =>
         `${by} không đồng ý với đề nghị dưới đây của ông/bà. Thông tin trong danh bạ vẫn như cũ.`,
     },
   },
-  lost: {
+  lostPasskeys: {
     subject: (until: string, name: string) =>
       `Cần ý kiến trước ${until}: gỡ khóa truy cập của ${name}`,
-    ask: (name: string) =>
+    proposedIntro: (name: string) =>
       `${name} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký, để lại ký và trả lời được bằng đường dẫn trong thư. Cần một người thứ hai đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người đó trước khi đồng ý: kẻ chiếm được hộp thư cũng có thể gửi lời xin này.`,
     refused: {
       subject: "Không được đồng ý: gỡ khóa truy cập của ông/bà",
-      tell: (by: string) =>
+      intro: (by: string) =>
         `${by} không đồng ý gỡ các khóa truy cập của ông/bà, nên các khóa vẫn còn hiệu lực. Vai trò của ông/bà không thay đổi. Nếu đúng là ông/bà mất khóa, xin gọi điện cho người đó rồi gửi lời xin mới.`,
     },
   },
   passkeys: {
     added: {
       subject: "Đã thêm khóa truy cập cho ông/bà",
-      tell: (name: string) =>
+      intro: (name: string) =>
         `Khóa truy cập “${name}” vừa được thêm. Từ nay, khi ký quyết định hoặc đồng ý thay người giữ vai trò quyết định, ông/bà cần có khóa.`,
-      wrong:
+      ifUnexpected:
         "Nếu không phải ông/bà thêm khóa này, có người đang đọc thư của ông/bà. Xin gọi ngay số điện thoại ở cuối thư, rồi mở trang dưới đây và xin gỡ khóa: một người thứ hai đồng ý thì khóa được gỡ.",
       contest: "Không phải tôi: xin gỡ khóa",
     },
     first: {
       subject: (name: string) => `${name} vừa có khóa truy cập đầu tiên`,
-      tell: (name: string) =>
+      intro: (name: string) =>
         `Khóa truy cập đầu tiên của ${name} vừa được thêm. Xin gọi điện hỏi chính người đó trong ngày: nếu người đó không thêm, có người đang đọc thư của họ. Khi đó người đó xin gỡ khóa trên trang “Khóa truy cập của tôi”, và ông/bà nhận thư để đồng ý.`,
     },
     removed: {
       subject: "Đã gỡ khóa truy cập của ông/bà",
-      tell: (name: string) =>
+      intro: (name: string) =>
         `Khóa truy cập sau vừa được gỡ và không dùng được nữa: ${name}. Nếu không còn khóa nào, ông/bà ký và trả lời bằng đường dẫn trong thư như trước.`,
     },
   },
   refused: {
     subject: (role: string) => `Không được đồng ý: thay người giữ vai trò ${role}`,
-    tell: (by: string) =>
+    intro: (by: string) =>
       `${by} không đồng ý với đề nghị dưới đây của ông/bà. Người đang giữ vai trò vẫn tiếp tục; không có gì thay đổi.`,
   },
-  left: {
+  outgoing: {
     subject: (role: string) => `Ông/bà đã bàn giao vai trò ${role}`,
-    tell: (next: string) =>
+    intro: (next: string) =>
       `Từ hôm nay ${next} giữ vai trò dưới đây thay ông/bà. Việc đang chờ đã chuyển sang người nhận; các đường dẫn đã gửi cho ông/bà về việc đó hết dùng được.`,
-    wrong:
+    ifUnexpected:
       "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },
-  came: {
+  incoming: {
     subject: (role: string) => `Ông/bà nhận vai trò ${role}`,
-    tell: (before: string) =>
+    intro: (before: string) =>
       `Từ hôm nay ông/bà giữ vai trò dưới đây, thay ${before}. Ông/bà đăng nhập và nhận thư bằng chính địa chỉ này. Về từng việc đang chờ, ông/bà nhận thư riêng.`,
-    wrong: "Nếu đây là nhầm lẫn, xin gọi số điện thoại ở cuối thư.",
+    ifUnexpected: "Nếu đây là nhầm lẫn, xin gọi số điện thoại ở cuối thư.",
   },
 };
 
-const roleOf = ({ role }: Seat) => registryWords.vi.roleNames[role];
+const roleName = ({ role }: Seat) => registryMessages.vi.roleNames[role];
 
-/** A mail about roles, to somebody who may have several of a kind. */
-export const roleMail = (
+/**
+ * Builds an email about roles, with a greeting. The recipient's id is appended to `id`, which must
+ * identify the event.
+ */
+export const buildRoleMail = (
   kind: MailKind,
   id: string,
   to: Person,
   subject: string,
-  blocks: Block[],
+  blocks: MailBlock[],
 ): Mail => ({
   id: `${id}-${to.id}`.slice(0, 120),
   kind,
   to: { personId: to.id, name: to.name, email: to.email },
   subject: subject.slice(0, 200),
-  ...letter([paragraph(words.hello(to.name)), ...blocks]),
+  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
   about: [],
 });
 
-const paragraph = (text: string): Block => ({ kind: "paragraph", text });
+const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 const seatRows = (seat: Seat, organisation: string) => [
-  { label: words.role, value: roleOf(seat) },
-  { label: words.organisation, value: organisation },
+  { label: messages.role, value: roleName(seat) },
+  { label: messages.organisation, value: organisation },
 ];
 
-/** What a mail says of a proposal: its record, with the names that the registry has. */
-export type ProposalFacts = {
+/** A proposal with the names from the registry that its emails show. */
+export type ProposalMailContext = {
   readonly proposal: SeatProposal;
   readonly organisation: string;
-  /** Who holds the seat that changes hands. */
+  /** Name of the current holder, if the seat is being handed over. */
   readonly fromName?: string | undefined;
 };
 
-const proposalRows = ({ proposal, organisation, fromName }: ProposalFacts): Block => {
+const proposalRows = ({ proposal, organisation, fromName }: ProposalMailContext): MailBlock => {
   const { corrects, to } = proposal;
   const before = corrects ? `${corrects.name}, ${corrects.email}` : fromName;
-  const labels = corrects ? words.record : words;
+  const labels = corrects ? messages.record : messages;
   return {
     kind: "facts",
     rows: [
       ...seatRows(proposal.seat, organisation),
       ...(before === undefined ? [] : [{ label: labels.from, value: before }]),
       { label: labels.to, value: `${to.name}, ${to.email}` },
-      { label: words.reason, value: proposal.reason },
-      { label: words.by, value: proposal.by.name },
-      { label: words.until, value: dateAndTime(proposal.expires, "vi") },
+      { label: messages.reason, value: proposal.reason },
+      { label: messages.by, value: proposal.by.name },
+      { label: messages.until, value: formatDateTime(proposal.expires, "vi") },
     ],
   };
 };
 
-/** Asks somebody whether a deciding seat may change hands. */
-export const seatProposed = (facts: ProposalFacts, to: Person, link: string): Mail => {
+/**
+ * Builds the email that asks a second approver to approve a new seat holder, a corrected record or
+ * a passkey removal.
+ */
+export const seatProposedMail = (facts: ProposalMailContext, to: Person, link: string): Mail => {
   const { proposal } = facts;
-  const { button, silence } = words.proposed;
-  const { subject, ask } = proposal.from === undefined ? words.added : words.proposed;
-  const until = shortDate(proposal.expires.slice(0, 10));
+  const { button, ifUnanswered } = messages.proposed;
+  const { subject, proposedIntro } =
+    proposal.from === undefined ? messages.added : messages.proposed;
+  const until = formatShortDate(proposal.expires.slice(0, 10));
   const { by, corrects, removes, seat } = proposal;
-  const [about, tell] = corrects
-    ? [words.record.subject(until, corrects.name), words.record.ask(by.name)]
+  const [subjectLine, introText] = corrects
+    ? [messages.record.subject(until, corrects.name), messages.record.proposedIntro(by.name)]
     : removes
-      ? [words.lost.subject(until, by.name), words.lost.ask(by.name)]
-      : [subject(until, roleOf(seat)), ask(by.name)];
-  return roleMail("seat-proposed", `seat-proposed-${proposal.id}`, to, about, [
-    paragraph(tell),
+      ? [
+          messages.lostPasskeys.subject(until, by.name),
+          messages.lostPasskeys.proposedIntro(by.name),
+        ]
+      : [subject(until, roleName(seat)), proposedIntro(by.name)];
+  return buildRoleMail("seat-proposed", `seat-proposed-${proposal.id}`, to, subjectLine, [
+    paragraph(introText),
     proposalRows(facts),
     { kind: "button", label: button, url: link },
-    paragraph(silence),
+    paragraph(ifUnanswered),
   ]);
 };
 
-/** Tells whoever proposed a change that somebody said no. */
-export const seatRefused = (facts: ProposalFacts, to: Person, by: string): Mail => {
+/** Builds the email that tells the proposer that their proposal was refused. */
+export const seatRefusedMail = (facts: ProposalMailContext, to: Person, by: string): Mail => {
   const { proposal } = facts;
   const id = `seat-refused-${proposal.id}`;
   if (proposal.removes === "passkeys") {
-    const { subject, tell } = words.lost.refused;
-    return roleMail("seat-refused", id, to, subject, [paragraph(tell(by))]);
+    const { subject, intro } = messages.lostPasskeys.refused;
+    return buildRoleMail("seat-refused", id, to, subject, [paragraph(intro(by))]);
   }
-  const { subject, tell } = proposal.corrects ? words.record.refused : words.refused;
-  const what = proposal.corrects?.name ?? roleOf(proposal.seat);
-  return roleMail("seat-refused", id, to, subject(what), [
-    paragraph(tell(by)),
+  const { subject, intro } = proposal.corrects ? messages.record.refused : messages.refused;
+  const topic = proposal.corrects?.name ?? roleName(proposal.seat);
+  return buildRoleMail("seat-refused", id, to, subject(topic), [
+    paragraph(intro(by)),
     proposalRows(facts),
   ]);
 };
 
-/** Tells somebody that a passkey was removed; `occasion` tells one time from another. */
-export const passkeysRemoved = (to: Person, name: string, occasion: string): Mail => {
-  const { subject, tell } = words.passkeys.removed;
-  return roleMail("passkeys-changed", `passkeys-removed-${occasion}`, to, subject, [
-    paragraph(tell(name)),
-    paragraph(words.left.wrong),
+/**
+ * Builds the email that tells a person that passkeys were removed. `occasion` makes the email's id
+ * unique.
+ */
+export const passkeysRemovedMail = (to: Person, name: string, occasion: string): Mail => {
+  const { subject, intro } = messages.passkeys.removed;
+  return buildRoleMail("passkeys-changed", `passkeys-removed-${occasion}`, to, subject, [
+    paragraph(intro(name)),
+    paragraph(messages.outgoing.ifUnexpected),
   ]);
 };
 
-/** Tells somebody that a passkey was added, and how to have it removed when a thief did that. */
-export const passkeyAdded = (
+/**
+ * Builds the email that tells a person that a passkey was added, and how to have it removed if they
+ * did not add it.
+ */
+export const passkeyAddedMail = (
   to: Person,
   name: string,
   occasion: string,
   publicUrl: string,
 ): Mail => {
-  const { subject, tell, wrong, contest } = words.passkeys.added;
-  return roleMail("passkeys-changed", `passkeys-added-${occasion}`, to, subject, [
-    paragraph(tell(name)),
-    paragraph(wrong),
+  const { subject, intro, ifUnexpected, contest } = messages.passkeys.added;
+  return buildRoleMail("passkeys-changed", `passkeys-added-${occasion}`, to, subject, [
+    paragraph(intro(name)),
+    paragraph(ifUnexpected),
     { kind: "button", label: contest, url: `${publicUrl}/passkeys` },
   ]);
 };
 
-/** Tells an administrator, or who else watches, that somebody has a first passkey, whom a thief could lock out with it. */
-export const firstPasskeyOf = (owner: Person, to: Person, occasion: string): Mail => {
-  const { subject, tell } = words.passkeys.first;
-  return roleMail("passkeys-changed", `passkeys-first-${occasion}`, to, subject(owner.name), [
-    paragraph(tell(owner.name)),
+/**
+ * Builds the email that tells an administrator or other watcher about a person's first passkey,
+ * which an attacker could have added to lock that person out.
+ */
+export const firstPasskeyMail = (owner: Person, to: Person, occasion: string): Mail => {
+  const { subject, intro } = messages.passkeys.first;
+  return buildRoleMail("passkeys-changed", `passkeys-first-${occasion}`, to, subject(owner.name), [
+    paragraph(intro(owner.name)),
   ]);
 };
 
-/** A seat that has passed from one person to the next; `occasion` tells one passing from another. */
-type PassedFacts = {
+/** A completed hand-over of a seat. `occasion` is its idempotency key. */
+type HandOverMailInput = {
   readonly seat: Seat;
   readonly organisation: string;
   readonly from: Person;
@@ -223,31 +242,34 @@ type PassedFacts = {
   readonly occasion: string;
 };
 
-/** Tells both that a seat has passed: whoever left it, and whoever has it now. */
-export const seatChanged = ({
+/** Builds the two hand-over emails, to the outgoing holder and to the successor. */
+export const handOverMails = ({
   seat,
   organisation,
   from,
   next,
   day,
   occasion,
-}: PassedFacts): Mail[] => {
-  const facts: Block = {
+}: HandOverMailInput): Mail[] => {
+  const facts: MailBlock = {
     kind: "facts",
-    rows: [...seatRows(seat, organisation), { label: words.since, value: longDate(day, "vi") }],
+    rows: [
+      ...seatRows(seat, organisation),
+      { label: messages.since, value: formatLongDate(day, "vi") },
+    ],
   };
-  const tell = (
+  const buildMail = (
     to: Person,
-    { subject, wrong }: typeof words.left | typeof words.came,
-    said: string,
+    { subject, ifUnexpected }: typeof messages.outgoing | typeof messages.incoming,
+    introText: string,
   ) =>
-    roleMail("seat-changed", `seat-changed-${occasion}`, to, subject(roleOf(seat)), [
-      paragraph(said),
+    buildRoleMail("seat-changed", `seat-changed-${occasion}`, to, subject(roleName(seat)), [
+      paragraph(introText),
       facts,
-      paragraph(wrong),
+      paragraph(ifUnexpected),
     ]);
   return [
-    tell(from, words.left, words.left.tell(`${next.name} (${next.email})`)),
-    tell(next, words.came, words.came.tell(from.name)),
+    buildMail(from, messages.outgoing, messages.outgoing.intro(`${next.name} (${next.email})`)),
+    buildMail(next, messages.incoming, messages.incoming.intro(from.name)),
   ];
 };

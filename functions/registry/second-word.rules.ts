@@ -1,95 +1,120 @@
 import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
-import { maybeOnePerson } from "../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../platform/pure/same-person.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
 
 type Holder = { readonly person: Person; readonly role: PersonRole };
 
-/** Who proposes that a seat goes from whom to whom; the last two may not be known yet. */
-export type Proposing = Pick<SeatProposal, "seat" | "by"> &
+/**
+ * The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet.
+ */
+export type ProposalParties = Pick<SeatProposal, "seat" | "by"> &
   Partial<Pick<SeatProposal, "corrects" | "from" | "to">>;
 
-/** Those who might give the second word. */
-type Voices = {
+/** The role holders from whom second approvers are chosen. */
+type ApproverPool = {
   readonly holders: readonly Holder[];
   readonly administrators: readonly Holder[];
-  /** Who is asked where nobody else is left: the chairman, the chair of the council. */
+  /** Fallback when no one else is eligible: the chairman and the council chair. */
   readonly heads: readonly Holder[];
-  /** Every holder of a seat that decides or votes: a recent appointment to any of them disqualifies. */
+  /**
+   * All holders of decision-making or voting seats. A recent appointment to any of them can
+   * disqualify an approver.
+   */
   readonly guarded: readonly Holder[];
 };
 
 /**
- * Who may agree that a seat changes hands which decides or votes: whoever leaves it, another holder, another
- * administrator, for votes also the desk. Never who proposed it or would get it, by whatever seat or second account; nor, for a
- * while, somebody whom the proposer brought in, or who brought in the proposer, even if that person is the leaver.
+ * Returns who may give the second approval for a change to a decision-making or voting seat: the
+ * outgoing holder, another holder, another administrator and, for voting seats, the desk. Excludes
+ * the proposer and the recipient under any seat or account. Also excludes anyone who recently
+ * appointed, or was appointed by, the proposer, even the outgoing holder.
  */
-export const mayAgree = (
-  proposing: Proposing,
-  { holders, administrators, heads, guarded }: Voices,
+export const selectSecondApprovers = (
+  parties: ProposalParties,
+  { holders, administrators, heads, guarded }: ApproverPool,
   today: LocalDate,
 ): Holder[] => {
-  const everybody = [...administrators, ...holders, ...guarded];
-  const proposers = accountsOf(proposing.by, everybody);
-  const proposerIds = [proposing.by.personId, ...proposers.map(({ person }) => person.id)];
-  const close = (voice: Holder) => {
-    const accounts = accountsOf(voice.person, everybody);
-    const voiceIds = accounts.map(({ person }) => person.id);
+  const allHolders = [...administrators, ...holders, ...guarded];
+  const proposers = accountsOf(parties.by, allHolders);
+  const proposerIds = [parties.by.personId, ...proposers.map(({ person }) => person.id)];
+  const isLinkedToProposer = (candidate: Holder) => {
+    const accounts = accountsOf(candidate.person, allHolders);
+    const candidateIds = accounts.map(({ person }) => person.id);
     return (
-      accounts.some((account) => broughtIn(account, proposerIds, today)) ||
-      proposers.some((proposer) => broughtIn(proposer, voiceIds, today))
+      accounts.some((account) => wasRecentlyAppointedBy(account, proposerIds, today)) ||
+      proposers.some((proposer) => wasRecentlyAppointedBy(proposer, candidateIds, today))
     );
   };
-  const leaving = holders.filter((voice) => voice.person.id === proposing.from && !close(voice));
-  const apart = (voices: readonly Holder[]) =>
-    onceEach(voices.filter((one) => isApart(one, proposing)));
-  const others = [...holders, ...administrators].filter((voice) => !close(voice));
-  const voices = apart([...leaving, ...others]);
-  // The address on record may be the very mistake: then whoever has it never answers.
-  const asked = proposing.corrects ? apart(others.filter((one) => !leaving.includes(one))) : voices;
-  return asked.length > 0 ? voices : apart([...voices, ...heads.filter((head) => !close(head))]);
+  const leaving = holders.filter(
+    (candidate) => candidate.person.id === parties.from && !isLinkedToProposer(candidate),
+  );
+  const keepIndependent = (approvers: readonly Holder[]) =>
+    uniqueByPerson(approvers.filter((other) => isIndependent(other, parties)));
+  const others = [...holders, ...administrators].filter(
+    (candidate) => !isLinkedToProposer(candidate),
+  );
+  const approvers = keepIndependent([...leaving, ...others]);
+  // In a correction, the stored address may be the mistake, so its owner might never answer and
+  // cannot be the only approver.
+  const reachable = parties.corrects
+    ? keepIndependent(others.filter((other) => !leaving.includes(other)))
+    : approvers;
+  return reachable.length > 0
+    ? approvers
+    : keepIndependent([...approvers, ...heads.filter((head) => !isLinkedToProposer(head))]);
 };
 
-/** Whoever leaves is asked also when somebody of the same name comes: it may be a thief of the name. */
-const isApart = ({ person }: Holder, { by, to, from }: Proposing): boolean =>
+/**
+ * Returns whether a holder is neither the proposer nor the recipient. The outgoing holder is asked
+ * even if the recipient has the same name, since that may be an impersonator.
+ */
+const isIndependent = ({ person }: Holder, { by, to, from }: ProposalParties): boolean =>
   [by, ...(to && person.id !== from ? [to] : [])].every(
-    (one) => one.personId !== person.id && !maybeOnePerson(one, person),
+    (other) => other.personId !== person.id && !mayBeSamePerson(other, person),
   );
 
-/** The seats of one person, by whatever account. */
+/** Returns all seats that appear to belong to one person, across accounts. */
 const accountsOf = (
-  one: Pick<Person, "name" | "email">,
-  everybody: readonly Holder[],
-): readonly Holder[] => everybody.filter(({ person }) => maybeOnePerson(person, one));
+  other: Pick<Person, "name" | "email">,
+  allHolders: readonly Holder[],
+): readonly Holder[] => allHolders.filter(({ person }) => mayBeSamePerson(person, other));
 
 /**
- * Whether somebody is just setting up a new system, and so fills its seats alone: nobody else has ever held
- * one that decides, but for those whom this person brought in of late.
+ * Returns whether a person is still setting up a new system and may fill seats without approval: no
+ * one else has ever held a decision-making seat, except people whom this person appointed recently.
  */
-export const isSettingUp = (
-  everDeciding: readonly PersonRole[],
+export const isInitialSetup = (
+  decidingTerms: readonly PersonRole[],
   personId: string,
   today: LocalDate,
 ): boolean =>
-  everDeciding.every(
+  decidingTerms.every(
     (role) =>
       role.personId === personId ||
-      (role.givenBy?.includes(personId) === true && isNew(role, today)),
+      (role.givenBy?.includes(personId) === true && isRecentAppointment(role, today)),
   );
 
-const broughtIn = ({ role }: Holder, byIds: readonly string[], today: LocalDate): boolean =>
-  byIds.some((id) => role.givenBy?.includes(id) === true) && isNew(role, today);
+const wasRecentlyAppointedBy = (
+  { role }: Holder,
+  byIds: readonly string[],
+  today: LocalDate,
+): boolean =>
+  byIds.some((id) => role.givenBy?.includes(id) === true) && isRecentAppointment(role, today);
 
-const isNew = ({ from }: PersonRole, today: LocalDate): boolean =>
-  Date.parse(today) - Date.parse(from) < seatRules.daysOfBeingNew * 86_400_000;
+const isRecentAppointment = ({ from }: PersonRole, today: LocalDate): boolean =>
+  Date.parse(today) - Date.parse(from) < seatRules.coolingOffDays * 86_400_000;
 
-const onceEach = (voices: readonly Holder[]): Holder[] =>
-  voices.filter(({ person }, at) => voices.findIndex((one) => one.person.id === person.id) === at);
+const uniqueByPerson = (approvers: readonly Holder[]): Holder[] =>
+  approvers.filter(
+    ({ person }, index) => approvers.findIndex((other) => other.person.id === person.id) === index,
+  );
 
 /**
- * What has become of a proposal. `overtaken`: its purpose was met another way. `changed`: something that it shows
- * has changed. `lastAdministrator`: approving it would leave a day without an administrator.
+ * State of a registry proposal. `overtaken`: its purpose was met another way. `changed`: something
+ * that it shows has changed. `lastAdministrator`: approving it would leave a day without an
+ * administrator.
  */
 export type ProposalState =
   | "waiting"

@@ -1,41 +1,45 @@
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { Person, RoleName, Seat } from "../../schemas/registry.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import type { World } from "../ports/deps.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
-import { isSettingUp, mayAgree, type Proposing } from "./second-word.rules.ts";
-import { decides, isGuarded } from "../../schemas/rules/seat-log.rules.ts";
+import {
+  isInitialSetup,
+  selectSecondApprovers,
+  type ProposalParties,
+} from "./second-word.rules.ts";
+import { isDecidingRole, isGuardedSeat } from "../../schemas/rules/seat-log.rules.ts";
 
-/** Who may agree today that a seat changes hands which decides or votes. */
-export const secondVoices =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
-  async (proposing: Proposing): Promise<SeatHolder[]> => {
-    const today = dayOf(clock.now());
-    const [holders, office] = await Promise.all([
-      registry.holdersOf(proposing.seat, today),
-      registry.holdersOfOffice(today),
+/** Loads the people who may currently give the second approval for a proposal. */
+export const findSecondApprovers =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
+  async (parties: ProposalParties): Promise<SeatHolder[]> => {
+    const today = toLocalDate(clock.now());
+    const [holders, officeHolders] = await Promise.all([
+      registry.listSeatHolders(parties.seat, today),
+      registry.listNonOfficerHolders(today),
     ]);
-    const holding = (...roles: readonly RoleName[]) =>
-      roles.flatMap((wanted) => office.filter(({ role }) => role.role === wanted));
-    const voices = {
-      administrators: decides(proposing.seat.role)
-        ? holding("administrator")
-        : holding("administrator", "desk"),
-      heads: holding("chairman", "council-chair"),
-      guarded: office.filter(({ role }) => isGuarded(role)),
+    const holdersOfRoles = (...roles: readonly RoleName[]) =>
+      roles.flatMap((roleName) => officeHolders.filter(({ role }) => role.role === roleName));
+    const pool = {
+      administrators: isDecidingRole(parties.seat.role)
+        ? holdersOfRoles("administrator")
+        : holdersOfRoles("administrator", "desk"),
+      heads: holdersOfRoles("chairman", "council-chair"),
+      guarded: officeHolders.filter(({ role }) => isGuardedSeat(role)),
     };
-    return mayAgree(proposing, { holders, ...voices }, today);
+    return selectSecondApprovers(parties, { holders, ...pool }, today);
   };
 
 /**
- * Whether a seat is given, passed on or reached at another address only by the word of a second person: it
- * decides or votes, and the system is not just being set up.
+ * Returns whether assigning or handing over a seat, or changing its holder's address, needs a
+ * second approval: true for decision-making and voting seats, except during initial setup.
  */
-export const needsSecondWord =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
+export const needsSecondApproval =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
   async (seat: Pick<Seat, "role">, by: Pick<Person, "id">): Promise<boolean> => {
-    if (!isGuarded(seat)) return false;
-    const ever = await registry.seatsAt(nationalAllianceId);
-    const deciding = ever.filter((seat) => decides(seat.role));
-    return !isSettingUp(deciding, by.id, dayOf(clock.now()));
+    if (!isGuardedSeat(seat)) return false;
+    const allTerms = await registry.listSeatsByOrganisation(nationalAllianceId);
+    const deciding = allTerms.filter((seat) => isDecidingRole(seat.role));
+    return !isInitialSetup(deciding, by.id, toLocalDate(clock.now()));
   };

@@ -1,7 +1,7 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Why somebody cannot get a role, for whoever typed the address. */
-export const unfitWords = catalogue({
+/** Messages that explain why a person cannot be given a role. */
+export const ineligibilityMessages = defineMessages({
   vi: {
     named: (name: string) =>
       `Địa chỉ này trong danh bạ là của ${name}. Nếu đúng người đó, hãy ghi tên như trong danh bạ; nếu không, hãy xem lại địa chỉ`,
@@ -12,10 +12,10 @@ export const unfitWords = catalogue({
   },
   en: {
     named: (name: string) =>
-      `This address is ${name}’s in the registry. If that is who you mean, give the name as it stands there; if not, look at the address again`,
+      `This address belongs to ${name} in the registry. If that is who you mean, enter the name as it appears there; if not, check the address`,
     judges: (name: string) =>
-      `${name} reviews, votes or decides. As an officer of this unit they could no longer judge its nominations; record somebody else`,
+      `${name} reviews, votes or decides. As an officer of this unit they could no longer judge its nominations; choose someone else`,
     votes: (name: string) =>
-      `${name} votes for another alliance, and a person has one ballot. Record somebody else`,
+      `${name} already votes for another alliance, and a person has only one ballot. Choose someone else`,
   },
 });

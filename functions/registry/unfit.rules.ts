@@ -1,27 +1,41 @@
 import type { Organisation, Person, PersonRole, RoleName } from "../../schemas/registry.ts";
-import { plainText } from "../../schemas/values/plain-text.ts";
-import { isKept } from "./organisations/organisation.rules.ts";
+import { normaliseForSearch } from "../../schemas/values/plain-text.ts";
+import { isEditableOrganisation } from "./organisations/organisation.rules.ts";
 
 /**
- * Why somebody cannot get a role. `named`: the address is on record for another name, so one of the two is a
- * slip. `judges`: nobody judges the own unit, so the role of a cooperative's officer would keep a reviewer or
- * voter from it, unasked. `votes`: a person has one ballot, so a second alliance would lose its vote.
+ * Reason that a person cannot be given a role. `named`: the address is registered under another
+ * name, so one of the two is a mistake. `judges`: no one judges their own unit, so becoming its
+ * officer would silently disqualify a reviewer or voter. `votes`: a person has one ballot, so a
+ * second alliance would lose its vote.
  */
-export type Unfit = { readonly why: "judges" | "named" | "votes"; readonly name: string };
+export type RoleIneligibility = {
+  readonly reason: "judges" | "named" | "votes";
+  readonly name: string;
+};
 
-/** What keeps somebody, found by the address that was typed with a name, from roles at an organisation. */
-export const unfitFor = (
+/**
+ * Returns why a person, looked up by the entered email address, cannot be given roles at an
+ * organisation; undefined if they can.
+ */
+export const findRoleIneligibility = (
   { name, email }: Person,
-  typedName: string,
-  holds: readonly PersonRole[],
-  at: { readonly organisation: Organisation; readonly roles: readonly RoleName[] },
-): Unfit | undefined => {
-  // The first administrator is called by the address until there is a name.
-  if (name !== email && plainText(name) !== plainText(typedName)) return { why: "named", name };
-  if (isKept(at.organisation) && holds.some(({ role }) => role !== "officer"))
-    return { why: "judges", name };
-  const votes = holds.some(
-    ({ role, organisationId }) => role === "cluster-voter" && organisationId !== at.organisation.id,
+  enteredName: string,
+  currentSeats: readonly PersonRole[],
+  target: { readonly organisation: Organisation; readonly roles: readonly RoleName[] },
+): RoleIneligibility | undefined => {
+  // The first administrator's name is their email address until they enter one.
+  if (name !== email && normaliseForSearch(name) !== normaliseForSearch(enteredName))
+    return { reason: "named", name };
+  if (
+    isEditableOrganisation(target.organisation) &&
+    currentSeats.some(({ role }) => role !== "officer")
+  )
+    return { reason: "judges", name };
+  const votesElsewhere = currentSeats.some(
+    ({ role, organisationId }) =>
+      role === "cluster-voter" && organisationId !== target.organisation.id,
   );
-  return votes && at.roles.includes("cluster-voter") ? { why: "votes", name } : undefined;
+  return votesElsewhere && target.roles.includes("cluster-voter")
+    ? { reason: "votes", name }
+    : undefined;
 };

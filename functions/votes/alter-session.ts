@@ -2,14 +2,14 @@ import type { Instant } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
 /**
- * Saves what a change makes of a session, read again when somebody else wrote first; undefined when
- * the change has nothing to alter any more.
+ * Applies `change` to a session and saves it, reloading and retrying on an optimistic lock
+ * conflict. Returns undefined without saving if `change` returns undefined.
  */
-export const alterSession =
-  ({ sessions }: Pick<World, "sessions">) =>
+export const updateSession =
+  ({ sessions }: Pick<Deps, "sessions">) =>
   (
     session: Session,
     change: (latest: Session) => Session | undefined,
@@ -22,38 +22,38 @@ export const alterSession =
     });
 
 /**
- * Moves the closing of the round that is open: in the box first, which decides between this and a
- * count that begins at the same second, then in the session. Undefined when the count was first. Only
- * the count itself may move one whose time is over.
+ * Changes the closing time of the open round. The ballot box is updated first, because its
+ * conditional write settles a race with the count. Returns undefined if the count won. `isOver`
+ * allows changing a closing time that has passed, and is for the count only.
  */
-export const moveClosing =
-  ({ sessions, ballotBoxes, clock }: Pick<World, "ballotBoxes" | "clock" | "sessions">) =>
+export const changeClosingTime =
+  ({ sessions, ballotBoxes, clock }: Pick<Deps, "ballotBoxes" | "clock" | "sessions">) =>
   async (
     session: Session,
-    to: Instant,
-    moved: (session: Session) => Session,
+    newClosesAt: Instant,
+    applyChange: (session: Session) => Session,
     isOver = false,
   ): Promise<Session | undefined> => {
     const { id, round } = session;
     const at = isOver ? undefined : clock.now();
-    if (!(await ballotBoxes.moveClosing(id, round, to, at))) return undefined;
-    return alterSession({ sessions })(session, (latest) =>
+    if (!(await ballotBoxes.setClosingTime(id, round, newClosesAt, at))) return undefined;
+    return updateSession({ sessions })(session, (latest) =>
       latest.state === "open" && latest.round === round
-        ? { ...moved(latest), closesAt: to }
+        ? { ...applyChange(latest), closesAt: newClosesAt }
         : undefined,
     );
   };
 
 /**
- * Records that a session whose box was cancelled has ended, and forgets the private halves of its
- * keys, so that its ballots can never be opened. Safe to repeat.
+ * Marks a session as cancelled after its ballot box was cancelled, and deletes its private keys so
+ * that the ballots can never be decrypted. Idempotent.
  */
-export const endCancelled =
-  (world: Pick<World, "sessions">) =>
+export const finalizeCancellation =
+  (deps: Pick<Deps, "sessions">) =>
   async (session: Session): Promise<Session> => {
     let ended = session;
-    // The workflow may park its token meanwhile; nobody can count a cancelled box.
-    const saved = await alterSession(world)(session, (latest) => {
+    // The workflow may store its task token concurrently. A cancelled box can no longer be counted.
+    const saved = await updateSession(deps)(session, (latest) => {
       ended = latest;
       return latest.state === "cancelled" ? undefined : { ...latest, state: "cancelled", keys: [] };
     });

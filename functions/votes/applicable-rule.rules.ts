@@ -9,14 +9,20 @@ import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Candidate, Session } from "../../schemas/session.ts";
 import type { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { VoteRule } from "../../schemas/vote-rule.ts";
-import { inForce } from "../../schemas/values/dates.ts";
-import { citedByNumber } from "../nominations/letter/bases.rules.ts";
-import { type VotingBody, appliesTo } from "../../schemas/rules/regulation-scope.rules.ts";
+import { isInForce } from "../../schemas/values/dates.ts";
+import { formatDocumentCitation } from "../nominations/letter/bases.rules.ts";
+import {
+  type VotingBody,
+  regulationAppliesTo,
+} from "../../schemas/rules/regulation-scope.rules.ts";
 
-/** What a session stores about how it is counted. */
+/** The voting rules and regulations stored on a session. */
 export type SessionRules = Pick<Session, "rules" | "regulations">;
 
-/** The rule by which a session opened on `day` counts an award. */
+/**
+ * Returns the voting rule for an award in a session opened on `day`. Older sessions store no rules
+ * and use the legacy table.
+ */
 export const sessionRule = (
   { rules, regulations = [] }: SessionRules,
   award: AwardCode,
@@ -25,8 +31,11 @@ export const sessionRule = (
   rules?.[award] ??
   applyRegulations(findRule(legacyVoteRules, award, day), award, day, regulations);
 
-/** The rule that a new session of a body would use: the catalogue's, changed by entered regulations. */
-export const ruleFor = (
+/**
+ * Returns the voting rule that a new session of `body` would use: the catalogue's rule with the
+ * entered regulations applied.
+ */
+export const resolveVoteRule = (
   body: VotingBody,
   award: AwardCode,
   day: LocalDate,
@@ -36,14 +45,14 @@ export const ruleFor = (
     body.body === "council" ? councilRule(award, day) : clusterRule(award, day),
     award,
     day,
-    regulations.filter((regulation) => appliesTo(regulation, body)),
+    regulations.filter((regulation) => regulationAppliesTo(regulation, body)),
   );
 
 /**
- * The rules that a new session stores, one for each award on its list. They are parsed so that the
- * digest taken at the opening covers exactly the fields that are read back.
+ * Returns the rules to store on a new session, one per award on its list. They are parsed so that
+ * the opening digest covers exactly the fields that are read back.
  */
-export const rulesForList = (
+export const resolveSessionRules = (
   body: VotingBody,
   candidates: readonly Pick<Candidate, "award">[],
   day: LocalDate,
@@ -51,15 +60,21 @@ export const rulesForList = (
 ): NonNullable<Session["rules"]> => {
   const awards = new Set(candidates.map(({ award }) => award));
   return Object.fromEntries(
-    Array.from(awards, (award) => [award, VoteRule.parse(ruleFor(body, award, day, regulations))]),
+    Array.from(awards, (award) => [
+      award,
+      VoteRule.parse(resolveVoteRule(body, award, day, regulations)),
+    ]),
   );
 };
 
-/** The council's rule by the decree of the day, before any entered regulation. */
+/**
+ * Returns the council's voting rule under the decree in force on `day`, ignoring entered
+ * regulations.
+ */
 export const councilRule = (award: AwardCode, day: LocalDate): AwardRule =>
   findRule(voteRules, award, day);
 
-/** A new decree does not change a cluster's rule, except for its preference in ties. */
+/** A new decree changes only the tie-break preference of a cluster's rule. */
 const clusterRule = (award: AwardCode, day: LocalDate): VoteRule => {
   const { decree, womenFirst } = councilRule(award, day);
   return {
@@ -69,17 +84,21 @@ const clusterRule = (award: AwardCode, day: LocalDate): VoteRule => {
   };
 };
 
-/** Days before the oldest period use the oldest. */
+/** Days before the oldest period use that period's rule. */
 const findRule = (table: readonly AwardRule[], award: AwardCode, day: LocalDate): AwardRule => {
-  const period = table.find((rule) => inForce(rule, day)) ?? table.at(0);
+  const period = table.find((rule) => isInForce(rule, day)) ?? table.at(0);
   const rules = table.filter(({ from }) => from === period?.from);
   const rule =
-    rules.find((one) => one.award === award) ?? rules.find((one) => one.award === "other");
+    rules.find((candidate) => candidate.award === award) ??
+    rules.find((candidate) => candidate.award === "other");
   if (!rule) throw new Error(`No vote rule for ${award} on ${day}`);
   return rule;
 };
 
-/** Where two regulations, or a regulation and the catalogue, disagree, the later one wins. */
+/**
+ * Applies the regulations in date order. On a conflict with another regulation or the catalogue,
+ * the later one wins.
+ */
 const applyRegulations = (
   rule: VoteRule,
   award: AwardCode,
@@ -88,10 +107,13 @@ const applyRegulations = (
 ): VoteRule =>
   regulations
     .filter(({ awards, from }) => awards.includes(award) && rule.from <= from && from <= day)
-    .toSorted((one, two) => one.from.localeCompare(two.from))
+    .toSorted((a, b) => a.from.localeCompare(b.from))
     .reduce(applyRegulation, rule);
 
-/** A regulation that sets the share becomes the rule's source, and so confirms it. */
+/**
+ * Returns a voting rule with a regulation's changes applied. A regulation that sets the passing
+ * share becomes the rule's source and clears `unconfirmed`.
+ */
 export const applyRegulation = (
   rule: VoteRule,
   { number, from, changes }: VoteRegulation,
@@ -113,6 +135,6 @@ export const applyRegulation = (
     ...confirmed,
     passing,
     source: number,
-    citation: citedByNumber({ number }),
+    citation: formatDocumentCitation({ number }),
   };
 };

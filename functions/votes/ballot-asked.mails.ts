@@ -1,26 +1,26 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { dateAndTime, dayOf, shortDate } from "../../schemas/values/dates.ts";
-import { candidatesOf } from "../../schemas/rules/rounds.rules.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { roundCandidates } from "../../schemas/rules/rounds.rules.ts";
 import {
-  ballotMailId,
-  beforeVoting,
-  deadline,
+  ballotInvitationMailId,
+  votingNoteBlocks,
+  deadlineRow,
   paragraph,
-  recusals,
-  sessionFacts,
-  sessionLetter,
-  toVote,
+  recusalBlocks,
+  sessionFactsBlock,
+  buildSessionMail,
+  voteButton,
 } from "./session.mails.ts";
 
-const words = {
+const messages = {
   subject: (due: string, title: string, round: number) =>
     round === 1
       ? `Cần bỏ phiếu, hạn ${due}: ${title}`
       : `Cần bỏ phiếu vòng ${round}, hạn ${due}: ${title}`,
-  ask: (body: string) =>
+  invitation: (body: string) =>
     `${body} mời ông/bà bỏ phiếu kín, với tư cách thành viên, cho từng tập thể, cá nhân trong danh sách.`,
-  again:
+  runoffNote:
     "Ở vòng một, một số đối tượng bằng phiếu nhau ở vị trí cuối cùng. Vòng này chỉ bỏ phiếu cho các đối tượng đó.",
   deputy: (name: string) =>
     `${name} tiếp tục bỏ phiếu thay ông/bà ở vòng này và đã nhận thư. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây trước khi người thay bỏ phiếu.`,
@@ -29,35 +29,38 @@ const words = {
   note: "Ghi chú chuẩn bị",
 };
 
-/** Asks a member for a ballot of the round that is open, or says who goes on voting instead. */
-export const ballotAsked = (
+/**
+ * Builds the email that invites a member to vote in the current round. With `deputy`, it also says
+ * that the deputy continues to vote for the member.
+ */
+export const buildBallotInvitationMail = (
   session: Session,
   voter: Voter,
   link: string,
   deputy?: { readonly name: string },
 ): Mail => {
   const { title, bodyName, round, note, calledAt, opensAt, closesAt } = session;
-  return sessionLetter(
+  return buildSessionMail(
     session,
     "ballot-asked",
-    ballotMailId(session, voter.personId),
+    ballotInvitationMailId(session, voter.personId),
     voter,
-    words.subject(shortDate(dayOf(closesAt)), title, round),
+    messages.subject(formatShortDate(toLocalDate(closesAt)), title, round),
     [
-      paragraph(words.ask(bodyName)),
-      ...(round > 1 ? [paragraph(words.again)] : []),
-      ...(deputy ? [paragraph(words.deputy(deputy.name))] : []),
-      sessionFacts(session, [
-        { label: words.nominees, value: String(candidatesOf(session, round).length) },
+      paragraph(messages.invitation(bodyName)),
+      ...(round > 1 ? [paragraph(messages.runoffNote)] : []),
+      ...(deputy ? [paragraph(messages.deputy(deputy.name))] : []),
+      sessionFactsBlock(session, [
+        { label: messages.nominees, value: String(roundCandidates(session, round).length) },
         ...(calledAt !== undefined && round === 1
-          ? [{ label: words.from, value: dateAndTime(opensAt, "vi") }]
+          ? [{ label: messages.from, value: formatDateTime(opensAt, "vi") }]
           : []),
-        deadline(session),
-        ...(note === "" ? [] : [{ label: words.note, value: note }]),
+        deadlineRow(session),
+        ...(note === "" ? [] : [{ label: messages.note, value: note }]),
       ]),
-      ...recusals(session, voter),
-      toVote(link),
-      ...beforeVoting,
+      ...recusalBlocks(session, voter),
+      voteButton(link),
+      ...votingNoteBlocks,
     ],
   );
 };

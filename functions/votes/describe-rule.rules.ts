@@ -1,22 +1,25 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { VoteRule } from "../../schemas/vote-rule.ts";
-import { openingWords } from "./open/opening.messages.ts";
+import { openingMessages } from "./open/opening.messages.ts";
 
-/** The share that a nominee needs, as a sentence without its full stop. */
-export const describePassing = (passing: VoteRule["passing"], language: Language): string => {
-  const messages = openingWords[language].preview.passing;
+/** Describes the share of votes that a nominee needs, as a sentence without a full stop. */
+export const describePassingShare = (passing: VoteRule["passing"], language: Language): string => {
+  const messages = openingMessages[language].preview.passing;
   if (passing === "majority") return messages.majority;
   return "percent" in passing
     ? messages.percent(passing.percent)
     : messages.share(passing.parts, passing.of);
 };
 
-/** Where a rule's share comes from, and whether it is confirmed. For officials' pages, never for documents. */
-export const describeSource = (
+/**
+ * Describes the legal source of a rule's passing share and whether it is confirmed. For officials'
+ * pages only, never for documents.
+ */
+export const describeRuleSource = (
   { citation, source, unconfirmed }: VoteRule,
   language: Language,
 ): string => {
-  const messages = openingWords[language].preview;
+  const messages = openingMessages[language].preview;
   if (citation === undefined) return messages.defaultSource;
   return [
     messages.source(source),
@@ -24,13 +27,20 @@ export const describeSource = (
   ].join(" ");
 };
 
-/** A whole rule, one sentence per line. Ties matter only for an award with limited places. */
-export const describeRule = (rule: VoteRule, hasPlaces: boolean, language: Language): string[] => {
-  const messages = openingWords[language].preview;
+/**
+ * Describes a voting rule, one sentence per item. Tie-breaking and rounds are included only for
+ * awards with limited places.
+ */
+export const describeVoteRule = (
+  rule: VoteRule,
+  hasPlaces: boolean,
+  language: Language,
+): string[] => {
+  const messages = openingMessages[language].preview;
   return [
-    `${describePassing(rule.passing, language)}, ${messages.basis[rule.absent][rule.basis]}.`,
+    `${describePassingShare(rule.passing, language)}, ${messages.basis[rule.absent][rule.basis]}.`,
     messages.returning(rule.returning.parts, rule.returning.of),
     ...(hasPlaces ? [messages.ties[rule.ties], messages.rounds(rule.rounds)] : []),
-    describeSource(rule, language),
+    describeRuleSource(rule, language),
   ];
 };

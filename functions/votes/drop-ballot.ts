@@ -1,32 +1,37 @@
-import type { CastFor, SealedBallot } from "../../schemas/ballots/ballot-box.ts";
+import type { ProxyCast, EncryptedBallot } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Id } from "../../schemas/primitives.ts";
-import type { Answer, Session, Voter } from "../../schemas/session.ts";
+import type { BallotAnswer, Session, Voter } from "../../schemas/session.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import { reportFailure, reportResumeFailure } from "../platform/report-failure.ts";
 import type { CastOutcome } from "../ports/ballots.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 
-/** The receipt of a ballot that now lies in the box, or why it does not. */
-type Dropped =
+/** The receipt of a cast ballot, or why it was not cast. */
+type SubmitBallotResult =
   | { readonly outcome: "cast"; readonly receipt: string; readonly mailed: boolean }
   | Exclude<CastOutcome, { readonly outcome: "cast" }>;
 
-/** What goes into the box, and the mail that takes the receipt to whoever gets it. */
-type Dropping = {
-  readonly answers: readonly Answer[];
+/** The answers to cast, and a builder for the receipt email. */
+type SubmitBallotInput = {
+  readonly answers: readonly BallotAnswer[];
   readonly receipt: string;
-  /** Who puts it in for the voter. */
-  readonly how?: CastFor | undefined;
-  /** A mail that goes out later has no receipt in it, for no receipt is ever kept. */
+  /** Set if the ballot is cast on the member's behalf. */
+  readonly how?: ProxyCast | undefined;
+  /**
+   * Called without the receipt for the copy queued for retry, because receipts are never stored.
+   */
   readonly mail: (receipt: string | undefined) => Mail;
 };
 
-/** Seals a voter's answers under a receipt, casts them, and mails the receipt alone. */
-export const dropBallot =
+/**
+ * Encrypts and signs a voter's answers, casts the ballot and emails the receipt without the
+ * choices.
+ */
+export const submitBallot =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       | "ballotBoxes"
       | "ballotSealer"
       | "castSeals"
@@ -40,30 +45,30 @@ export const dropBallot =
   async (
     session: Session,
     { personId }: Pick<Voter, "personId">,
-    { answers, receipt, how, mail }: Dropping,
-  ): Promise<Dropped> => {
-    const { ballotBoxes, clock, mailer } = world;
-    const ballot = await world.stampBallot(sealAnswers(world)(session, answers, receipt));
+    { answers, receipt, how, mail }: SubmitBallotInput,
+  ): Promise<SubmitBallotResult> => {
+    const { ballotBoxes, clock, mailer } = deps;
+    const ballot = await deps.stampBallot(encryptAnswers(deps)(session, answers, receipt));
     const cast = await ballotBoxes.cast(ballot, personId, clock.now(), how, [mail(undefined)]);
     if (cast.outcome !== "cast") return cast;
     const [mailed] = await Promise.all([
-      mailer.sendWritten(mail(receipt)),
-      sealCast(world, session, personId),
-      endWhenFull(world)(session.id, session.round),
+      mailer.sendQueued(mail(receipt)),
+      recordCast(deps, session, personId),
+      resumeIfAllVoted(deps)(session.id, session.round),
     ]);
     return { outcome: "cast", receipt, mailed };
   };
 
-/** The ballot lies in the box: nothing that fails from now on may say otherwise. */
-const sealCast = async (
-  { castSeals, clock }: Pick<World, "castSeals" | "clock">,
+/** Writes the write-once cast record. Never throws, because the ballot is already in the box. */
+const recordCast = async (
+  { castSeals, clock }: Pick<Deps, "castSeals" | "clock">,
   { id, round }: Session,
   personId: string,
 ): Promise<void> => {
   try {
     await castSeals.add(id, round, personId, clock.now());
   } catch (error) {
-    // The next checkpoint holds at least how many have voted.
+    // The next checkpoint still records the number of ballots.
     reportFailure(error, {
       metric: "CheckpointFailures",
       operation: "Sign record of ballot",
@@ -72,32 +77,41 @@ const sealCast = async (
   }
 };
 
-/** A voter's answers as a ballot of the open round, ready for its box. */
-export const sealAnswers =
-  ({ ballotSealer }: Pick<World, "ballotSealer">) =>
+/** Encrypts a voter's answers with the current round's public key. */
+export const encryptAnswers =
+  ({ ballotSealer }: Pick<Deps, "ballotSealer">) =>
   (
     { id: sessionId, round, keys, candidates }: Session,
-    answers: readonly Answer[],
+    answers: readonly BallotAnswer[],
     receipt: string,
-  ): SealedBallot => {
-    const key = keys.find((one) => one.round === round);
-    if (!key) throw new NotFound("ballot key");
-    const envelope = ballotSealer.seal(
+  ): EncryptedBallot => {
+    const key = keys.find((roundKey) => roundKey.round === round);
+    if (!key) throw new NotFound(`Round ${round} of session ${sessionId} has no ballot key`);
+    const envelope = ballotSealer.encrypt(
       { sessionId, round, receipt, answers: [...answers] },
       key.publicKey,
       candidates.length,
     );
-    return { sessionId, round, id: ballotSealer.id(sessionId, round, receipt), envelope };
+    return {
+      sessionId,
+      round,
+      id: ballotSealer.deriveBallotId(sessionId, round, receipt),
+      envelope,
+    };
   };
 
-/** Ends a session's wait once everybody has voted. If this fails, the closing time ends it. */
-export const endWhenFull =
-  ({ sessions, ballotBoxes, executions }: Pick<World, "ballotBoxes" | "executions" | "sessions">) =>
+/**
+ * Resumes the session's workflow early once everyone has voted. Never throws: on failure, the count
+ * happens at the closing time.
+ */
+export const resumeIfAllVoted =
+  ({ sessions, ballotBoxes, executions }: Pick<Deps, "ballotBoxes" | "executions" | "sessions">) =>
   async (sessionId: Id, round: number): Promise<void> => {
     try {
       const box = await ballotBoxes.find(sessionId, round);
       if (!box || box.cast < box.members) return;
-      // Read again: the token may have been parked anew since the page was asked for.
+      // Read the session again, because its task token may have been replaced since the request
+      // began.
       const session = await sessions.find(sessionId);
       if (session?.state !== "open" || session.round !== round) return;
       if (session.taskToken === undefined) return;

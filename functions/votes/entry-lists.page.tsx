@@ -1,27 +1,30 @@
 import type { Language } from "../../schemas/primitives.ts";
 import type { Session } from "../../schemas/session.ts";
-import { receiptWords } from "./receipts/receipts.messages.ts";
+import { receiptMessages } from "./receipts/receipts.messages.ts";
 import { publishedResults } from "./secrecy.rules.ts";
-import { voteWords } from "./votes.messages.ts";
+import { voteMessages } from "./votes.messages.ts";
 
 type Props = {
   readonly language: Language;
   readonly session: Pick<Session, "results">;
-  /** Codes of the ballot whose receipt was shown; no others are known to anybody. */
-  readonly own?: ReadonlySet<string>;
+  /** Codes of the visitor's own votes, derived from the receipt they entered. */
+  readonly ownCodes?: ReadonlySet<string>;
 };
 
-/** Every ballot that was counted, for each round and nominee in an order that tells nothing; none where they are too few. */
-export const EntryLists = ({ language, session, own }: Props) => {
-  const words = receiptWords[language];
-  const { choices, noQuorum, withheld } = voteWords[language];
+/**
+ * Renders the published votes of each round and nominee in shuffled order. Omits them where there
+ * are too few to keep the vote secret.
+ */
+export const PublishedVoteLists = ({ language, session, ownCodes }: Props) => {
+  const messages = receiptMessages[language];
+  const { choices, noQuorum, withheld } = voteMessages[language];
   return (
     <>
-      <h2>{words.entries}</h2>
-      {session.results.some(({ quorate }) => quorate) && <p>{words.entriesLead}</p>}
+      <h2>{messages.entries}</h2>
+      {session.results.some(({ quorate }) => quorate) && <p>{messages.entriesLead}</p>}
       {session.results.map((result) => (
         <>
-          {session.results.length > 1 && <h3>{words.round(result.round)}</h3>}
+          {session.results.length > 1 && <h3>{messages.round(result.round)}</h3>}
           {!result.quorate && <p>{noQuorum(result.present, result.mayVote, result.quorum)}</p>}
           {result.quorate &&
             publishedResults(result).map(({ name, entries, withheld: isWithheld }) =>
@@ -31,12 +34,12 @@ export const EntryLists = ({ language, session, own }: Props) => {
                 </p>
               ) : (
                 <details>
-                  <summary>{words.entriesOf(name, entries.length)}</summary>
+                  <summary>{messages.entriesOf(name, entries.length)}</summary>
                   <ul>
                     {entries.map(({ code, choice }) => (
                       <li>
                         <code>{code}</code> – {choices[choice]}
-                        {own?.has(code) === true && <strong> ({words.own})</strong>}
+                        {ownCodes?.has(code) === true && <strong> ({messages.own})</strong>}
                       </li>
                     ))}
                   </ul>

@@ -1,132 +1,148 @@
-import type { OpinionEnd } from "../../schemas/ballots/ballot-box.ts";
+import type { WrittenOpinionOutcome } from "../../schemas/ballots/ballot-box.ts";
 import { Id } from "../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../schemas/registry.ts";
-import type { Session, SessionHead } from "../../schemas/session.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import type { Session, SessionSummary } from "../../schemas/session.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
-import type { World } from "../ports/deps.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { Page } from "../ports/paging.ts";
 import {
-  mayRunSession,
+  mayManageSession,
   maySeeSession,
-  opinionReader,
-  type OpinionReader,
+  getOpinionReaderRole,
+  type OpinionReaderRole,
 } from "./session-body.rules.ts";
 
-/** A session with what says whose it is: its season, and the clusters of that year. */
-type FoundSession = {
+/** A session with the data needed for access checks: its season and that year's clusters. */
+type SessionWithSeason = {
   readonly session: Session;
   readonly season: Season;
   readonly clusters: readonly Cluster[];
 };
 
-/** A session that the viewer may see; for everybody else there is none. */
-export const findSeenSession =
-  (world: Pick<World, "registry" | "sessions">) =>
-  async (viewer: Viewer, asked: string | undefined): Promise<FoundSession> => {
-    const found = await findSession(world, asked);
-    if (!maySeeSession(viewer, found.session, found.clusters)) throw new NotFound("session");
+/**
+ * Loads a session that the viewer may see. Throws `NotFound` otherwise, so that its existence is
+ * not revealed.
+ */
+export const loadVisibleSession =
+  (deps: Pick<Deps, "registry" | "sessions">) =>
+  async (viewer: Viewer, rawId: string | undefined): Promise<SessionWithSeason> => {
+    const found = await loadSessionWithSeason(deps, rawId);
+    if (!maySeeSession(viewer, found.session, found.clusters))
+      throw new NotFound(`Session ${found.session.id} is not visible to the viewer`);
     return found;
   };
 
-/** A session for whoever runs it; for those who may not even see it, there is none. */
-export const findRunSession =
-  (world: Pick<World, "registry" | "sessions">) =>
-  async (viewer: Viewer, asked: string | undefined): Promise<Session> => {
-    const { session, clusters } = await findSeenSession(world)(viewer, asked);
-    if (!mayRunSession(viewer, session, clusters)) throw new Forbidden("session");
+/**
+ * Loads a session that the viewer may manage. Throws `Forbidden` if the viewer may only see it, and
+ * `NotFound` otherwise.
+ */
+export const loadManagedSession =
+  (deps: Pick<Deps, "registry" | "sessions">) =>
+  async (viewer: Viewer, rawId: string | undefined): Promise<Session> => {
+    const { session, clusters } = await loadVisibleSession(deps)(viewer, rawId);
+    if (!mayManageSession(viewer, session, clusters))
+      throw new Forbidden(`The viewer may not manage session ${session.id}`);
     return session;
   };
 
-/** A session whose absent members' papers the viewer reads, and as whom; for everybody else there is none. */
-export const findOpinionSession =
-  (world: Pick<World, "registry" | "sessions">) =>
+/**
+ * Loads a session whose written opinions the viewer may enter or check, with the viewer's role as
+ * reader. Throws `NotFound` otherwise.
+ */
+export const loadSessionForOpinions =
+  (deps: Pick<Deps, "registry" | "sessions">) =>
   async (
     viewer: Viewer,
-    asked: string | undefined,
-  ): Promise<{ readonly session: Session; readonly reader: OpinionReader }> => {
-    const { session, clusters } = await findSession(world, asked);
-    const reader = opinionReader(viewer, session, clusters);
-    if (!reader) throw new NotFound("session");
+    rawId: string | undefined,
+  ): Promise<{ readonly session: Session; readonly reader: OpinionReaderRole }> => {
+    const { session, clusters } = await loadSessionWithSeason(deps, rawId);
+    const reader = getOpinionReaderRole(viewer, session, clusters);
+    if (!reader)
+      throw new NotFound(`The viewer may not read the written opinions of session ${session.id}`);
     return { session, reader };
   };
 
-const findSession = async (
-  { sessions, registry }: Pick<World, "registry" | "sessions">,
-  asked: string | undefined,
-): Promise<FoundSession> => {
-  const id = Id.safeParse(asked);
+const loadSessionWithSeason = async (
+  { sessions, registry }: Pick<Deps, "registry" | "sessions">,
+  rawId: string | undefined,
+): Promise<SessionWithSeason> => {
+  const id = Id.safeParse(rawId);
   const session = id.success ? await sessions.find(id.data) : undefined;
-  const season = session && (await registry.season(session.seasonId));
-  if (!session || !season) throw new NotFound("session");
-  return { session, season, clusters: await registry.clusters(season.year) };
+  const season = session && (await registry.findSeason(session.seasonId));
+  if (!session || !season) throw new NotFound("The requested session or its season was not found");
+  return { session, season, clusters: await registry.listClusters(season.year) };
 };
 
-/** A season, the clusters of its year, and the sessions in it that a viewer may see. */
-type SeenSessions = {
+/** A season, that year's clusters, and the season's sessions that a viewer may see. */
+type VisibleSeasonSessions = {
   readonly season: Season;
   readonly clusters: readonly Cluster[];
-  readonly sessions: readonly SessionHead[];
+  readonly sessions: readonly SessionSummary[];
 };
 
-/** How much is read for one page. */
-const seasonsOnPage = 3;
-const sessionsOnPage = 50;
+/** Page size limits. */
+const seasonsPerPage = 3;
+const sessionsPerPage = 50;
 
 /**
- * Some seasons that have opened, the newest first, each with the sessions in it that the viewer may see, be it
- * none. `after` is where the page before ended: a season, and a place in its list.
+ * Loads a page of opened seasons, newest first, each with the sessions that the viewer may see
+ * (possibly none). `after` is the cursor: a season id, optionally followed by a dot and a cursor
+ * within that season.
  */
-export const seenSessions =
-  ({ sessions, registry, clock }: Pick<World, "clock" | "registry" | "sessions">) =>
-  async (viewer: Viewer, after = ""): Promise<Page<SeenSessions>> => {
-    const [from, cursor] = after.split(".");
-    const today = dayOf(clock.now());
-    const all = (await registry.seasons()).filter(({ opens }) => opens <= today);
+export const listVisibleSessions =
+  ({ sessions, registry, clock }: Pick<Deps, "clock" | "registry" | "sessions">) =>
+  async (viewer: Viewer, after = ""): Promise<Page<VisibleSeasonSessions>> => {
+    const [fromSeasonId, cursor] = after.split(".");
+    const today = toLocalDate(clock.now());
+    const all = (await registry.listSeasons()).filter(({ opens }) => opens <= today);
     const first = Math.max(
       0,
-      all.findIndex(({ id }) => id === from),
+      all.findIndex(({ id }) => id === fromSeasonId),
     );
-    const shown = all.slice(first, first + seasonsOnPage);
-    const years = [...new Set(shown.map(({ year }) => year))];
-    const [clusters, parts] = await Promise.all([
-      Promise.all(years.map((year) => registry.clusters(year))),
+    const pageSeasons = all.slice(first, first + seasonsPerPage);
+    const years = [...new Set(pageSeasons.map(({ year }) => year))];
+    const [clusters, pages] = await Promise.all([
+      Promise.all(years.map((year) => registry.listClusters(year))),
       Promise.all(
-        shown.map(({ id }) =>
-          sessions.ofSeasonFrom(id, sessionsOnPage, id === from ? cursor : undefined),
+        pageSeasons.map(({ id }) =>
+          sessions.listPageBySeason(id, sessionsPerPage, id === fromSeasonId ? cursor : undefined),
         ),
       ),
     ]);
-    const seen = shown.map((season, at) => {
-      const own = clusters[years.indexOf(season.year)] ?? [];
-      const items = parts[at]?.items ?? [];
+    const visible = pageSeasons.map((season, index) => {
+      const yearClusters = clusters[years.indexOf(season.year)] ?? [];
+      const items = pages[index]?.items ?? [];
       return {
         season,
-        clusters: own,
-        sessions: items.filter((session) => maySeeSession(viewer, session, own)),
+        clusters: yearClusters,
+        sessions: items.filter((session) => maySeeSession(viewer, session, yearClusters)),
       };
     });
-    // A season with more sessions goes on before the next one begins.
-    const long = parts.findIndex(({ next }) => next !== undefined);
+    // A season with more sessions continues on the next page, before the following season.
+    const unfinishedIndex = pages.findIndex(({ next }) => next !== undefined);
     const next =
-      long < 0
-        ? all[first + seasonsOnPage]?.id
-        : `${shown[long]?.id ?? ""}.${parts[long]?.next ?? ""}`;
+      unfinishedIndex < 0
+        ? all[first + seasonsPerPage]?.id
+        : `${pageSeasons[unfinishedIndex]?.id ?? ""}.${pages[unfinishedIndex]?.next ?? ""}`;
     return {
-      items: long < 0 ? seen : seen.slice(0, long + 1),
+      items: unfinishedIndex < 0 ? visible : visible.slice(0, unfinishedIndex + 1),
       ...(next !== undefined && { next }),
     };
   };
 
-/** Whoever typed in a written opinion, and whoever compared it. */
-type OpinionReaders = Pick<OpinionEnd, "comparedBy" | "enteredBy">;
+/** The people who entered and checked a written opinion. */
+type OpinionReaders = Pick<WrittenOpinionOutcome, "comparedBy" | "enteredBy">;
 
-/** The names of those who opened, ran or cancelled a session or read a written opinion in it, by id. */
-export const namesOf = async (
-  world: Pick<World, "registry">,
+/**
+ * Loads the names, by person id, of those who opened, extended or cancelled a session or entered or
+ * checked its written opinions.
+ */
+export const loadSessionActorNames = async (
+  deps: Pick<Deps, "registry">,
   session: Session,
-  opinions: readonly OpinionReaders[] = session.results.flatMap((one) => one.opinions ?? []),
+  opinions: readonly OpinionReaders[] = session.results.flatMap((result) => result.opinions ?? []),
 ): Promise<ReadonlyMap<string, string>> => {
   const { openedBy, cancelled, cancelledBefore = [], extensions = [], results } = session;
   const written = (results.at(0)?.tookPart ?? []).flatMap(({ how }) =>
@@ -136,10 +152,10 @@ export const namesOf = async (
     enteredBy,
     ...(comparedBy === undefined ? [] : [comparedBy]),
   ]);
-  const acts = [...extensions, ...cancelledBefore, ...(cancelled ? [cancelled] : [])];
-  const others = acts.map(({ by }) => by);
-  const ids = [openedBy, ...others, ...readers];
-  const people = await world.registry.people(ids);
+  const actions = [...extensions, ...cancelledBefore, ...(cancelled ? [cancelled] : [])];
+  const actorIds = actions.map(({ by }) => by);
+  const ids = [openedBy, ...actorIds, ...readers];
+  const people = await deps.registry.findPeople(ids);
   return new Map([
     ...ids.map((id) => [id, id] as const),
     ...people.map(({ id, name }) => [id, name] as const),

@@ -1,7 +1,7 @@
-import type { Answer } from "../../schemas/session.ts";
+import type { BallotAnswer } from "../../schemas/session.ts";
 
-/** Answers that were given, carried along unseen to the next page. */
-export const HiddenAnswers = ({ answers }: { readonly answers: readonly Answer[] }) => (
+/** Renders ballot answers as hidden form fields, to carry them to the next step. */
+export const HiddenAnswers = ({ answers }: { readonly answers: readonly BallotAnswer[] }) => (
   <>
     {answers.map((answer) => (
       <>

@@ -1,31 +1,34 @@
 import type { Person } from "../../schemas/registry.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import type { World } from "../ports/deps.ts";
-import { ballotAsked } from "./ballot-asked.mails.ts";
-import { ballotAddress, ballotLink } from "./ballot-link.ts";
-import { votersOf } from "../../schemas/rules/rounds.rules.ts";
-import { asHeld } from "../../schemas/rules/current-voters.rules.ts";
-import { mailId } from "./session.mails.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import type { Deps } from "../ports/deps.ts";
+import { buildBallotInvitationMail } from "./ballot-asked.mails.ts";
+import { ballotUrlTemplate, buildBallotLink } from "./ballot-link.ts";
+import { roundVoters } from "../../schemas/rules/rounds.rules.ts";
+import { withCurrentHolders } from "../../schemas/rules/current-voters.rules.ts";
+import { toMailId } from "./session.mails.ts";
 
 /**
- * Invites a member whose address has changed once more to every open session, whether or not there is a
- * ballot: nobody learns from a mail who has voted. `occasion` is the same for a repeat.
+ * Resends a member's invitations to all open sessions after their email address changes. They are
+ * sent even if the member has voted, so that they do not reveal it. `occasion` is the idempotency
+ * key.
  */
 export const inviteAtNewAddress =
-  ({ mailer, publicUrl, sessions }: Pick<World, "mailer" | "publicUrl" | "sessions">) =>
+  ({ mailer, publicUrl, sessions }: Pick<Deps, "mailer" | "publicUrl" | "sessions">) =>
   async ({ id: personId, email }: Person, occasion: string): Promise<void> => {
-    const open = (await sessions.unfinished()).filter(({ state }) => state === "open");
-    await fewAtOnce(open, async ({ id }) => {
-      const listed = await sessions.find(id);
-      if (listed?.state !== "open") return;
-      const session = asHeld(listed);
-      const member = votersOf(session, session.round).find((one) => one.personId === personId);
+    const open = (await sessions.listUnfinished()).filter(({ state }) => state === "open");
+    await mapInBatches(open, async ({ id }) => {
+      const storedSession = await sessions.find(id);
+      if (storedSession?.state !== "open") return;
+      const session = withCurrentHolders(storedSession);
+      const member = roundVoters(session, session.round).find(
+        (candidate) => candidate.personId === personId,
+      );
       if (!member) return;
       const voter = { ...member, email };
       await mailer.send({
-        ...ballotAsked(session, voter, ballotAddress(publicUrl)),
-        link: ballotLink(session, voter),
-        id: mailId(`ballot-moved-${id}-${occasion}-${personId}`),
+        ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl)),
+        link: buildBallotLink(session, voter),
+        id: toMailId(`ballot-moved-${id}-${occasion}-${personId}`),
       });
     });
   };

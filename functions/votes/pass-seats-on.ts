@@ -1,18 +1,23 @@
 import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import type { SeatPassing } from "../../schemas/session-acts.ts";
+import type { SeatHandover } from "../../schemas/session-acts.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import type { World } from "../ports/deps.ts";
-import { alterSession } from "./alter-session.ts";
-import { ballotAddress, ballotLink } from "./ballot-link.ts";
-import { mandateEnded, seatPassed } from "./seats.mails.ts";
-import { asHeld, heldBy } from "../../schemas/rules/current-voters.rules.ts";
-import { isOneHand, mayNotSucceed, withSuccessors, type NotSucceeding } from "./seats.rules.ts";
-import { changeSeats, recusalsOf } from "./seats.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import type { Deps } from "../ports/deps.ts";
+import { updateSession } from "./alter-session.ts";
+import { ballotUrlTemplate, buildBallotLink } from "./ballot-link.ts";
+import { buildMandateEndedMail, buildSeatHandoverMail } from "./seats.mails.ts";
+import { withCurrentHolders, withSeatHolder } from "../../schemas/rules/current-voters.rules.ts";
+import {
+  exceedsHandoverLimit,
+  findSuccessionObstacle,
+  withSuccessors,
+  type SuccessionObstacle,
+} from "./seats.rules.ts";
+import { updateSeating, loadRecusals } from "./seats.ts";
 
-/** Who hands a seat over to whom, and who records it. */
+/** A seat handover: the seat, its previous and next holders, and the person who records it. */
 type SeatHandOver = {
   readonly seat: Seat;
   readonly from: string;
@@ -20,138 +25,159 @@ type SeatHandOver = {
   readonly by: string;
 };
 
-/** Whose vote a passed seat is in the round that is open; `closed`: it takes no ballots now. */
-type Exchanged = {
-  readonly passing: SeatPassing;
-  readonly outcome: "exchanged" | "already-cast" | "closed" | NotSucceeding;
+/**
+ * Whether a seat's new holder took over its vote in the current round (`exchanged`), or why not.
+ * `closed`: the round no longer accepts ballots.
+ */
+type VoteTransfer = {
+  readonly handover: SeatHandover;
+  readonly outcome: "exchanged" | "already-cast" | "closed" | SuccessionObstacle;
 };
 
-/** An open session of which a passed seat is a member, and whose vote it is now. */
-type PassedSeat = {
+/** The outcome of a seat handover in one open session. */
+type SessionHandoverResult = {
   readonly session: Session;
-  readonly outcome: Exchanged["outcome"];
+  readonly outcome: VoteTransfer["outcome"];
 };
 
 /**
- * Makes the next holder of a seat its voter in every session that is open. What is recorded with the
- * session is the same whether or not the person before had voted. Safe to repeat.
+ * Records a seat handover in every open session where the seat votes, and transfers its vote to the
+ * new holder where allowed. The session record does not reveal whether the previous holder had
+ * voted. Idempotent.
  */
-export const passSeatsOn =
+export const handOverSeatInSessions =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating" | "sessions"
     >,
   ) =>
-  async (handOver: SeatHandOver): Promise<PassedSeat[]> => {
-    const passSeat = async (session: Session): Promise<PassedSeat | undefined> => {
-      const listed = seatIn(session, handOver);
-      if (!listed) return undefined;
-      const passing = await passingOf(world, session, listed, handOver);
+  async (handOver: SeatHandOver): Promise<SessionHandoverResult[]> => {
+    const handOverInSession = async (
+      session: Session,
+    ): Promise<SessionHandoverResult | undefined> => {
+      const listedVoter = findListedSeat(session, handOver);
+      if (!listedVoter) return undefined;
+      const handover = await buildHandover(deps, session, listedVoter, handOver);
       const recorded =
-        (await alterSession(world)(session, (latest) =>
-          latest.state !== "open" || holderOf(latest, listed) === passing.personId
+        (await updateSession(deps)(session, (latest) =>
+          latest.state !== "open" || currentHolderId(latest, listedVoter) === handover.personId
             ? undefined
-            : { ...latest, passed: [...(latest.passed ?? []), passing] },
-        )) ?? (await world.sessions.find(session.id));
+            : { ...latest, passed: [...(latest.passed ?? []), handover] },
+        )) ?? (await deps.sessions.find(session.id));
       if (recorded?.state !== "open") return undefined;
-      const exchanged = (await exchangeSeats(world)(recorded)).find(
-        (one) => one.passing.memberId === listed.personId,
+      const transfer = (await transferSeatVotes(deps)(recorded)).find(
+        (item) => item.handover.memberId === listedVoter.personId,
       );
-      if (!exchanged) return undefined;
-      await tellSuccessor(world)(recorded, exchanged);
-      return { session: recorded, outcome: exchanged.outcome };
+      if (!transfer) return undefined;
+      await notifySuccessor(deps)(recorded, transfer);
+      return { session: recorded, outcome: transfer.outcome };
     };
 
-    const body = bodyOf(handOver.seat);
+    const body = votingBodyForSeat(handOver.seat);
     const open = body
-      ? (await world.sessions.unfinished()).filter(
-          (one) => one.state === "open" && one.body === body,
+      ? (await deps.sessions.listUnfinished()).filter(
+          (item) => item.state === "open" && item.body === body,
         )
       : [];
-    const passed = await fewAtOnce(open, async ({ id }) => {
-      const session = await world.sessions.find(id);
-      return session?.state === "open" ? passSeat(session) : undefined;
+    const results = await mapInBatches(open, async ({ id }) => {
+      const session = await deps.sessions.find(id);
+      return session?.state === "open" ? handOverInSession(session) : undefined;
     });
-    return passed.filter((one) => one !== undefined);
+    return results.filter((item) => item !== undefined);
   };
 
-/** Which bodies the holder of a seat votes in, if in any. */
-const bodyOf = ({ role }: Seat): Session["body"] | undefined => {
+/** Returns the kind of body in which a seat votes, if any. */
+const votingBodyForSeat = ({ role }: Seat): Session["body"] | undefined => {
   if (role === "cluster-voter") return "cluster";
   return role === "council-member" || role === "council-chair" ? "council" : undefined;
 };
 
-/** The seat as the list names it: held by whoever hands over, or passed to the next before. */
-const seatIn = (session: Session, { seat, from, next }: SeatHandOver): Voter | undefined => {
-  const of = session.electorate.filter(
+/**
+ * Finds the seat's entry in the electorate: the one held by the previous holder or, on a retry,
+ * already handed to the new one.
+ */
+const findListedSeat = (
+  session: Session,
+  { seat, from, next }: SeatHandOver,
+): Voter | undefined => {
+  const sameSeat = session.electorate.filter(
     ({ role, organisationId }) => role === seat.role && organisationId === seat.organisationId,
   );
   return (
-    of.find((listed) => holderOf(session, listed) === from) ??
-    of.find((listed) => listed.personId !== next.id && holderOf(session, listed) === next.id)
+    sameSeat.find((listedVoter) => currentHolderId(session, listedVoter) === from) ??
+    sameSeat.find(
+      (listedVoter) =>
+        listedVoter.personId !== next.id && currentHolderId(session, listedVoter) === next.id,
+    )
   );
 };
 
-const holderOf = (session: Session, listed: Voter): string | undefined =>
-  asHeld({ ...session, electorate: [listed] }).electorate[0]?.personId;
+const currentHolderId = (session: Session, listedVoter: Voter): string | undefined =>
+  withCurrentHolders({ ...session, electorate: [listedVoter] }).electorate[0]?.personId;
 
-const passingOf = async (
-  world: Pick<World, "clock" | "registry">,
+const buildHandover = async (
+  deps: Pick<Deps, "clock" | "registry">,
   { candidates }: Session,
-  listed: Voter,
+  listedVoter: Voter,
   { next, by }: SeatHandOver,
-): Promise<SeatPassing> => {
-  const at = world.clock.now();
-  const seats = await world.registry.seatsOf(next.id, dayOf(at));
+): Promise<SeatHandover> => {
+  const at = deps.clock.now();
+  const seats = await deps.registry.listSeatsByPerson(next.id, toLocalDate(at));
   return {
     by,
     at,
-    memberId: listed.personId,
+    memberId: listedVoter.personId,
     personId: next.id,
     name: next.name,
     email: next.email,
-    recusedFrom: await recusalsOf(world)([listed, ...seats], candidates),
+    recusedFrom: await loadRecusals(deps)([listedVoter, ...seats], candidates),
   };
 };
 
 /**
- * Makes whoever holds a passed seat now its voter in the open round, unless a ballot was cast for
- * it. Safe to repeat, and asked again whenever a round opens: there the then holder votes.
+ * Transfers the vote of each handed-over seat to its current holder for the current round, unless
+ * the seat has already voted. Idempotent, and called again whenever a round opens.
  */
-export const exchangeSeats =
-  (world: Pick<World, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">) =>
-  async (session: Session): Promise<Exchanged[]> => {
-    const last = new Map((session.passed ?? []).map((passing) => [passing.memberId, passing]));
-    const exchanged: Exchanged[] = [];
-    for (const passing of last.values()) {
-      exchanged.push({ passing, outcome: await exchangeSeat(world, session, passing) });
+export const transferSeatVotes =
+  (deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">) =>
+  async (session: Session): Promise<VoteTransfer[]> => {
+    const latestBySeat = new Map(
+      (session.passed ?? []).map((handover) => [handover.memberId, handover]),
+    );
+    const transfers: VoteTransfer[] = [];
+    for (const handover of latestBySeat.values()) {
+      transfers.push({ handover, outcome: await transferSeatVote(deps, session, handover) });
     }
-    return exchanged;
+    return transfers;
   };
 
-const exchangeSeat = (
-  world: Pick<World, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
-  listed: Session,
-  passing: SeatPassing,
-): Promise<Exchanged["outcome"]> =>
-  changeSeats(world)(listed, async ({ session, successions, mandates, seen }) => {
-    const { memberId: seat, personId, name, email, recusedFrom, at } = passing;
-    const member = session.electorate[listed.electorate.findIndex((one) => one.personId === seat)];
+const transferSeatVote = (
+  deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
+  storedSession: Session,
+  handover: SeatHandover,
+): Promise<VoteTransfer["outcome"]> =>
+  updateSeating(deps)(storedSession, async ({ session, successions, mandates, seatingVersion }) => {
+    const { memberId: seat, personId, name, email, recusedFrom, at } = handover;
+    const member =
+      session.electorate[storedSession.electorate.findIndex((item) => item.personId === seat)];
     if (!member) return "closed";
     if (member.personId === personId) {
-      const before = successions.findLast((one) => one.personId === personId);
-      await tellDeputy(world, session, before);
+      const existing = successions.findLast((item) => item.personId === personId);
+      await notifyDeputy(deps, session, existing);
       return "exchanged";
     }
-    if (isOneHand(listed, passing)) return "one-hand";
-    const why = mayNotSucceed({ session, member, next: passing, mandates });
-    if (why !== undefined) return why;
-    // Who gave another seat away in this round would get its vote back with this one.
+    if (exceedsHandoverLimit(storedSession, handover)) return "one-hand";
+    const obstacle = findSuccessionObstacle({ session, member, next: handover, mandates });
+    if (obstacle !== undefined) return obstacle;
+    // A person who handed over another seat in this round would otherwise regain that seat's vote
+    // with this one.
     const others = successions.filter(({ memberId }) => memberId !== personId);
-    const next = { ...passing, memberId: member.personId };
-    const after = withSuccessors(listed, [...others, next]).electorate.map((one) => one.personId);
-    if (new Set(after).size < after.length) return "is-member";
+    const next = { ...handover, memberId: member.personId };
+    const voterIdsAfter = withSuccessors(storedSession, [...others, next]).electorate.map(
+      (item) => item.personId,
+    );
+    if (new Set(voterIdsAfter).size < voterIdsAfter.length) return "is-member";
     const deputy = mandates.find(({ memberId }) => memberId === member.personId);
     const succession: Succession = {
       sessionId: session.id,
@@ -162,43 +188,45 @@ const exchangeSeat = (
       email,
       recusedFrom,
       at,
-      ...(deputy && { ended: ofMember(deputy) }),
+      ...(deputy && { ended: omitRoundKey(deputy) }),
     };
-    const outcome = await world.seating.passOn(succession, world.clock.now(), seen);
+    const outcome = await deps.seating.transferSeat(succession, deps.clock.now(), seatingVersion);
     if (outcome === "already-cast" || outcome === "changed") return outcome;
-    await tellDeputy(world, session, succession);
+    await notifyDeputy(deps, session, succession);
     return "exchanged";
   });
 
-const ofMember = ({ sessionId: _session, round: _round, ...mandate }: Mandate) => mandate;
+const omitRoundKey = ({ sessionId: _session, round: _round, ...mandate }: Mandate) => mandate;
 
-/** The deputy's link does nothing any more, because the member who gave it holds the seat no more. */
-const tellDeputy = async (
-  { mailer }: Pick<World, "mailer">,
+/** Notifies a deputy that the mandate ended because the member handed over the seat. */
+const notifyDeputy = async (
+  { mailer }: Pick<Deps, "mailer">,
   session: Session,
   succession: Succession | undefined,
 ): Promise<void> => {
   const ended = succession?.ended;
   if (!ended || ended.deputyId === succession.personId) return;
-  await mailer.send(mandateEnded(session, ended, { passed: succession.name }));
+  await mailer.send(buildMandateEndedMail(session, ended, { passed: succession.name }));
 };
 
 /**
- * Tells whoever took a seat over whose vote it is in the open round, and nobody else, once: with a
- * link to the ballot; or that one was cast before; or why this seat does not vote any more.
+ * Emails a seat's new holder, and no one else, once per round: a ballot link, a notice that the
+ * seat has already voted, or the reason it cannot vote.
  */
-export const tellSuccessor =
-  (world: Pick<World, "mailer" | "publicUrl">) =>
-  async (session: Session, { passing, outcome }: Exchanged): Promise<void> => {
-    const listed = session.electorate.find(({ personId }) => personId === passing.memberId);
-    if (!listed || outcome === "closed") return;
-    const voter = heldBy(listed, passing);
-    await world.mailer.send(
+export const notifySuccessor =
+  (deps: Pick<Deps, "mailer" | "publicUrl">) =>
+  async (session: Session, { handover, outcome }: VoteTransfer): Promise<void> => {
+    const listedVoter = session.electorate.find(({ personId }) => personId === handover.memberId);
+    if (!listedVoter || outcome === "closed") return;
+    const voter = withSeatHolder(listedVoter, handover);
+    await deps.mailer.send(
       outcome === "exchanged"
         ? {
-            ...seatPassed(session, voter, listed.name, { ballot: ballotAddress(world.publicUrl) }),
-            link: ballotLink(session, voter),
+            ...buildSeatHandoverMail(session, voter, listedVoter.name, {
+              ballot: ballotUrlTemplate(deps.publicUrl),
+            }),
+            link: buildBallotLink(session, voter),
           }
-        : seatPassed(session, voter, listed.name, { outcome }),
+        : buildSeatHandoverMail(session, voter, listedVoter.name, { outcome }),
     );
   };

@@ -1,19 +1,21 @@
 import { womenFirst } from "../../schemas/catalogue/vote-rules.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { CandidateResult, Session } from "../../schemas/session.ts";
-import { placesOf, type SessionPlaces } from "../../schemas/rules/rounds.rules.ts";
+import { freePlacesInRound, type SessionPlaces } from "../../schemas/rules/rounds.rules.ts";
 import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
-import { voteWords } from "./votes.messages.ts";
+import { voteMessages } from "./votes.messages.ts";
 
 /**
- * How each nominee came out in the end, in the order of the list: what the last round says, and
- * where that was a tie, what the chair of the session decided. Whoever was frozen when the results
- * were given out got none. Counts that would reveal a ballot are withheld.
+ * Returns each nominee's final result, in list order: that of its last round, with the chair's
+ * decision applied to a tie. Nominees frozen at the announcement stay waiting. Counts that would
+ * reveal a ballot are withheld.
  */
 export const finalResults = (session: CountedSession): PublishedResult[] =>
   lastResults(session, session.results.flatMap(publishedResults));
 
-/** `finalResults` with nothing withheld: only for verifying records, never for display. */
+/**
+ * Returns each nominee's final result with nothing withheld. For audits only, never for display.
+ */
 export const unredactedResults = (session: CountedSession): CandidateResult[] =>
   lastResults(
     session,
@@ -30,11 +32,11 @@ const lastResults = (
   counted: readonly PublishedResult[],
 ): PublishedResult[] =>
   session.candidates.flatMap(({ nominationId }) => {
-    const last = counted.findLast((one) => one.nominationId === nominationId);
-    return last ? heldBack(session, settled(session, last)) : [];
+    const last = counted.findLast((result) => result.nominationId === nominationId);
+    return last ? applyHoldBack(session, applyChairDecision(session, last)) : [];
   });
 
-const heldBack = (
+const applyHoldBack = (
   { heldBack: held }: Pick<Session, "heldBack">,
   result: CandidateResult,
 ): CandidateResult =>
@@ -42,8 +44,11 @@ const heldBack = (
     ? { ...result, outcome: "waiting", why: "frozen" }
     : result;
 
-/** A tie that nobody settled leaves its nominees waiting: none of them has lost. */
-const settled = (
+/**
+ * Applies the chair's decision to a tied nominee. If the chair never decided, the nominee stays
+ * waiting instead of losing.
+ */
+const applyChairDecision = (
   { chairDecision, chairWait }: Pick<Session, "chairDecision" | "chairWait">,
   result: CandidateResult,
 ): CandidateResult => {
@@ -57,20 +62,26 @@ const settled = (
     : { ...result, outcome: "waiting", why: "chair-silent" };
 };
 
-/** Nominees who were equal at the last place after the last round, and the places left for them. */
-type LastTie = {
+/**
+ * The nominees still tied for the last place after the last round, and the number of places left
+ * for them.
+ */
+type FinalTie = {
   readonly tied: readonly CandidateResult[];
   readonly places: number;
 };
 
-/** The tie that the rounds of a session left to its chair; nothing when they left none. */
-export const lastTie = (session: SessionPlaces): LastTie | undefined => {
+/**
+ * Returns the tie that a session's last round left for the chair to break, or undefined if there is
+ * none.
+ */
+export const findFinalTie = (session: SessionPlaces): FinalTie | undefined => {
   const last = session.results.at(-1);
   if (!last) return undefined;
   const tied = last.candidates.filter(
     ({ outcome, why }) => outcome === "not-chosen" && why === "tie-at-last-place",
   );
-  const places = placesOf(session, last.round + 1) ?? 0;
+  const places = freePlacesInRound(session, last.round + 1) ?? 0;
   return tied.length > 0 && places > 0 ? { tied, places } : undefined;
 };
 
@@ -82,8 +93,8 @@ const sentencesWithoutCounts: ReadonlySet<CandidateResult["why"]> = new Set([
   "withdrawn",
 ]);
 
-/** Why a nominee came out so, in one sentence with its numbers. */
-export const resultSentence = (
+/** Explains a nominee's result in one sentence, with its vote counts unless they are withheld. */
+export const describeResult = (
   result: Pick<
     PublishedResult,
     | "why"
@@ -102,13 +113,13 @@ export const resultSentence = (
   language: Language,
 ): string =>
   result.withheld && !sentencesWithoutCounts.has(result.why)
-    ? voteWords[language].withheld
-    : voteWords[language].why[result.why]({
+    ? voteMessages[language].withheld
+    : voteMessages[language].why[result.why]({
         ...result,
         rank: result.rank ?? 0,
         law: womenFirst,
         round,
-        again: result.outcome === "second-round",
+        hasNextRound: result.outcome === "second-round",
         chosen: result.outcome === "chosen",
-        silent: result.abstain > 0 && result.agree + result.disagree + result.returned === 0,
+        allAbstained: result.abstain > 0 && result.agree + result.disagree + result.returned === 0,
       });

@@ -1,45 +1,45 @@
 import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { dayOf, shortDate } from "../../schemas/values/dates.ts";
-import type { NotSucceeding } from "./seats.rules.ts";
-import { seatWords } from "./seats.messages.ts";
+import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import type { SuccessionObstacle } from "./seats.rules.ts";
+import { seatMessages } from "./seats.messages.ts";
 import {
-  beforeVoting,
-  deadline,
-  deputyOf,
-  mailId,
+  votingNoteBlocks,
+  deadlineRow,
+  deputyRecipient,
+  toMailId,
   paragraph,
-  recusals,
-  sessionFacts,
-  sessionLetter,
-  toVote,
+  recusalBlocks,
+  sessionFactsBlock,
+  buildSessionMail,
+  voteButton,
 } from "./session.mails.ts";
 
-const words = {
+const messages = {
   passed: {
     subject: (title: string) => `Ông/bà tiếp nhận vai trò thành viên của phiên: ${title}`,
-    tell: (before: string, body: string) =>
-      `Ông/bà vừa tiếp nhận từ ông/bà ${before} vai trò thành viên của ${body}. Một phiên bỏ phiếu của đơn vị này đang mở.`,
+    intro: (previousHolder: string, body: string) =>
+      `Ông/bà vừa tiếp nhận từ ông/bà ${previousHolder} vai trò thành viên của ${body}. Một phiên bỏ phiếu của đơn vị này đang mở.`,
     vote: "Vị trí này chưa có phiếu, nên lá phiếu nay thuộc về ông/bà. Đường dẫn đã gửi cho người tiền nhiệm không còn dùng được; nếu người tiền nhiệm đã cử người thay thì việc cử đó cũng hết hiệu lực.",
     cast: "Phiếu của vị trí này đã được bỏ trước khi chuyển vai trò. Phiếu đó đã niêm phong và giữ nguyên hiệu lực; mỗi vị trí chỉ có một lá phiếu trong một vòng, nên ông/bà không bỏ phiếu trong vòng này. Không ai xem được phiếu đó chọn gì. Nếu có vòng hai, ông/bà là người bỏ phiếu. Ông/bà không cần làm gì thêm.",
-    stands:
+    quorumUnchanged:
       "Số thành viên và số người cần có để phiên có kết quả không thay đổi. Phiếu đã bỏ trước khi chuyển vai trò, nếu có, vẫn giữ nguyên hiệu lực. Ông/bà không cần làm gì thêm; cần hỏi, xin liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
   },
-  asked: {
+  deputyInvitation: {
     subject: (due: string, title: string) => `Cần bỏ phiếu thay, hạn ${due}: ${title}`,
-    ask: (member: string, body: string) =>
+    invitation: (member: string, body: string) =>
       `${member} không dự được và cử ông/bà bỏ phiếu thay trong phiên của ${body}. Ông/bà trả lời cho từng tập thể, cá nhân trong danh sách; đây là lá phiếu của thành viên đó, không phải lá phiếu thêm.`,
     recused: (names: string) =>
       `Ông/bà không bỏ phiếu cho: ${names}, vì cùng đơn vị hoặc cùng tỉnh với ông/bà hoặc với thành viên đã cử ông/bà.`,
     secret:
       "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì. Biên bản ghi ai thay ai, không ghi ông/bà chọn gì.",
-    silence:
+    absenceNote:
       "Nếu ông/bà không bỏ phiếu trước hạn, thành viên đó được ghi là vắng mặt. Nếu đây là nhầm lẫn, ông/bà không cần làm gì; xin báo cho người đã cử ông/bà.",
   },
   named: {
     subject: (title: string) => `Ông/bà đã cử người thay: ${title}`,
-    tell: (deputy: string) =>
+    intro: (deputy: string) =>
       `${deputy} bỏ phiếu thay ông/bà trong phiên này, kể cả vòng hai nếu có. Đường dẫn của ông/bà không bỏ phiếu được nữa.`,
     deputy: "Người thay",
     back: "Khi người thay chưa bỏ phiếu, ông/bà có thể tự bỏ phiếu trở lại: mở đường dẫn bỏ phiếu trong thư mời và bấm “Tự bỏ phiếu trở lại”.",
@@ -55,94 +55,120 @@ const words = {
   },
 };
 
-/** The id of the mail to whoever took a seat over, known before its link exists. */
-export const seatMailId = ({ id, round }: Pick<Session, "id" | "round">, personId: string) =>
-  mailId(`seat-passed-${id}-${round}-${personId}`);
+/**
+ * Returns the id of the handover email to a seat's new holder, so that callers can check whether it
+ * was sent.
+ */
+export const seatHandoverMailId = (
+  { id, round }: Pick<Session, "id" | "round">,
+  personId: string,
+) => toMailId(`seat-passed-${id}-${round}-${personId}`);
 
-/** Subject and kind are the same whatever became of the vote; only the reader learns which. */
-export const seatPassed = (
+/**
+ * Builds the email to a seat's new holder. Its subject and kind are the same in every case, so only
+ * the recipient learns whether the seat had voted.
+ */
+export const buildSeatHandoverMail = (
   session: Session,
   voter: Voter,
-  before: string,
-  what: { readonly ballot: string } | { readonly outcome: "already-cast" | NotSucceeding },
+  previousHolder: string,
+  voteStatus:
+    | { readonly ballot: string }
+    | { readonly outcome: "already-cast" | SuccessionObstacle },
 ): Mail =>
-  sessionLetter(
+  buildSessionMail(
     session,
     "seat-passed",
-    seatMailId(session, voter.personId),
+    seatHandoverMailId(session, voter.personId),
     voter,
-    words.passed.subject(session.title),
+    messages.passed.subject(session.title),
     [
-      paragraph(words.passed.tell(before, session.bodyName)),
-      sessionFacts(session, [deadline(session)]),
-      ...("ballot" in what
+      paragraph(messages.passed.intro(previousHolder, session.bodyName)),
+      sessionFactsBlock(session, [deadlineRow(session)]),
+      ...("ballot" in voteStatus
         ? [
-            paragraph(words.passed.vote),
-            ...recusals(session, voter),
-            toVote(what.ballot),
-            ...beforeVoting,
+            paragraph(messages.passed.vote),
+            ...recusalBlocks(session, voter),
+            voteButton(voteStatus.ballot),
+            ...votingNoteBlocks,
           ]
-        : what.outcome === "already-cast"
-          ? [paragraph(words.passed.cast)]
-          : [paragraph(seatWords.vi.kept[what.outcome]), paragraph(words.passed.stands)]),
+        : voteStatus.outcome === "already-cast"
+          ? [paragraph(messages.passed.cast)]
+          : [
+              paragraph(seatMessages.vi.obstacles[voteStatus.outcome]),
+              paragraph(messages.passed.quorumUnchanged),
+            ]),
     ],
   );
 
-/** Asks a deputy for the member's ballot. `voter` is the member, recused from all that either is. */
-export const deputyAsked = (session: Session, voter: Voter, mandate: Mandate, link: string): Mail =>
-  sessionLetter(
+/**
+ * Builds the email that invites a deputy to vote. `voter` is the member, with the recusals of both.
+ */
+export const buildDeputyInvitationMail = (
+  session: Session,
+  voter: Voter,
+  mandate: Mandate,
+  link: string,
+): Mail =>
+  buildSessionMail(
     session,
     "deputy-asked",
     `deputy-asked-${mandate.sessionId}-${mandate.round}-${mandate.id}`,
-    deputyOf(mandate),
-    words.asked.subject(shortDate(dayOf(session.closesAt)), session.title),
+    deputyRecipient(mandate),
+    messages.deputyInvitation.subject(
+      formatShortDate(toLocalDate(session.closesAt)),
+      session.title,
+    ),
     [
-      paragraph(words.asked.ask(voter.name, session.bodyName)),
-      sessionFacts(session, [deadline(session)]),
-      ...recusals(session, voter, words.asked.recused),
-      toVote(link),
-      paragraph(words.asked.secret),
-      paragraph(words.asked.silence),
+      paragraph(messages.deputyInvitation.invitation(voter.name, session.bodyName)),
+      sessionFactsBlock(session, [deadlineRow(session)]),
+      ...recusalBlocks(session, voter, messages.deputyInvitation.recused),
+      voteButton(link),
+      paragraph(messages.deputyInvitation.secret),
+      paragraph(messages.deputyInvitation.absenceNote),
     ],
   );
 
-/** Confirms to a member who votes instead, and how to take that back. */
-export const deputyNamed = (session: Session, voter: Voter, mandate: Mandate): Mail =>
-  sessionLetter(
+/** Builds the email that confirms a deputy to the member and explains how to withdraw them. */
+export const buildDeputyNamedMail = (session: Session, voter: Voter, mandate: Mandate): Mail =>
+  buildSessionMail(
     session,
     "deputy-named",
     `deputy-named-${mandate.sessionId}-${mandate.round}-${mandate.id}`,
     voter,
-    words.named.subject(session.title),
+    messages.named.subject(session.title),
     [
-      paragraph(words.named.tell(mandate.name)),
-      sessionFacts(session, [
+      paragraph(messages.named.intro(mandate.name)),
+      sessionFactsBlock(session, [
         {
-          label: words.named.deputy,
+          label: messages.named.deputy,
           value: `${mandate.name}, ${mandate.position}, ${mandate.email}`,
         },
       ]),
-      paragraph(words.named.back),
-      paragraph(words.named.wrong),
+      paragraph(messages.named.back),
+      paragraph(messages.named.wrong),
     ],
   );
 
-/** Tells a deputy that there is nothing to vote on any more: the member votes again, or passed the role on. */
-export const mandateEnded = (
+/**
+ * Builds the email that tells a deputy the mandate has ended, because the member withdrew it
+ * (`back`) or handed over the seat (`passed`).
+ */
+export const buildMandateEndedMail = (
   session: Session,
   { id, ...deputy }: Pick<Mandate, "id" | "deputyId" | "name" | "email">,
-  because: { readonly back: string } | { readonly passed: string },
+  cause: { readonly back: string } | { readonly passed: string },
 ): Mail => {
-  const [kind, why] =
-    "back" in because
-      ? ["mandate-ended", words.ended.back(because.back)]
-      : ["mandate-passed", words.ended.passed(because.passed)];
-  return sessionLetter(
+  const [kind, explanation] =
+    "back" in cause
+      ? ["mandate-ended", messages.ended.back(cause.back)]
+      : ["mandate-passed", messages.ended.passed(cause.passed)];
+  return buildSessionMail(
     session,
     "mandate-ended",
     `${kind}-${session.id}-${session.round}-${id}`,
-    deputyOf(deputy),
-    words.ended.subject(session.title),
-    [paragraph(why), sessionFacts(session)],
+    deputyRecipient(deputy),
+    messages.ended.subject(session.title),
+    [paragraph(explanation), sessionFactsBlock(session)],
   );
 };

@@ -1,11 +1,11 @@
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** Words of what becomes of a member's vote when the role passes to somebody else. */
-export const seatWords = catalogue({
+/** Messages about what happens to a member's vote when the role is handed over. */
+export const seatMessages = defineMessages({
   vi: {
-    story: "Chuyển vai trò thành viên",
-    passing: (next: string, before: string, at: string) => `${next} thay ${before}, từ ${at}`,
-    kept: {
+    historyLabel: "Chuyển vai trò thành viên",
+    handoverLine: (next: string, before: string, at: string) => `${next} thay ${before}, từ ${at}`,
+    obstacles: {
       "is-member":
         "Người nhận đã là thành viên của phiên này ở một vị trí khác, mà mỗi người chỉ bỏ một lá phiếu; vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "is-deputy":
@@ -25,25 +25,26 @@ export const seatWords = catalogue({
     },
   },
   en: {
-    story: "A member's role passed on",
-    passing: (next: string, before: string, at: string) => `${next} for ${before}, from ${at}`,
-    kept: {
+    historyLabel: "A member's role was handed over",
+    handoverLine: (next: string, before: string, at: string) =>
+      `${next} replaces ${before}, from ${at}`,
+    obstacles: {
       "is-member":
-        "The next holder is a member of this session by another seat, and nobody casts two ballots; the seat taken over casts no further ballot in this round.",
+        "The new holder already has another seat in this session and cannot vote twice, so this seat casts no further ballot in this round.",
       "is-deputy":
-        "The next holder stands in for another member, and nobody casts two ballots; the seat taken over casts no further ballot in this round.",
+        "The new holder is another member's deputy and cannot vote twice, so this seat casts no further ballot in this round.",
       "not-asked":
-        "This seat does not vote in this round: when the list was fixed it was of the unit or province of every nominee.",
+        "This seat does not vote in this round, because when the list was fixed it was from the same unit or province as every nominee.",
       "may-judge-nobody":
-        "The next holder is of the unit or province of every nominee of this round, so the seat taken over casts no further ballot in this round.",
+        "The new holder is from the same unit or province as every nominee in this round, so this seat casts no further ballot in this round.",
       "not-secret":
-        "The next holder is of the unit or province of a nominee who would be left with so few voters that the vote were secret no more; so the seat taken over casts no further ballot in this round.",
+        "The new holder is from the same unit or province as a nominee, who would be left with too few voters to keep the vote secret. This seat therefore casts no further ballot in this round.",
       "one-hand":
-        "One person has passed on nearly half of the seats of this session. So that nobody decides a vote alone, this seat votes from the next session on.",
+        "One person has handed over nearly half of the seats in this session. To prevent anyone from deciding a vote alone, this seat votes only from the next session.",
     },
     handOver: {
       before:
-        "If this role is a member of a session that takes ballots: while no ballot was cast for the seat, the next holder is mailed a link to vote; once one was, it stands, and only the next holder is told. The number of members stays.",
+        "If this role votes in an open session and its ballot has not been cast, the new holder is emailed a voting link. If the ballot has been cast, it remains valid and only the new holder is told. The number of members does not change.",
     },
   },
 });

@@ -2,63 +2,69 @@ import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import { absenceRules, type AbsenceRule } from "../../schemas/catalogue/absence-rules.ts";
 import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { SeatPassing } from "../../schemas/session-acts.ts";
+import type { SeatHandover } from "../../schemas/session-acts.ts";
 import type {
   Candidate,
   Session,
-  SessionHead,
+  SessionSummary,
   SessionResult,
   Voter,
 } from "../../schemas/session.ts";
-import { dayOf, inForce } from "../../schemas/values/dates.ts";
-import { candidatesOf } from "../../schemas/rules/rounds.rules.ts";
-import { type Holder, heldBy } from "../../schemas/rules/current-voters.rules.ts";
+import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
+import { roundCandidates } from "../../schemas/rules/rounds.rules.ts";
+import { type VoterIdentity, withSeatHolder } from "../../schemas/rules/current-voters.rules.ts";
 
 /*
- * A seat of a session, and who answers for it. The list names the members; since it was fixed a seat
- * may have been taken over, and whoever holds it may have named a deputy for a round.
+ * A session's electorate as fixed at opening. Since then a seat may have been handed over, and its
+ * holder may have named a deputy for a round.
  */
 
 type Electorate = { readonly electorate: readonly Voter[] };
-type Seated<Listed extends Electorate> = Listed & { readonly electorate: Voter[] };
+type WithElectorate<Base extends Electorate> = Base & { readonly electorate: Voter[] };
 
-/** An electorate in which every seat that was taken over has its last voter, at the same place. */
-export const withSuccessors = <Listed extends Electorate>(
-  session: Listed,
-  successions: readonly (Holder & Pick<Succession, "memberId">)[],
-): Seated<Listed> => {
-  // No chain is longer than there are successions.
-  const lastOf = (voter: Voter, steps = successions.length): Voter => {
+/**
+ * Returns the session with each handed-over seat's voter replaced by its latest successor, in the
+ * same position.
+ */
+export const withSuccessors = <Base extends Electorate>(
+  session: Base,
+  successions: readonly (VoterIdentity & Pick<Succession, "memberId">)[],
+): WithElectorate<Base> => {
+  // `steps` bounds the recursion, since no chain is longer than the list of successions.
+  const latestHolder = (voter: Voter, steps = successions.length): Voter => {
     const next = successions.find(({ memberId }) => memberId === voter.personId);
-    return next && steps > 0 ? lastOf(heldBy(voter, next), steps - 1) : voter;
+    return next && steps > 0 ? latestHolder(withSeatHolder(voter, next), steps - 1) : voter;
   };
-  return { ...session, electorate: session.electorate.map((voter) => lastOf(voter)) };
+  return { ...session, electorate: session.electorate.map((voter) => latestHolder(voter)) };
 };
 
-/** An electorate in which whoever has a deputy is also recused from what the deputy may not judge. */
-export const withDeputies = <Listed extends Electorate>(
-  session: Listed,
+/** Returns the session with each deputy's recusals added to those of the member. */
+export const withDeputyRecusals = <Base extends Electorate>(
+  session: Base,
   mandates: readonly Pick<Mandate, "memberId" | "recusedFrom">[],
-): Seated<Listed> => ({
+): WithElectorate<Base> => ({
   ...session,
   electorate: session.electorate.map((voter) => {
     const mandate = mandates.find(({ memberId }) => memberId === voter.personId);
-    return mandate ? { ...voter, recusedFrom: both(voter, mandate) } : voter;
+    return mandate ? { ...voter, recusedFrom: mergeRecusals(voter, mandate) } : voter;
   }),
 });
 
-const both = (...people: readonly Pick<Voter, "recusedFrom">[]): string[] => [
+const mergeRecusals = (...people: readonly Pick<Voter, "recusedFrom">[]): string[] => [
   ...new Set(people.flatMap(({ recusedFrom }) => recusedFrom)),
 ];
 
-/** The members as a round counted them: seats that were taken over, deputies and their recusals. */
-export const asCounted = <Listed extends Electorate>(
-  session: Listed,
+/**
+ * Returns the session with the electorate that a round was counted with: successors in their seats
+ * and deputies' recusals applied.
+ */
+export const withCountedElectorate = <Base extends Electorate>(
+  session: Base,
   { successions = [], mandates = [] }: Pick<SessionResult, "successions" | "mandates">,
-): Seated<Listed> => withDeputies(withSuccessors(session, successions), mandates);
+): WithElectorate<Base> => withDeputyRecusals(withSuccessors(session, successions), mandates);
 
-/** A seat that went from one person to the next, by their names. */
-type Passing = {
+/** A seat handover, with the names of the new (`next`) and previous (`before`) holders. */
+type HandoverSummary = {
   readonly memberId: string;
   readonly personId: string;
   readonly next: string;
@@ -66,28 +72,37 @@ type Passing = {
   readonly at: Instant;
 };
 
-/** Every passing of a seat of a session, oldest first, each with who held the seat before. */
-export const passingsOf = ({
+/** Lists a session's seat handovers, oldest first, each with the previous holder's name. */
+export const listSeatHandovers = ({
   passed = [],
   electorate,
-}: Pick<Session, "passed" | "electorate">): Passing[] =>
+}: Pick<Session, "passed" | "electorate">): HandoverSummary[] =>
   passed.map(({ memberId, personId, name, at }, index) => {
-    const before = passed.slice(0, index).findLast((one) => one.memberId === memberId);
-    const listed = electorate.find((one) => one.personId === memberId);
-    return { memberId, personId, next: name, at, before: (before ?? listed)?.name ?? memberId };
+    const before = passed.slice(0, index).findLast((entry) => entry.memberId === memberId);
+    const listedVoter = electorate.find((entry) => entry.personId === memberId);
+    return {
+      memberId,
+      personId,
+      next: name,
+      at,
+      before: (before ?? listedVoter)?.name ?? memberId,
+    };
   });
 
-/** A seat and somebody who would answer for it, in the electorate as it votes in the open round. */
-type Answering = {
+/**
+ * A seat's current voter (`member`) and a proposed successor or deputy (`next`), in the electorate
+ * of the current round.
+ */
+type Substitution = {
   readonly session: Session;
   readonly member: Voter;
   readonly next: Pick<Voter, "personId" | "email" | "recusedFrom">;
-  /** The deputies of the round. */
+  /** The round's deputies. */
   readonly mandates: readonly Pick<Mandate, "memberId" | "deputyId" | "email" | "recusedFrom">[];
 };
 
-/** What may keep the next holder of a seat from voting for it in the open round. */
-const keptReasons = [
+/** The reasons that can prevent a seat's new holder from voting in the current round. */
+const successionObstacles = [
   "is-member",
   "is-deputy",
   "not-asked",
@@ -95,91 +110,102 @@ const keptReasons = [
   "not-secret",
   "one-hand",
 ] as const;
-export type NotSucceeding = (typeof keptReasons)[number];
+/**
+ * Why a seat's new holder cannot vote in the current round. `not-asked`: the seat was not invited
+ * to it. `one-hand`: one person has handed over too many seats.
+ */
+export type SuccessionObstacle = (typeof successionObstacles)[number];
 
 /**
- * Why a seat keeps its voter; nothing when the next holder may vote for it. Nobody votes twice, the
- * members who are asked stay as many, so that the quorum stays, and no nominee is left with so few
- * voters that a result tells who voted how.
+ * Returns why a seat's new holder cannot vote in the current round, or undefined if they can.
+ * Ensures that no one votes twice, that the number of invited members and so the quorum is
+ * unchanged, and that every nominee keeps enough voters for a secret vote.
  */
-export const mayNotSucceed = (
-  answering: Answering,
-): Exclude<NotSucceeding, "one-hand"> | undefined => {
-  const { session, member, next, mandates } = answering;
-  const rest = session.electorate.filter(({ personId }) => personId !== member.personId);
-  if (rest.some((voter) => same(voter, next))) return "is-member";
+export const findSuccessionObstacle = (
+  substitution: Substitution,
+): Exclude<SuccessionObstacle, "one-hand"> | undefined => {
+  const { session, member, next, mandates } = substitution;
+  const otherVoters = session.electorate.filter(({ personId }) => personId !== member.personId);
+  if (otherVoters.some((voter) => isSamePerson(voter, next))) return "is-member";
   const others = mandates.filter(({ memberId }) => memberId !== member.personId);
-  if (others.some(({ deputyId, email }) => same({ personId: deputyId, email }, next))) {
+  if (others.some(({ deputyId, email }) => isSamePerson({ personId: deputyId, email }, next))) {
     return "is-deputy";
   }
-  const candidates = candidatesOf(session, session.round);
-  const judgedBy = ({ recusedFrom }: Pick<Voter, "recusedFrom">) =>
+  const candidates = roundCandidates(session, session.round);
+  const votableBy = ({ recusedFrom }: Pick<Voter, "recusedFrom">) =>
     candidates.filter(({ nominationId }) => !recusedFrom.includes(nominationId));
-  if (judgedBy(member).length === 0) return "not-asked";
-  if (judgedBy(next).length === 0) return "may-judge-nobody";
+  if (votableBy(member).length === 0) return "not-asked";
+  if (votableBy(next).length === 0) return "may-judge-nobody";
   const seated = session.electorate.map((voter) =>
     voter.personId === member.personId ? { ...voter, recusedFrom: next.recusedFrom } : voter,
   );
-  const { electorate } = withDeputies({ electorate: seated }, others);
-  const lost = judgedBy(member).filter((candidate) => !judgedBy(next).includes(candidate));
-  return lost.some((candidate) => tellsWhoVoted(candidate, electorate)) ? "not-secret" : undefined;
+  const { electorate } = withDeputyRecusals({ electorate: seated }, others);
+  const lost = votableBy(member).filter((candidate) => !votableBy(next).includes(candidate));
+  return lost.some((candidate) => hasTooFewVoters(candidate, electorate))
+    ? "not-secret"
+    : undefined;
 };
 
-const same = (
-  one: Pick<Voter, "personId" | "email">,
-  other: Pick<Voter, "personId" | "email">,
-): boolean =>
-  one.personId === other.personId || one.email.toLowerCase() === other.email.toLowerCase();
+const isSamePerson = (
+  a: Pick<Voter, "personId" | "email">,
+  b: Pick<Voter, "personId" | "email">,
+): boolean => a.personId === b.personId || a.email.toLowerCase() === b.email.toLowerCase();
 
-const tellsWhoVoted = (
+const hasTooFewVoters = (
   { nominationId }: Candidate,
   electorate: readonly Pick<Voter, "recusedFrom">[],
 ): boolean =>
   electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId)).length <
-  sessionRules.leastSecret;
+  sessionRules.minVotersForSecrecy;
 
 /**
- * Whether one person has passed on so many seats of a session, this one included, that their new holders
- * could decide the vote. Judged by the record alone, which is the same whoever has voted.
+ * Whether one person has handed over so many of a session's seats, including this one, that the new
+ * holders could decide the vote. Uses only the session record, so it does not depend on who has
+ * voted.
  */
-export const isOneHand = (
+export const exceedsHandoverLimit = (
   { electorate, passed = [] }: Pick<Session, "electorate" | "passed">,
-  { by, memberId }: Pick<SeatPassing, "by" | "memberId">,
+  { by, memberId }: Pick<SeatHandover, "by" | "memberId">,
 ): boolean => {
-  const seats = new Set(passed.filter((one) => one.by === by).map((one) => one.memberId));
+  const seats = new Set(
+    passed.filter((handover) => handover.by === by).map((handover) => handover.memberId),
+  );
   return 2 * ([...seats].indexOf(memberId) + 1) >= electorate.length;
 };
 
-/** Why somebody cannot be a member's deputy. */
-export type NotStandingIn =
+/** Why a person cannot be a member's deputy. */
+export type DeputyObstacle =
   | "is-yourself"
   | "not-registered"
-  | Exclude<NotSucceeding, "not-asked" | "one-hand">;
+  | Exclude<SuccessionObstacle, "not-asked" | "one-hand">;
 
 /**
- * Why somebody may not stand in for a member; nothing when they may. What holds for a successor holds
- * for a deputy, who judges only those whom the member may judge too. `registered`: holds a seat at
- * the member's own body.
+ * Returns why a person cannot be a member's deputy, or undefined if they can. The rules for
+ * successors apply, with the recusals of both. `isRegistered` means that the person holds a seat at
+ * the member's organisation.
  */
-export const mayNotStandIn = (
-  { session, member, next, mandates }: Answering,
-  registered: boolean,
-): NotStandingIn | undefined => {
-  if (same(member, next)) return "is-yourself";
-  const deputy = { ...next, recusedFrom: both(member, next) };
-  const why = mayNotSucceed({ session, member, next: deputy, mandates });
-  if (why === "is-member") return why;
-  if (absenceRuleFor(session).deputies === "registered" && !registered) return "not-registered";
-  return why === "not-asked" ? "may-judge-nobody" : why;
+export const findDeputyObstacle = (
+  { session, member, next, mandates }: Substitution,
+  isRegistered: boolean,
+): DeputyObstacle | undefined => {
+  if (isSamePerson(member, next)) return "is-yourself";
+  const deputy = { ...next, recusedFrom: mergeRecusals(member, next) };
+  const obstacle = findSuccessionObstacle({ session, member, next: deputy, mandates });
+  if (obstacle === "is-member") return obstacle;
+  if (absenceRuleFor(session).deputies === "registered" && !isRegistered) return "not-registered";
+  return obstacle === "not-asked" ? "may-judge-nobody" : obstacle;
 };
 
-/** What absent members of a session may do, by the day on which it was opened. */
+/**
+ * Returns the rule on deputies and written opinions in force for a session's body on its opening
+ * day.
+ */
 export const absenceRuleFor = ({
   body,
   opensAt,
-}: Pick<SessionHead, "body" | "opensAt">): AbsenceRule => {
-  const own = absenceRules.filter((rule) => rule.body === body);
-  const rule = own.find((dated) => inForce(dated, dayOf(opensAt))) ?? own.at(0);
-  if (!rule) throw new Error(`no rule on absent members of a ${body}`);
+}: Pick<SessionSummary, "body" | "opensAt">): AbsenceRule => {
+  const bodyRules = absenceRules.filter((rule) => rule.body === body);
+  const rule = bodyRules.find((dated) => isInForce(dated, toLocalDate(opensAt))) ?? bodyRules.at(0);
+  if (!rule) throw new Error(`No absence rule is defined for body ${body}`);
   return rule;
 };

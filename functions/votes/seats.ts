@@ -3,75 +3,87 @@ import type { Seat } from "../../schemas/registry.ts";
 import type { Candidate, Session } from "../../schemas/session.ts";
 import { StaleWrite, Unavailable } from "../platform/pure/errors.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
-import type { World } from "../ports/deps.ts";
-import { recusedFrom } from "../../schemas/rules/current-voters.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { findRecusals } from "../../schemas/rules/current-voters.rules.ts";
 import { withSuccessors } from "./seats.rules.ts";
 
-/** A session with the members who vote in a round, whoever stood on the list. */
-export const seatedIn =
-  (world: Pick<World, "seating">) =>
+/**
+ * Returns the session with the electorate of a round, loading the successors who took over a seat's
+ * vote.
+ */
+export const loadRoundElectorate =
+  (deps: Pick<Deps, "seating">) =>
   async (session: Session, round: number): Promise<Session> =>
-    withSuccessors(session, await successionsIn(world, session, round));
+    withSuccessors(session, await loadSuccessions(deps, session, round));
 
-/** The box is asked about the seats that were passed on, and about no others. */
-const successionsIn = async (
-  { seating }: Pick<World, "seating">,
+/** Queries only the seats that were handed over. */
+const loadSuccessions = async (
+  { seating }: Pick<Deps, "seating">,
   { id, passed = [] }: Session,
   round: number,
 ): Promise<Succession[]> => {
   const found: Succession[] = [];
   for (const seat of new Set(passed.map(({ memberId }) => memberId))) {
-    let next = await seating.successor(id, round, seat);
+    let next = await seating.findSuccession(id, round, seat);
     while (next) {
       found.push(next);
-      next = await seating.successor(id, round, next.personId);
+      next = await seating.findSuccession(id, round, next.personId);
     }
   }
   return found;
 };
 
-/** The deputies of a round, member by member: whoever asks need not be allowed to list a box. */
-export const deputiesIn =
-  ({ seating }: Pick<World, "seating">) =>
+/**
+ * Loads a round's deputy mandates member by member, so that the caller needs no permission to list
+ * the ballot box.
+ */
+export const loadMandates =
+  ({ seating }: Pick<Deps, "seating">) =>
   async ({ id, electorate }: Session, round: number): Promise<Mandate[]> => {
     const found = await Promise.all(
-      electorate.map(({ personId }) => seating.deputy(id, round, personId)),
+      electorate.map(({ personId }) => seating.findMandate(id, round, personId)),
     );
     return found.flatMap((mandate) => mandate ?? []);
   };
 
-/** Who answers for the seats of the open round, at one moment. */
-export type Seats = {
-  /** With the members who vote. */
+/** A snapshot of who votes for each seat in the current round. */
+export type SeatingSnapshot = {
+  /** The session with successors applied to its electorate. */
   readonly session: Session;
   readonly successions: readonly Succession[];
   readonly mandates: readonly Mandate[];
-  /** Names that moment to the box. */
-  readonly seen: number;
+  /** The box's seating version, used as an optimistic lock. */
+  readonly seatingVersion: number;
 };
 
 /**
- * Changes who answers for a seat in the open round, unless its box is `closed`. What each of two
- * changes may do alone, both together may not; so one that answers `changed`, because another was
- * first, is judged anew.
+ * Runs a change to the current round's successors or deputies under an optimistic lock, because two
+ * changes that are valid alone may not be valid together. If `change` returns `changed`, it is
+ * retried with a fresh snapshot. Returns `closed` if the box no longer accepts ballots.
  */
-export const changeSeats =
-  (world: Pick<World, "ballotBoxes" | "clock" | "seating" | "sessions">) =>
+export const updateSeating =
+  (deps: Pick<Deps, "ballotBoxes" | "clock" | "seating" | "sessions">) =>
   <Outcome>(
     { id, round }: Session,
-    change: (seats: Seats) => Promise<Outcome | "changed">,
+    change: (seats: SeatingSnapshot) => Promise<Outcome | "changed">,
   ): Promise<Outcome | "closed"> =>
     retryOnConflict(
       async (): Promise<Outcome | "closed"> => {
-        const box = await world.ballotBoxes.find(id, round);
-        const listed = await world.sessions.find(id);
-        if (!listed || box?.state !== "open" || box.closesAt <= world.clock.now()) return "closed";
-        const successions = await successionsIn(world, listed, round);
-        const session = withSuccessors(listed, successions);
-        const mandates = await deputiesIn(world)(session, round);
-        const outcome = await change({ session, successions, mandates, seen: box.seating ?? 0 });
+        const box = await deps.ballotBoxes.find(id, round);
+        const storedSession = await deps.sessions.find(id);
+        if (!storedSession || box?.state !== "open" || box.closesAt <= deps.clock.now())
+          return "closed";
+        const successions = await loadSuccessions(deps, storedSession, round);
+        const session = withSuccessors(storedSession, successions);
+        const mandates = await loadMandates(deps)(session, round);
+        const outcome = await change({
+          session,
+          successions,
+          mandates,
+          seatingVersion: box.seating ?? 0,
+        });
         if (outcome !== "changed") return outcome;
-        throw new StaleWrite(`The seats of session ${id} changed`);
+        throw new StaleWrite(`The seats of session ${id} were changed concurrently`);
       },
       {
         maxAttempts: 32,
@@ -81,13 +93,16 @@ export const changeSeats =
       },
     );
 
-/** The nominees on whom a person with these seats may not vote. */
-export const recusalsOf =
-  ({ registry }: Pick<World, "registry">) =>
+/**
+ * Loads the organisations of a person's seats and returns the ids of the nominees that the person
+ * is recused from.
+ */
+export const loadRecusals =
+  ({ registry }: Pick<Deps, "registry">) =>
   async (
     seats: readonly Pick<Seat, "organisationId">[],
     nominees: readonly Candidate[],
   ): Promise<string[]> => {
     const ids = new Set(seats.map(({ organisationId }) => organisationId));
-    return recusedFrom(await registry.organisations([...ids]), nominees);
+    return findRecusals(await registry.findOrganisations([...ids]), nominees);
   };

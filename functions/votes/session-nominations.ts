@@ -2,137 +2,167 @@ import type { ListedNomination } from "../../schemas/nomination.ts";
 import type { Season } from "../../schemas/registry.ts";
 import type { Session } from "../../schemas/session.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
-import type { World } from "../ports/deps.ts";
-import { candidatesOf, isUnderWay } from "../../schemas/rules/rounds.rules.ts";
-import { stageOfBody, type SessionBody } from "./session-body.rules.ts";
+import type { Deps } from "../ports/deps.ts";
+import { roundCandidates, isSessionUnfinished } from "../../schemas/rules/rounds.rules.ts";
+import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
 
-/** What a body may put on a list. */
-export type Listing = {
+/** The nominations that are waiting for a body's vote. */
+export type WaitingList = {
   readonly nominations: readonly ListedNomination[];
-  /** Nominations that lie before a session which is not over, with what that is called. */
+  /** Nominations already in an unfinished session, with that session's title. */
   readonly elsewhere: readonly {
     readonly nomination: ListedNomination;
     readonly title: string;
   }[];
 };
 
-/** The same with what counts for a new session. */
-export type Waiting = Listing & {
-  /** Sessions of the body in the season: all but those that are announced and had no places to give. */
+/**
+ * The nominations waiting for a body's vote, plus the session history needed to open a new session.
+ */
+export type WaitingListWithHistory = WaitingList & {
+  /** The body's sessions in the season, except announced ones that had no flag places. */
   readonly earlier: readonly Session[];
-  /** How many sessions the body had opened in the season when this was read. */
+  /** How many sessions the body had opened in the season at the time of reading. */
   readonly openings: number;
 };
 
-type Reading = Pick<World, "nominations" | "sessions">;
+type ListingDeps = Pick<Deps, "nominations" | "sessions">;
 
-/** Nominees on one list; those who have waited longest come first, the others with the next one. */
-const mostListed = { cluster: 250, council: 500 } as const;
+/**
+ * Maximum number of nominees in one session. Those who have waited longest go first; the rest wait
+ * for the next session.
+ */
+const maxNomineesPerSession = { cluster: 250, council: 500 } as const;
 
-/** What waits for a body, to be looked at. */
-export const listingFor =
-  (world: Reading) =>
-  (season: Season, body: SessionBody): Promise<Listing> =>
-    listed(world, season, body, world.sessions.ofBody(placeOf(season, body), isUnderWay));
+/** Loads the nominations waiting for a body's vote, for display. */
+export const loadWaitingList =
+  (deps: ListingDeps) =>
+  (season: Season, body: SessionBody): Promise<WaitingList> =>
+    buildWaitingList(
+      deps,
+      season,
+      body,
+      deps.sessions.listByBody(bodyKey(season, body), isSessionUnfinished),
+    );
 
-/** What waits for a body, to open a session over it. */
-export const waitingNominations =
-  (world: Reading) =>
-  async (season: Season, body: SessionBody): Promise<Waiting> => {
-    const had = world.sessions.ofBody(
-      placeOf(season, body),
+/**
+ * Loads the nominations waiting for a body's vote, with the earlier sessions needed to open a new
+ * one.
+ */
+export const loadWaitingListWithHistory =
+  (deps: ListingDeps) =>
+  async (season: Season, body: SessionBody): Promise<WaitingListWithHistory> => {
+    const bodySessions = deps.sessions.listByBody(
+      bodyKey(season, body),
       ({ state, flagPlaces }) => state !== "announced" || flagPlaces !== undefined,
     );
     const [listing, { sessions: earlier, openings }] = await Promise.all([
-      listed(world, season, body, had),
-      had,
+      buildWaitingList(deps, season, body, bodySessions),
+      bodySessions,
     ]);
     return { ...listing, earlier, openings };
   };
 
-/** Whether any nomination of a season stands before a body, on a list of its or not. */
-export const anybodyWaits =
-  ({ nominations }: Pick<World, "nominations">) =>
+/**
+ * Whether any nomination of a season is in a body's voting stage, whether or not it is already in a
+ * session.
+ */
+export const hasWaitingNominations =
+  ({ nominations }: Pick<Deps, "nominations">) =>
   async ({ id }: Season, body: SessionBody): Promise<boolean> => {
-    const stage = stageOfBody(body);
+    const stage = voteStageForBody(body);
     const clusterId = body.kind === "cluster" ? body.cluster.id : undefined;
-    const [own, unknown] = await Promise.all([
-      nominations.inStage(id, stage, { clusterId, limit: 1 }),
-      body.kind === "cluster" ? nominations.inStage(id, stage, { limit: 25 }) : { items: [] },
+    const [inCluster, unassigned] = await Promise.all([
+      nominations.listByStage(id, stage, { clusterId, limit: 1 }),
+      body.kind === "cluster" ? nominations.listByStage(id, stage, { limit: 25 }) : { items: [] },
     ]);
-    const isOurs = ({ allianceId }: ListedNomination) =>
+    const belongsToCluster = ({ allianceId }: ListedNomination) =>
       body.kind === "cluster" && body.cluster.members.includes(allianceId);
-    return own.items.length > 0 || unknown.items.some(isOurs);
+    return inCluster.items.length > 0 || unassigned.items.some(belongsToCluster);
   };
 
-const placeOf = ({ id: seasonId }: Season, body: SessionBody) => ({
+const bodyKey = ({ id: seasonId }: Season, body: SessionBody) => ({
   seasonId,
   body: body.kind,
   clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
 });
 
-const listed = async (
-  { nominations }: Pick<World, "nominations">,
+const buildWaitingList = async (
+  { nominations }: Pick<Deps, "nominations">,
   { id: seasonId }: Season,
   body: SessionBody,
-  had: Promise<{ readonly sessions: readonly Session[] }>,
-): Promise<Listing> => {
-  const taking = had.then(
+  bodySessions: Promise<{ readonly sessions: readonly Session[] }>,
+): Promise<WaitingList> => {
+  const titlesPromise = bodySessions.then(
     ({ sessions }) =>
       new Map(
         sessions
-          .filter(isUnderWay)
+          .filter(isSessionUnfinished)
           .flatMap(({ candidates, title }) =>
             candidates.map(({ nominationId }) => [nominationId, title] as const),
           ),
       ),
   );
-  const most = mostListed[body.kind];
-  // Of some it is not known yet that they are before this cluster.
+  const limit = maxNomineesPerSession[body.kind];
+  // Some nominations have no cluster id yet, so query those too.
   const clusterIds = body.kind === "cluster" ? [body.cluster.id, undefined] : [undefined];
   const queues = clusterIds.map(async (clusterId) => {
     const found: ListedNomination[] = [];
     let cursor: string | undefined;
     do {
-      const part = await nominations.inStage(seasonId, stageOfBody(body), { clusterId, cursor });
+      const page = await nominations.listByStage(seasonId, voteStageForBody(body), {
+        clusterId,
+        cursor,
+      });
       found.push(
-        ...part.items.filter(
+        ...page.items.filter(
           ({ dossierHash, allianceId }) =>
             dossierHash !== undefined &&
             (body.kind === "council" || body.cluster.members.includes(allianceId)),
         ),
       );
-      cursor = part.next;
+      cursor = page.next;
       if (cursor === undefined) break;
-    } while (found.length < most || found.length < most + (await taking).size);
+    } while (found.length < limit || found.length < limit + (await titlesPromise).size);
     return found;
   });
-  const [taken, ...all] = await Promise.all([taking, ...queues]);
-  const found = all.flat().toSorted((one, two) => (one.since < two.since ? -1 : 1));
+  const [titleByNomination, ...all] = await Promise.all([titlesPromise, ...queues]);
+  const found = all.flat().toSorted((a, b) => (a.since < b.since ? -1 : 1));
   return {
-    nominations: found.filter(({ id }) => !taken.has(id)).slice(0, most),
+    nominations: found.filter(({ id }) => !titleByNomination.has(id)).slice(0, limit),
     elsewhere: found.flatMap((nomination) => {
-      const title = taken.get(nomination.id);
+      const title = titleByNomination.get(nomination.id);
       return title === undefined ? [] : [{ nomination, title }];
     }),
   };
 };
 
-/** Who of a list cannot get a result now: `gone` is no longer before this body, `frozen` has to wait. */
-type Out = { readonly gone: ReadonlySet<string>; readonly frozen: ReadonlySet<string> };
+/**
+ * Ids of the nominees that cannot get a result now: `gone` have left this body's vote, and `frozen`
+ * must wait.
+ */
+type ExcludedNominees = {
+  readonly gone: ReadonlySet<string>;
+  readonly frozen: ReadonlySet<string>;
+};
 
-/** Nominations that are gone, by the visit that the list was fixed with, and those that are frozen. */
-export const goneFrom =
-  ({ nominations }: Pick<World, "nominations">) =>
-  async (session: Session, round: number): Promise<Out> => {
-    const candidates = candidatesOf(session, round);
+/**
+ * Loads which of a round's nominees have left the voting stage since the list was fixed, and which
+ * are frozen.
+ */
+export const loadExcludedNominees =
+  ({ nominations }: Pick<Deps, "nominations">) =>
+  async (session: Session, round: number): Promise<ExcludedNominees> => {
+    const candidates = roundCandidates(session, round);
     const found = await nominations.findMany(candidates.map(({ nominationId }) => nominationId));
-    const here = ({ nominationId, visit }: (typeof candidates)[number]) =>
+    const isStillInStage = ({ nominationId, visit }: (typeof candidates)[number]) =>
       found.some(
-        (one) => one.id === nominationId && one.state === "in-stage" && one.visit === visit,
+        (item) => item.id === nominationId && item.state === "in-stage" && item.visit === visit,
       );
     return {
-      gone: new Set(candidates.filter((one) => !here(one)).map((one) => one.nominationId)),
+      gone: new Set(
+        candidates.filter((item) => !isStillInStage(item)).map((item) => item.nominationId),
+      ),
       frozen: new Set(found.filter(isFrozen).map(({ id }) => id)),
     };
   };

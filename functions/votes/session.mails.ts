@@ -1,12 +1,12 @@
 import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { letter, type Block } from "../platform/mails/letter.ts";
-import { dateAndTime } from "../../schemas/values/dates.ts";
-import { candidatesOf } from "../../schemas/rules/rounds.rules.ts";
+import { renderMailBody, type MailBlock } from "../platform/mails/letter.ts";
+import { formatDateTime } from "../../schemas/values/dates.ts";
+import { roundCandidates } from "../../schemas/rules/rounds.rules.ts";
 
-/** Mails go out in Vietnamese: most readers have chosen no language. */
-const words = {
+/** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
   session: "Phiên",
   body: "Đơn vị bình xét",
@@ -15,114 +15,150 @@ const words = {
   vote: "Mở phiếu bầu",
   secret:
     "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì, và không ai xem được kết quả trước khi đóng phiên.",
-  silence:
+  absenceNote:
     "Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; người vắng mặt vẫn tính vào tổng số thành viên và không tính là đồng ý.",
 };
 
-/** Whoever a mail about a session goes to. */
-export type SessionReader = Pick<Voter, "personId" | "name" | "email">;
+/** The recipient of an email about a session. */
+export type SessionMailRecipient = Pick<Voter, "personId" | "name" | "email">;
 
-/** That one of these went out tells whether a ballot was cast, so no list may name them. */
-const secret = new Set<MailKind>(["ballot-receipt", "ballot-reminder", "mandate-ended"]);
+/**
+ * Sending one of these reveals whether a ballot was cast, so they are not indexed under the
+ * session.
+ */
+const unindexedMailKinds = new Set<MailKind>([
+  "ballot-receipt",
+  "ballot-reminder",
+  "mandate-ended",
+]);
 
-/** A mail about a session, with its greeting. */
-export const sessionLetter = (
+/** Builds an email about a session from content blocks, adding the greeting. */
+export const buildSessionMail = (
   session: Pick<Session, "id">,
   kind: MailKind,
   id: string,
-  to: SessionReader,
+  to: SessionMailRecipient,
   subject: string,
-  blocks: readonly Block[],
+  blocks: readonly MailBlock[],
 ): Mail => ({
-  id: mailId(id),
+  id: toMailId(id),
   kind,
   to: { personId: to.personId, name: to.name, email: to.email },
   subject: subject.slice(0, 200),
-  ...letter([paragraph(words.hello(to.name)), ...blocks]),
-  about: secret.has(kind) ? [] : [session.id],
+  ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
+  about: unindexedMailKinds.has(kind) ? [] : [session.id],
 });
 
-/** An id as the records of mails can hold it; known before a mail exists, it tells whether it was sent. */
-export const mailId = (id: string): string => id.slice(0, 120);
+/**
+ * Truncates an email id to the 120 characters that mail records allow. Ids are deterministic, so
+ * they also serve to check whether an email was sent.
+ */
+export const toMailId = (id: string): string => id.slice(0, 120);
 
-/** One paragraph of a mail. */
-export const paragraph = (text: string): Block => ({ kind: "paragraph", text });
+/** Builds a paragraph block for an email. */
+export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
-/** Which session a mail is about, and more facts. */
-export const sessionFacts = (
+/** Builds the email block that names the session and its body, followed by any extra rows. */
+export const sessionFactsBlock = (
   session: Pick<Session, "title" | "bodyName">,
-  more: readonly { label: string; value: string }[] = [],
-): Block => ({
+  extraRows: readonly { label: string; value: string }[] = [],
+): MailBlock => ({
   kind: "facts",
   rows: [
-    { label: words.session, value: session.title },
-    { label: words.body, value: session.bodyName },
-    ...more,
+    { label: messages.session, value: session.title },
+    { label: messages.body, value: session.bodyName },
+    ...extraRows,
   ],
 });
 
-/** Until when a session takes ballots, as one of its facts. */
-export const deadline = ({ closesAt }: Pick<Session, "closesAt">) => ({
-  label: words.deadline,
-  value: dateAndTime(closesAt, "vi"),
+/** Builds the row for an email's facts block that states a session's closing time. */
+export const deadlineRow = ({ closesAt }: Pick<Session, "closesAt">) => ({
+  label: messages.deadline,
+  value: formatDateTime(closesAt, "vi"),
 });
 
-/** On whom of the open round a voter may not vote; nothing where there is nobody. */
-export const recusals = (
+/**
+ * Builds the email paragraph that lists the current round's nominees on which a voter may not vote.
+ * Empty if there are none.
+ */
+export const recusalBlocks = (
   session: Session,
   { recusedFrom }: Pick<Voter, "recusedFrom">,
-  said: (names: string) => string = words.recused,
-): Block[] => {
-  const names = candidatesOf(session, session.round)
+  formatSentence: (names: string) => string = messages.recused,
+): MailBlock[] => {
+  const names = roundCandidates(session, session.round)
     .filter(({ nominationId }) => recusedFrom.includes(nominationId))
     .map(({ name }) => name);
-  return names.length === 0 ? [] : [paragraph(said(names.join("; ")))];
+  return names.length === 0 ? [] : [paragraph(formatSentence(names.join("; ")))];
 };
 
-/** The button that opens a ballot. */
-export const toVote = (url: string): Block => ({ kind: "button", label: words.vote, url });
+/** Builds the email button that opens the ballot. */
+export const voteButton = (url: string): MailBlock => ({
+  kind: "button",
+  label: messages.vote,
+  url,
+});
 
-/** What every voter is told beside a link: that the ballot is secret, and what silence means. */
-export const beforeVoting: readonly Block[] = [paragraph(words.secret), paragraph(words.silence)];
+/**
+ * The paragraphs sent with every ballot link: the ballot is secret, and not voting counts as
+ * absence.
+ */
+export const votingNoteBlocks: readonly MailBlock[] = [
+  paragraph(messages.secret),
+  paragraph(messages.absenceNote),
+];
 
-/** Whose ballot a mail speaks of: the reader's own, one that a deputy casts, or one cast for a member. */
-export type BallotOf =
+/**
+ * How an email's recipient relates to a ballot: their `own`, one `deputed` to `other`, or one they
+ * cast as `deputy` for `other`.
+ */
+export type BallotRelation =
   | { readonly as: "own" }
   | { readonly as: "deputed" | "deputy"; readonly other: string };
 
-/** A sentence about a ballot, as its reader has to do with it. */
-export const said = (
-  sentences: Readonly<Record<BallotOf["as"], (other: string) => string>>,
-  of: BallotOf,
-): Block => paragraph(sentences[of.as](of.as === "own" ? "" : of.other));
+/**
+ * Builds an email paragraph from the sentence that matches the recipient's relation to the ballot.
+ */
+export const paragraphForRelation = (
+  sentences: Readonly<Record<BallotRelation["as"], (other: string) => string>>,
+  relation: BallotRelation,
+): MailBlock => paragraph(sentences[relation.as](relation.as === "own" ? "" : relation.other));
 
-/** Somebody who is told of a member's ballot, with the mandate of whoever casts it as a deputy. */
-type BallotReader = {
-  readonly to: SessionReader;
-  readonly of: BallotOf;
+/** A recipient of emails about a member's ballot. `mandate` is set for the deputy. */
+type BallotRecipient = {
+  readonly to: SessionMailRecipient;
+  readonly relation: BallotRelation;
   readonly mandate?: Mandate;
 };
 
-/** Who is told of a member's ballot: the member, and the deputy who casts it, if there is one. */
-export const ballotReaders = (voter: Voter, mandate: Mandate | undefined): BallotReader[] =>
+/** Returns the recipients of emails about a member's ballot: the member and the deputy, if any. */
+export const listBallotRecipients = (
+  voter: Voter,
+  mandate: Mandate | undefined,
+): BallotRecipient[] =>
   mandate
     ? [
-        { to: voter, of: { as: "deputed", other: mandate.name } },
-        { to: deputyOf(mandate), of: { as: "deputy", other: voter.name }, mandate },
+        { to: voter, relation: { as: "deputed", other: mandate.name } },
+        { to: deputyRecipient(mandate), relation: { as: "deputy", other: voter.name }, mandate },
       ]
-    : [{ to: voter, of: { as: "own" } }];
+    : [{ to: voter, relation: { as: "own" } }];
 
-/** A deputy as the reader of a mail. */
-export const deputyOf = ({
+/** Converts a mandate to its deputy as an email recipient. */
+export const deputyRecipient = ({
   deputyId,
   name,
   email,
-}: Pick<Mandate, "deputyId" | "name" | "email">): SessionReader => ({
+}: Pick<Mandate, "deputyId" | "name" | "email">): SessionMailRecipient => ({
   personId: deputyId,
   name,
   email,
 });
 
-/** The id of the mail that asks for a ballot, known before its link exists. */
-export const ballotMailId = ({ id, round }: Pick<Session, "id" | "round">, personId: string) =>
-  mailId(`ballot-asked-${id}-${round}-${personId}`);
+/**
+ * Returns the id of a member's ballot invitation email, so that callers can check whether it was
+ * sent.
+ */
+export const ballotInvitationMailId = (
+  { id, round }: Pick<Session, "id" | "round">,
+  personId: string,
+) => toMailId(`ballot-asked-${id}-${round}-${personId}`);

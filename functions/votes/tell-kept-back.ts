@@ -1,38 +1,40 @@
-import type { Session, SessionHead } from "../../schemas/session.ts";
-import { fewAtOnce } from "../platform/pure/few-at-once.ts";
-import { toOfficers } from "../nominations/tell-people.ts";
-import type { World } from "../ports/deps.ts";
-import { stageOfBody } from "./session-body.rules.ts";
-import { keptForLater } from "./kept-back.mails.ts";
+import type { Session, SessionSummary } from "../../schemas/session.ts";
+import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { buildMailsForOfficers } from "../nominations/tell-people.ts";
+import type { Deps } from "../ports/deps.ts";
+import { voteStageForBody } from "./session-body.rules.ts";
+import { buildDeferredMail } from "./kept-back.mails.ts";
 
 /**
- * Tells whoever nominates that a session left the own nomination out, and why. Lists are often shared among
- * sessions that open one after the other, so who is on a later one by now has nothing to hear.
+ * Emails the owners of the nominations that a session deferred, with the reason. Skips nominations
+ * already in a later session, because lists are often split across consecutive sessions.
  */
-export const tellKeptBack =
-  (
-    world: Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions">,
-  ) =>
+export const notifyDeferredNominations =
+  (deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions">) =>
   async (session: Session): Promise<void> => {
     const nominees = session.keptBack?.nominees ?? [];
     if (nominees.length === 0) return;
-    const { sessions } = await world.sessions.ofBody(
+    const { sessions } = await deps.sessions.listByBody(
       session,
-      (one) => one.state !== "cancelled" && openedAt(one) > openedAt(session),
+      (other) => other.state !== "cancelled" && openedAt(other) > openedAt(session),
     );
-    const taken = new Set(
+    const inLaterSession = new Set(
       sessions.flatMap(({ candidates }) => candidates.map(({ nominationId }) => nominationId)),
     );
-    const ids = nominees.map(({ nominationId }) => nominationId).filter((id) => !taken.has(id));
-    const found = ids.length === 0 ? [] : await world.nominations.findMany(ids);
-    const left = found.filter(
+    const ids = nominees
+      .map(({ nominationId }) => nominationId)
+      .filter((id) => !inLaterSession.has(id));
+    const found = ids.length === 0 ? [] : await deps.nominations.findMany(ids);
+    const stillWaiting = found.filter(
       ({ state, route, current }) =>
-        state === "in-stage" && route[current]?.name === stageOfBody({ kind: session.body }),
+        state === "in-stage" && route[current]?.name === voteStageForBody({ kind: session.body }),
     );
-    await fewAtOnce(left, async (nomination) => {
-      const mails = await toOfficers(world)(nomination, (facts) => keptForLater(facts, session));
-      await world.mailer.send(...mails);
+    await mapInBatches(stillWaiting, async (nomination) => {
+      const mails = await buildMailsForOfficers(deps)(nomination, (facts) =>
+        buildDeferredMail(facts, session),
+      );
+      await deps.mailer.send(...mails);
     });
   };
 
-const openedAt = ({ calledAt, opensAt }: SessionHead) => calledAt ?? opensAt;
+const openedAt = ({ calledAt, opensAt }: SessionSummary) => calledAt ?? opensAt;

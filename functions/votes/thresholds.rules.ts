@@ -1,24 +1,27 @@
 import type { LocalDate } from "../../schemas/primitives.ts";
-import type { Answer, Candidate, CandidateResult, Voter } from "../../schemas/session.ts";
+import type { BallotAnswer, Candidate, CandidateResult, Voter } from "../../schemas/session.ts";
 import type { VoteRule } from "../../schemas/vote-rule.ts";
 import { sessionRule, type SessionRules } from "./applicable-rule.rules.ts";
 
-/** The smallest whole number that is `parts` of `of` of a total, without ever dividing inexactly. */
-export const shareOf = (total: number, { parts, of }: { parts: number; of: number }): number =>
+/** Returns `total * parts / of`, rounded up, without floating-point error. */
+export const ceilShare = (total: number, { parts, of }: { parts: number; of: number }): number =>
   Math.floor((total * parts + of - 1) / of);
 
-/** Agreeing votes that a nominee needs; a majority is strictly more than half. */
+/**
+ * Returns the number of agreeing votes a nominee needs out of `basis` members. A majority is
+ * strictly more than half.
+ */
 export const votesNeeded = (passing: VoteRule["passing"], basis: number): number =>
   passing === "majority"
     ? Math.floor(basis / 2) + 1
-    : shareOf(basis, "percent" in passing ? { parts: passing.percent, of: 100 } : passing);
+    : ceilShare(basis, "percent" in passing ? { parts: passing.percent, of: 100 } : passing);
 
-/** Members who must take part for a session to count. */
-export const quorumOf = (rule: Pick<VoteRule, "quorum">, members: number): number =>
-  shareOf(members, rule.quorum);
+/** Returns how many of `members` must vote for a session to be valid under a rule. */
+export const requiredQuorum = (rule: Pick<VoteRule, "quorum">, members: number): number =>
+  ceilShare(members, rule.quorum);
 
-/** Members who must vote for a list to be counted: the strictest rule of its awards holds for all. */
-export const quorumForAll = (
+/** Returns the quorum for a list of nominees: the strictest quorum among its awards. */
+export const quorumForList = (
   candidates: readonly Candidate[],
   electorate: readonly Voter[],
   day: LocalDate,
@@ -29,12 +32,12 @@ export const quorumForAll = (
   ).length;
   return Math.max(
     0,
-    ...candidates.map(({ award }) => quorumOf(sessionRule(rules, award, day), mayVote)),
+    ...candidates.map(({ award }) => requiredQuorum(sessionRule(rules, award, day), mayVote)),
   );
 };
 
-/** The numbers of one nominee, before quota and quorum decide. */
-export type Count = Pick<
+/** One nominee's vote counts, before the quorum and the quota are applied. */
+export type VoteCount = Pick<
   CandidateResult,
   | "agree"
   | "disagree"
@@ -49,65 +52,71 @@ export type Count = Pick<
 > & {
   readonly passed: boolean;
   /** Enough members asked for a supplement. */
-  readonly sentBack: boolean;
+  readonly shouldReturn: boolean;
 };
 
-/** The members that a share is taken of when everyone votes. */
-const basisOf = (rule: VoteRule, members: number, recused: number): number =>
+/** Returns the number of members that the passing share is taken of, if everyone votes. */
+const thresholdBasis = (rule: VoteRule, members: number, recused: number): number =>
   rule.basis === "without-recused" ? members - recused : members;
 
-/** Counts the answers to one nominee. Only agreeing answers count towards passing. */
-export const countAnswers = (
+/** Counts the votes on one nominee. Only agreeing votes count towards passing. */
+export const countVotes = (
   { nominationId }: Pick<Candidate, "nominationId">,
   electorate: readonly Pick<Voter, "recusedFrom">[],
-  answers: readonly Pick<Answer, "nominationId" | "choice">[],
+  answers: readonly Pick<BallotAnswer, "nominationId" | "choice">[],
   rule: VoteRule,
-): Count => {
-  const own = answers.filter((answer) => answer.nominationId === nominationId);
-  const of = (choice: Answer["choice"]) => own.filter((answer) => answer.choice === choice).length;
+): VoteCount => {
+  const votes = answers.filter((answer) => answer.nominationId === nominationId);
+  const countChoice = (choice: BallotAnswer["choice"]) =>
+    votes.filter((answer) => answer.choice === choice).length;
   const members = electorate.length;
   const recused = electorate.filter((voter) => voter.recusedFrom.includes(nominationId)).length;
-  // More than all have voted where a marker was removed, and somebody could vote again.
-  const absent = Math.max(0, members - recused - own.length);
-  const basis = basisOf(rule, members, recused) - (rule.absent === "left-out" ? absent : 0);
+  // Votes can exceed members if a voter marker was removed and that member voted again.
+  const absent = Math.max(0, members - recused - votes.length);
+  const basis = thresholdBasis(rule, members, recused) - (rule.absent === "left-out" ? absent : 0);
   const needed = votesNeeded(rule.passing, basis);
-  const agree = of("agree");
-  const returned = of("return");
+  const agree = countChoice("agree");
+  const returned = countChoice("return");
   return {
     agree,
-    disagree: of("disagree"),
+    disagree: countChoice("disagree"),
     returned,
-    abstain: of("abstain"),
+    abstain: countChoice("abstain"),
     recused,
     absent,
     members,
     basis,
     needed,
-    unanimous: own.length > 0 && own.every(({ choice }) => choice === own[0]?.choice),
+    unanimous: votes.length > 0 && votes.every(({ choice }) => choice === votes[0]?.choice),
     passed: basis > 0 && agree >= needed,
-    sentBack: returned > 0 && returned >= shareOf(basis, rule.returning),
+    shouldReturn: returned > 0 && returned >= ceilShare(basis, rule.returning),
   };
 };
 
-/** How far a nominee can come at best, before anybody has voted. */
-type Reach = {
-  /** Members who may vote on the nominee: the most agreeing votes there can be. */
+/** A nominee's best possible outcome, before any votes are cast. */
+type PassRequirement = {
+  /**
+   * Number of members who may vote on the nominee, which is the maximum number of agreeing votes.
+   */
   readonly mayVote: number;
   readonly recused: number;
   readonly basis: number;
   readonly needed: number;
-  /** Whether the nominee passes if everybody who may vote agrees. */
+  /** Whether the nominee passes if every eligible member agrees. */
   readonly passable: boolean;
 };
 
-/** The arithmetic of a nominee under a rule, for the members of an electorate. */
-export const reachOf = (
+/**
+ * Computes how many members may vote on a nominee, how many must agree, and whether it can pass at
+ * all.
+ */
+export const computePassRequirement = (
   candidate: Pick<Candidate, "nominationId">,
   electorate: readonly Pick<Voter, "recusedFrom">[],
   rule: VoteRule,
-): Reach => {
-  const { members, recused } = countAnswers(candidate, electorate, [], rule);
-  const basis = basisOf(rule, members, recused);
+): PassRequirement => {
+  const { members, recused } = countVotes(candidate, electorate, [], rule);
+  const basis = thresholdBasis(rule, members, recused);
   const needed = votesNeeded(rule.passing, basis);
   const mayVote = members - recused;
   return { mayVote, recused, basis, needed, passable: mayVote >= needed };

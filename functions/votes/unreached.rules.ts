@@ -2,31 +2,37 @@ import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
 import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import type { MailKind, MailRecord } from "../../schemas/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { Session, SessionHead } from "../../schemas/session.ts";
-import { newestMails, unreachedBy } from "../platform/mails/unreached.rules.ts";
-import { after, dayOf } from "../../schemas/values/dates.ts";
-import { candidatesOf, votersOf } from "../../schemas/rules/rounds.rules.ts";
-import { asHeld } from "../../schemas/rules/current-voters.rules.ts";
-import { quorumForAll } from "./thresholds.rules.ts";
+import type { Session, SessionSummary } from "../../schemas/session.ts";
+import {
+  latestMailPerRecipient,
+  findUnreachedRecipients,
+} from "../platform/mails/unreached.rules.ts";
+import { addSeconds, toLocalDate } from "../../schemas/values/dates.ts";
+import { roundCandidates, roundVoters } from "../../schemas/rules/rounds.rules.ts";
+import { withCurrentHolders } from "../../schemas/rules/current-voters.rules.ts";
+import { quorumForList } from "./thresholds.rules.ts";
 
-/** The names of those whom the newest mail about a session has not reached; who has left a seat needs none. */
-export const unreachedIn = (
-  { passed = [] }: Pick<SessionHead, "passed">,
-  records: Parameters<typeof unreachedBy>[0],
+/**
+ * Returns the names of the people whose latest email about a session was not delivered, except
+ * those who have handed over their seat.
+ */
+export const listUnreachedNames = (
+  { passed = [] }: Pick<SessionSummary, "passed">,
+  records: Parameters<typeof findUnreachedRecipients>[0],
   now: Instant,
 ): string[] => {
   const holders = new Map(passed.map(({ memberId, personId }) => [memberId, personId]));
-  const held = new Set(holders.values());
-  return unreachedBy(records, now)
-    .filter(({ personId }) => !holders.has(personId) || held.has(personId))
+  const currentHolderIds = new Set(holders.values());
+  return findUnreachedRecipients(records, now)
+    .filter(({ personId }) => !holders.has(personId) || currentHolderIds.has(personId))
     .map(({ name }) => name);
 };
 
-/** Somebody who casts a ballot of the open round, for the own seat or as a deputy. */
-type Casting = { readonly personId: string; readonly name: string };
+/** A person who votes in the current round, as a member or as a deputy. */
+type RoundVoter = { readonly personId: string; readonly name: string };
 
-/** What brings the ballot of a round to whoever casts it. */
-const invitations = new Set<MailKind>([
+/** The email kinds that carry a ballot link for a round. */
+const invitationKinds = new Set<MailKind>([
   "ballot-asked",
   "ballot-extended",
   "deputy-asked",
@@ -34,24 +40,30 @@ const invitations = new Set<MailKind>([
 ]);
 
 /**
- * Who could not vote in the open round, because no invitation came, or one that was held up came too
- * late. `records` are of mails that members get whether or not they have voted, so this tells nobody
- * whether somebody has.
+ * Returns the current round's voters whose invitation was not delivered, or was delivered too late.
+ * It uses only emails that are sent regardless of voting, so it does not reveal who has voted.
  */
-export const unreachedVoters = (
+export const listUnreachedVoters = (
   session: Session,
   records: readonly MailRecord[],
   mandates: readonly Pick<Mandate, "memberId" | "deputyId" | "name">[],
-): Casting[] => {
-  const opened = openedAt(session);
-  const own = records.filter(({ at, kind }) => invitations.has(kind) && at >= after(opened, -60));
-  const arrived = newestMails(own.filter(({ state }) => state === "sent" || state === "bounced"));
-  const cameInTime = ({ state, kind, at, sentAt = at }: MailRecord): boolean => {
-    const wanted = kind === "ballot-asked" ? opened : at;
-    return state === "sent" && (sentAt <= after(wanted, 3_600) || sentAt <= lastMoment(session));
+): RoundVoter[] => {
+  const roundStartedAt = invitationTime(session);
+  const invitationRecords = records.filter(
+    ({ at, kind }) => invitationKinds.has(kind) && at >= addSeconds(roundStartedAt, -60),
+  );
+  const latest = latestMailPerRecipient(
+    invitationRecords.filter(({ state }) => state === "sent" || state === "bounced"),
+  );
+  const arrivedInTime = ({ state, kind, at, sentAt = at }: MailRecord): boolean => {
+    const expectedAt = kind === "ballot-asked" ? roundStartedAt : at;
+    return (
+      state === "sent" &&
+      (sentAt <= addSeconds(expectedAt, 3_600) || sentAt <= latestUsefulDelivery(session))
+    );
   };
-  const reached = new Set(arrived.filter(cameInTime).map(({ personId }) => personId));
-  return votersOf(asHeld(session), session.round)
+  const reached = new Set(latest.filter(arrivedInTime).map(({ personId }) => personId));
+  return roundVoters(withCurrentHolders(session), session.round)
     .map(({ personId, name }) => {
       const deputy = mandates.find(({ memberId }) => memberId === personId);
       return deputy ? { personId: deputy.deputyId, name: deputy.name } : { personId, name };
@@ -60,26 +72,28 @@ export const unreachedVoters = (
 };
 
 /**
- * Those whom no invitation to the open round has reached, where the others are too few for a quorum; nobody where
- * they are enough. It says as little of who has voted as `unreachedVoters`.
+ * Returns the voters whose invitation was not delivered if the others are too few for a quorum, and
+ * otherwise an empty list. Does not reveal who has voted.
  */
-export const missingForQuorum = (
+export const listUnreachedBlockingQuorum = (
   session: Session,
   records: readonly MailRecord[],
-): readonly Casting[] => {
+): readonly RoundVoter[] => {
   const { round, opensAt } = session;
-  const { electorate } = asHeld(session);
-  const voters = votersOf({ ...session, electorate }, round);
-  const unreached = unreachedVoters(session, records, []);
-  const list = candidatesOf(session, round);
-  const quorum = quorumForAll(list, electorate, dayOf(opensAt), session);
+  const { electorate } = withCurrentHolders(session);
+  const voters = roundVoters({ ...session, electorate }, round);
+  const unreached = listUnreachedVoters(session, records, []);
+  const list = roundCandidates(session, round);
+  const quorum = quorumForList(list, electorate, toLocalDate(opensAt), session);
   return voters.length - unreached.length < quorum ? unreached : [];
 };
 
-/** When the members of the open round should have been invited. */
-const openedAt = ({ results, calledAt, opensAt }: Session) =>
+/** Returns when the current round's invitations should have been sent. */
+const invitationTime = ({ results, calledAt, opensAt }: Session) =>
   results.at(-1)?.countedAt ?? calledAt ?? opensAt;
 
-/** Until when an invitation that was held up still leaves time to vote. */
-const lastMoment = ({ closesAt, secondsToAnswer }: Session) =>
-  after(closesAt, -Math.min(sessionRules.secondsToVote, secondsToAnswer / 2));
+/**
+ * Returns the latest delivery time at which a delayed invitation still leaves enough time to vote.
+ */
+const latestUsefulDelivery = ({ closesAt, secondsToAnswer }: Session) =>
+  addSeconds(closesAt, -Math.min(sessionRules.secondsToVote, secondsToAnswer / 2));

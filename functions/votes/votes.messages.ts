@@ -1,36 +1,36 @@
 import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
-import type { SessionResult, Workers } from "../../schemas/session.ts";
+import type { SessionResult, WorkerCounts } from "../../schemas/session.ts";
 import type { PlacesByKind } from "../../schemas/vote-rule.ts";
-import { catalogue } from "../platform/messages/catalogue.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
 
-/** The numbers that the sentences about a result name. */
-type Numbers = {
+/** The values used in the sentences that explain a result. */
+type ResultFigures = {
   readonly agree: number;
   readonly returned: number;
   readonly basis: number;
   readonly needed: number;
-  /** Zero where ranks are withheld. */
+  /** Zero if ranks are withheld. */
   readonly rank: number;
   readonly round: number;
-  /** There is another round. */
-  readonly again: boolean;
+  /** Another round follows. */
+  readonly hasNextRound: boolean;
   readonly chosen: boolean;
   /** Every ballot on the nominee abstained. */
-  readonly silent: boolean;
-  readonly workers?: Workers | undefined;
-  /** Which share of women goes first where nominees are equal, and where that is written. */
+  readonly allAbstained: boolean;
+  readonly workers?: WorkerCounts | undefined;
+  /** The share of women that gives preference in a tie, and its legal source. */
   readonly law: { readonly percent: number; readonly citation: string };
 };
 
 type Damage = NonNullable<SessionResult["damage"]>;
 
-/** Words of results: on the page, in the minutes, on the nominee's timeline. */
-export const voteWords = catalogue({
+/** Messages about vote results, used on pages, in the minutes and on the nominee's timeline. */
+export const voteMessages = defineMessages({
   vi: {
     damagedTitle: "Hòm phiếu đã bị can thiệp",
     damaged: ({ refused, unmatched }: Damage) =>
       `Hòm phiếu đã bị can thiệp: ${refused} phiếu không có dấu của hệ thống và không được tính; số người đã bỏ phiếu và số phiếu đúng chênh nhau ${unmatched}. Không đối tượng nào được quyết định; cần báo quản trị và bỏ phiếu lại.`,
-    withheld: `Có dưới ${sessionRules.leastSecret} phiếu nên không công bố số phiếu, để giữ bí mật lá phiếu.`,
+    withheld: `Có dưới ${sessionRules.minVotersForSecrecy} phiếu nên không công bố số phiếu, để giữ bí mật lá phiếu.`,
     noQuorum: (present: number, mayVote: number, quorum: number) =>
       `Chỉ có ${present} trên ${mayVote} thành viên bỏ phiếu, trong khi cần ít nhất ${quorum}, nên chưa quyết định gì, không công bố số phiếu và các đề nghị được giữ lại cho phiên sau.`,
     withheldReturn:
@@ -65,21 +65,21 @@ export const voteWords = catalogue({
       waiting: "Chờ phiên sau",
     },
     why: {
-      passed: ({ agree, basis, needed }: Numbers) =>
+      passed: ({ agree, basis, needed }: ResultFigures) =>
         `Đạt: ${agree}/${basis} phiếu đồng ý, cần ít nhất ${needed}.`,
-      "below-threshold": ({ agree, basis, needed, silent }: Numbers) =>
-        silent
+      "below-threshold": ({ agree, basis, needed, allAbstained }: ResultFigures) =>
+        allAbstained
           ? `Không đạt: mọi phiếu đều chọn “Không có ý kiến”, tức 0/${basis} phiếu đồng ý, cần ít nhất ${needed}.`
           : `Không đạt: ${agree}/${basis} phiếu đồng ý, cần ít nhất ${needed}.`,
-      "beyond-quota": ({ agree, basis, rank }: Numbers) =>
+      "beyond-quota": ({ agree, basis, rank }: ResultFigures) =>
         `Đủ phiếu (${agree}/${basis}) nhưng ${rank === 0 ? "xếp" : `xếp thứ ${rank},`} ngoài số cờ được đề nghị.`,
-      "asked-to-supplement": ({ agree, basis, needed, returned }: Numbers) =>
+      "asked-to-supplement": ({ agree, basis, needed, returned }: ResultFigures) =>
         `Chưa đạt (${agree}/${basis}, cần ${needed}); ${returned} thành viên, từ một phần ba trở lên, đề nghị bổ sung hồ sơ.`,
-      "tie-at-last-place": ({ agree, basis, round, again }: Numbers) =>
-        again
+      "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
+        hasNextRound
           ? `Bằng phiếu (${agree}/${basis}), và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, nên bỏ phiếu vòng hai.`
           : `${round === 1 ? "Bằng" : "Vẫn bằng"} phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng ${round}.`,
-      "women-first": ({ agree, basis, chosen, workers, law }: Numbers) =>
+      "women-first": ({ agree, basis, chosen, workers, law }: ResultFigures) =>
         `Bằng phiếu (${agree}/${basis}), và bằng điểm thẩm định nếu có, ở vị trí cuối cùng. ${law.citation} ưu tiên tập thể có từ ${law.percent}% là nữ; ${workers ? `tập thể này có ${workers.women}/${workers.all} người là nữ` : "báo cáo của tập thể này không ghi số nữ"}, nên ${chosen ? "được chọn trước" : "xếp sau"}.`,
       "no-quorum": () => "Không đủ số thành viên bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
       "ballots-damaged": () =>
@@ -89,21 +89,21 @@ export const voteWords = catalogue({
       frozen: () =>
         "Hồ sơ đang tạm dừng xét khi kiểm phiếu hoặc công bố, nên chưa quyết định gì và được giữ lại cho phiên sau.",
       withdrawn: () => "Hồ sơ đã được rút trước khi kiểm phiếu.",
-      "chair-decided": ({ agree, basis, chosen }: Numbers) =>
+      "chair-decided": ({ agree, basis, chosen }: ResultFigures) =>
         chosen
           ? `Vẫn bằng phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng cuối; chủ tọa phiên quyết định chọn.`
           : `Vẫn bằng phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng cuối; chủ tọa phiên quyết định chọn đối tượng khác.`,
-      "chair-silent": ({ agree, basis }: Numbers) =>
+      "chair-silent": ({ agree, basis }: ResultFigures) =>
         `Vẫn bằng phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng cuối, và chưa có quyết định của chủ tọa trong thời hạn, nên hồ sơ được giữ lại cho phiên sau.`,
     },
   },
   en: {
     damagedTitle: "The ballot box was tampered with",
     damaged: ({ refused, unmatched }: Damage) =>
-      `The ballot box was tampered with: ballots without the system's stamp, which were not counted: ${refused}; difference between those who voted and the right ballots: ${unmatched}. Nothing was decided about anybody; tell the administrator, and vote anew.`,
-    withheld: `Fewer than ${sessionRules.leastSecret} ballots were cast, so the counts are not published, to keep them secret.`,
+      `The ballot box was tampered with. Ballots without the system's signature, which were not counted: ${refused}. Difference between the number of voters and valid ballots: ${unmatched}. No nominee was decided. Tell the administrator and hold a new vote.`,
+    withheld: `Fewer than ${sessionRules.minVotersForSecrecy} ballots were cast, so the counts are not published, to keep them secret.`,
     noQuorum: (present: number, mayVote: number, quorum: number) =>
-      `Only ${present} of ${mayVote} members voted and at least ${quorum} had to, so nothing was decided, no counts are published and the nominations are kept for a later session.`,
+      `Only ${present} of ${mayVote} members voted, but at least ${quorum} were needed. Nothing was decided, no counts are published, and the nominations are kept for a later session.`,
     withheldReturn:
       "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the Organisation and Personnel Board.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
@@ -112,14 +112,14 @@ export const voteWords = catalogue({
     basis: {
       counted: {
         "without-recused":
-          "What is needed is taken over all members, absent ones included; a member who may not vote on a nominee leaves the total for that nominee.",
+          "The threshold is based on all members, including absent members. A member who may not vote on a nominee is excluded from the total for that nominee.",
         "all-members":
-          "What is needed is taken over all members, absent and recused ones included.",
+          "The threshold is based on all members, including absent and recused members.",
       },
       "left-out": {
-        "without-recused": "What is needed is taken over the members who voted on the nominee.",
+        "without-recused": "The threshold is based on the members who voted on the nominee.",
         "all-members":
-          "What is needed is taken over the members who voted on the nominee and those who are recused.",
+          "The threshold is based on the members who voted on the nominee and those who are recused.",
       },
     },
     choices: {
@@ -133,39 +133,39 @@ export const voteWords = catalogue({
       "not-chosen": "Not chosen",
       returned: "Returned for a supplement",
       "second-round": "Second round",
-      waiting: "Waits for a later session",
+      waiting: "Waiting for a later session",
     },
     why: {
-      passed: ({ agree, basis, needed }: Numbers) =>
+      passed: ({ agree, basis, needed }: ResultFigures) =>
         `Passed: ${agree} of ${basis} agree, ${needed} needed.`,
-      "below-threshold": ({ agree, basis, needed, silent }: Numbers) =>
-        silent
+      "below-threshold": ({ agree, basis, needed, allAbstained }: ResultFigures) =>
+        allAbstained
           ? `Did not pass: every ballot abstained, so 0 of ${basis} agree, ${needed} needed.`
           : `Did not pass: ${agree} of ${basis} agree, ${needed} needed.`,
-      "beyond-quota": ({ agree, basis, rank }: Numbers) =>
+      "beyond-quota": ({ agree, basis, rank }: ResultFigures) =>
         `Enough votes (${agree} of ${basis}), but ${rank === 0 ? "its rank" : `rank ${rank}`} is beyond the number of flags.`,
-      "asked-to-supplement": ({ agree, basis, needed, returned }: Numbers) =>
+      "asked-to-supplement": ({ agree, basis, needed, returned }: ResultFigures) =>
         `Did not pass (${agree} of ${basis}, ${needed} needed); ${returned === 1 ? "one member" : `${returned} members`}, a third or more, asked for a supplement.`,
-      "tie-at-last-place": ({ agree, basis, round, again }: Numbers) =>
-        again
-          ? `Equal in votes (${agree} of ${basis}), and in appraised score where there is one, at the last place, so there is a second round.`
-          : `${round === 1 ? "Equal" : "Still equal"} in votes (${agree} of ${basis}) at the last place after round ${round}.`,
-      "women-first": ({ agree, basis, chosen, workers, law }: Numbers) =>
-        `Equal in votes (${agree} of ${basis}), and in appraised score where there is one, at the last place. ${law.citation} prefers collectives of whom ${law.percent}% or more are women; ${workers ? `here ${workers.women} of ${workers.all} are` : "the report of this one does not say how many are"}, so it comes ${chosen ? "first" : "after them"}.`,
+      "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
+        hasNextRound
+          ? `Tied for the last place on votes (${agree} of ${basis}) and on appraised score, if any, so there is a second round.`
+          : `${round === 1 ? "Tied" : "Still tied"} for the last place on votes (${agree} of ${basis}) after round ${round}.`,
+      "women-first": ({ agree, basis, chosen, workers, law }: ResultFigures) =>
+        `Tied for the last place on votes (${agree} of ${basis}) and on appraised score, if any. ${law.citation} gives preference to collectives in which ${law.percent}% or more are women; ${workers ? `here ${workers.women} of ${workers.all} are` : "this nominee's report does not say how many are"}, so it ranks ${chosen ? "first" : "after them"}.`,
       "no-quorum": () => "Too few members voted, so the nomination is kept for a later session.",
       "ballots-damaged": () =>
-        "Ballots in the box were exchanged, added or removed, so nothing was decided; the nomination is kept for a later session.",
+        "Ballots in the box were replaced, added or removed, so nothing was decided. The nomination is kept for a later session.",
       "nobody-may-vote": () =>
-        "Every member is of the unit or province of this nominee and nobody may vote, so the nomination is kept for a later session.",
+        "Every member is from the same unit or province as this nominee, so no one may vote. The nomination is kept for a later session.",
       frozen: () =>
-        "The nomination was on hold when the votes were counted or the results given out, so nothing was decided; it is kept for a later session.",
+        "The nomination was on hold when the votes were counted or the results announced, so nothing was decided. It is kept for a later session.",
       withdrawn: () => "The nomination was withdrawn before the count.",
-      "chair-decided": ({ agree, basis, chosen }: Numbers) =>
+      "chair-decided": ({ agree, basis, chosen }: ResultFigures) =>
         chosen
-          ? `Still equal in votes (${agree} of ${basis}) at the last place after the last round; the chair chose this nominee.`
-          : `Still equal in votes (${agree} of ${basis}) at the last place after the last round; the chair chose another nominee.`,
-      "chair-silent": ({ agree, basis }: Numbers) =>
-        `Still equal in votes (${agree} of ${basis}) at the last place after the last round, and the chair did not decide in time, so the nomination is kept for a later session.`,
+          ? `Still tied for the last place on votes (${agree} of ${basis}) after the last round; the chair chose this nominee.`
+          : `Still tied for the last place on votes (${agree} of ${basis}) after the last round; the chair chose another nominee.`,
+      "chair-silent": ({ agree, basis }: ResultFigures) =>
+        `Still tied for the last place on votes (${agree} of ${basis}) after the last round. The chair did not decide in time, so the nomination is kept for a later session.`,
     },
   },
 });

@@ -1,32 +1,41 @@
 import { Stack, Validations } from "aws-cdk-lib";
 import type { IConstruct } from "constructs";
 
-/** Accepts findings of the rule packs on a construct, each with the reason why it is right here. */
-export const acknowledge = (on: IConstruct, reasons: Readonly<Record<string, string>>): void => {
+/** Suppresses cdk-nag findings on a construct. `reasons` maps each rule id to its justification. */
+export const acknowledge = (
+  construct: IConstruct,
+  reasons: Readonly<Record<string, string>>,
+): void => {
   for (const [id, reason] of Object.entries(reasons))
-    Validations.of(on).acknowledge({ id, reason });
+    Validations.of(construct).acknowledge({ id, reason });
 };
 
-/** Accepts the resources of a policy that end in a star, each under the name that the rules give it. */
+/** Suppresses the cdk-nag IAM5 finding for each of `resources` that contains a wildcard. */
 export const acknowledgeWildcards = (
-  on: IConstruct,
+  construct: IConstruct,
   resources: readonly string[],
   reason: string,
 ): void => {
-  const stack = Stack.of(on);
-  for (const name of resources.map((resource) => spelt(stack.resolve(resource)))) {
-    if (name.includes("*")) acknowledge(on, { [`AwsSolutions-IAM5[Resource::${name}]`]: reason });
+  const stack = Stack.of(construct);
+  for (const name of resources.map((resource) => formatNagResource(stack.resolve(resource)))) {
+    if (name.includes("*"))
+      acknowledge(construct, { [`AwsSolutions-IAM5[Resource::${name}]`]: reason });
   }
 };
 
-/** `{"Fn::GetAtt": ["Bucket", "Arn"]}` is `<Bucket.Arn>` to the rules. */
-const spelt = (value: unknown): string => {
+/**
+ * Formats a resolved token as cdk-nag does: `{"Fn::GetAtt": ["Bucket", "Arn"]}` becomes
+ * `<Bucket.Arn>`.
+ */
+const formatNagResource = (value: unknown): string => {
   if (typeof value === "string") return value;
-  if (Array.isArray(value)) return value.map(spelt).join("");
+  if (Array.isArray(value)) return value.map(formatNagResource).join("");
   if (typeof value !== "object" || value === null) return "";
-  if ("Ref" in value) return `<${spelt(value.Ref)}>`;
+  if ("Ref" in value) return `<${formatNagResource(value.Ref)}>`;
   if ("Fn::GetAtt" in value && Array.isArray(value["Fn::GetAtt"])) {
     return `<${value["Fn::GetAtt"].join(".")}>`;
   }
-  return "Fn::Join" in value && Array.isArray(value["Fn::Join"]) ? spelt(value["Fn::Join"][1]) : "";
+  return "Fn::Join" in value && Array.isArray(value["Fn::Join"])
+    ? formatNagResource(value["Fn::Join"][1])
+    : "";
 };

@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import * as z from "zod";
 import { codeRoot, isPackaged } from "../installation.ts";
 import { buildLambdaBundles, prebuiltLambdasPath } from "./lambda-bundles.ts";
-import { checkSettings, givenSettings, sampleSettings } from "./settings.ts";
+import { checkSettings, readRawSettings, sampleSettings } from "./settings.ts";
 import { addStacks } from "./stacks.ts";
 
 // The CDK reads cdk.json from the current folder only; an installation needs the same feature flags.
@@ -14,8 +14,8 @@ const { context } = z
   .parse(JSON.parse(readFileSync(join(codeRoot, "cdk.json"), "utf8")));
 
 const app = new App({ context });
-const given = givenSettings((name) => app.node.tryGetContext(name), process.env);
-const checked = checkSettings({ ...sampleSettings, ...given });
+const rawSettings = readRawSettings((name) => app.node.tryGetContext(name), process.env);
+const checked = checkSettings({ ...sampleSettings, ...rawSettings });
 if ("problems" in checked) throw new Error(checked.problems.join("; "));
 Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
 

@@ -1,25 +1,26 @@
 import { parseArgs } from "node:util";
 import { commandLine, scriptPath } from "../installation.ts";
 import { runChild } from "../signals.ts";
-import { findIdentity } from "./find-identity.ts";
-import { lookAhead, type ToDo } from "./look-ahead.ts";
-import { checkSettings, givenSettings, type Settings } from "./settings.ts";
+import { findSesIdentity } from "./find-identity.ts";
+import { runPreflightChecks, type PreflightIssue } from "./look-ahead.ts";
+import { checkSettings, readRawSettings, type Settings } from "./settings.ts";
 
 /*
- * `npm run deploy -- -c domain=suyton.example -c alarmEmail=…`: a look at the account, which says at once all
- * that is missing; then the domain of the mails, and the rest once SES has found its records in the DNS.
+ * `npm run deploy -- -c domain=suyton.example -c alarmEmail=…` runs the preflight checks and lists
+ * every problem. It then deploys the mail stack and, once SES has verified the domain's DNS
+ * records, the product stack.
  */
 
-const say = (...lines: readonly string[]) => {
+const printLines = (...lines: readonly string[]) => {
   process.stderr.write(lines.map((line) => `${line}\n`).join(""));
 };
 
-const stop = (...lines: readonly string[]): never => {
-  say(...lines);
+const exitWithError = (...lines: readonly string[]): never => {
+  printLines(...lines);
   process.exit(1);
 };
 
-/** The settings that are given as `-c name=value`. */
+/** Parses the settings passed as `-c name=value`. */
 const parseContext = (): ReadonlyMap<string, string> => {
   try {
     const { values } = parseArgs({
@@ -33,7 +34,7 @@ const parseContext = (): ReadonlyMap<string, string> => {
     );
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return stop(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
+    return exitWithError(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
   }
 };
 const context = parseContext();
@@ -41,53 +42,55 @@ const context = parseContext();
 /** Given to the CDK explicitly, because the folder of an installation has no cdk.json. */
 const appCommand = `node "${scriptPath("infra/aws/app")}"`;
 
-const written = ({ what, command }: ToDo): string[] => [
-  `- ${what}`,
+const formatIssue = ({ description, command }: PreflightIssue): string[] => [
+  `- ${description}`,
   ...(command === undefined ? [] : [`  ${command}`]),
 ];
 
 const deploy = async (
   stack: string,
   settings: Settings,
-  more: Readonly<Record<string, string>> = {},
+  extraContext: Readonly<Record<string, string>> = {},
 ) => {
-  const pairs = Object.entries({ ...settings, ...more }).flatMap(([name, value]) => [
+  const pairs = Object.entries({ ...settings, ...extraContext }).flatMap(([name, value]) => [
     "-c",
     `${name}=${value}`,
   ]);
   const args = ["deploy", stack, "--exclusively", "--app", appCommand, ...pairs];
   const status = await runChild("cdk", args);
   if (status !== 0) {
-    stop(`Cannot deploy: ${stack} was not made; see above, then run this again.`);
+    exitWithError(`Cannot deploy: deploying ${stack} failed; see above, then run this again.`);
   }
 };
 
-const given = givenSettings((name) => context.get(name), process.env);
-const checked = checkSettings(given);
-const { domain } = given;
-const { toDo, stands } = await lookAhead(typeof domain === "string" ? domain : undefined);
-const blocking = toDo.filter(({ stops }) => stops);
-const advice = toDo.filter(({ stops }) => !stops);
-if (advice.length > 0) say("Can be done now or later:", ...advice.flatMap(written));
+const rawSettings = readRawSettings((name) => context.get(name), process.env);
+const checked = checkSettings(rawSettings);
+const { domain } = rawSettings;
+const { issues, isDeployed } = await runPreflightChecks(
+  typeof domain === "string" ? domain : undefined,
+);
+const blocking = issues.filter(({ isBlocking }) => isBlocking);
+const advice = issues.filter(({ isBlocking }) => !isBlocking);
+if (advice.length > 0) printLines("Can be done now or later:", ...advice.flatMap(formatIssue));
 const settings =
   "settings" in checked && blocking.length === 0
     ? checked.settings
-    : stop(
+    : exitWithError(
         "Cannot deploy yet. Do this, then run it again:",
         ...("problems" in checked ? checked.problems : []).map(
-          (one) => `- ${one}: give it as -c name=value after "${commandLine("deploy")}".`,
+          (problem) => `- ${problem}: give it as -c name=value after "${commandLine("deploy")}".`,
         ),
-        ...blocking.flatMap(written),
+        ...blocking.flatMap(formatIssue),
       );
 
 await deploy("suy-ton-mail", settings);
-const identity = await findIdentity(settings.domain);
-if (identity?.maySend !== true) {
-  stop(
+const identity = await findSesIdentity(settings.domain);
+if (identity?.isVerified !== true) {
+  exitWithError(
     `Enter these records in the DNS of ${settings.domain}; once SES has found them, run this again:`,
     ...(identity?.records ?? []),
   );
 }
-// What failed at the first attempt must go away again; only what stands is protected.
-if (!stands) await deploy("suy-ton", settings, { first: "yes" });
+// The first deployment is unprotected, so that a failed attempt can be rolled back and deleted.
+if (!isDeployed) await deploy("suy-ton", settings, { first: "yes" });
 await deploy("suy-ton", settings);

@@ -1,40 +1,46 @@
 import { PolicyStatement } from "aws-cdk-lib/aws-iam";
 import type { Grants, TableAction } from "../../functions/manifest.ts";
 import { workTable } from "../../schemas/tables.ts";
-import type { Places } from "./places.ts";
+import type { ResourceArns } from "./places.ts";
 
-/** What the manifest grants but for keys, as IAM: these actions on these resources and nothing else. */
-export const statementsFor = (grants: Grants, at: Places): PolicyStatement[] => [
-  ...onTable(grants.table, at.tables.work, workTable.indexes),
-  ...onTable(grants.ballots, at.tables.ballots, []),
-  ...onFiles(grants.files, at),
-  ...(grants.machines ?? []).flatMap((grant) => onMachines(grant, at)),
-  ...(grants.mail ? [toSend(at)] : []),
-  ...((grants.table ?? grants.ballots ?? grants.files) ? [toReadAndWriteAtRest(at)] : []),
+/** Converts a function's manifest grants, except key grants, to least-privilege IAM statements. */
+export const statementsFor = (grants: Grants, arns: ResourceArns): PolicyStatement[] => [
+  ...tableStatements(grants.table, arns.tables.work, workTable.indexes),
+  ...tableStatements(grants.ballots, arns.tables.ballots, []),
+  ...fileStatements(grants.files, arns),
+  ...(grants.machines ?? []).flatMap((grant) => machineStatements(grant, arns)),
+  ...(grants.mail ? [sendEmailStatement(arns)] : []),
+  ...((grants.table ?? grants.ballots ?? grants.files) ? [encryptionAtRestStatement(arns)] : []),
 ];
 
-/** What the manifest grants on keys; apart, because the policies of keys name the roles in turn. */
-export const keyStatementsFor = ({ keys = [] }: Grants, at: Places): PolicyStatement[] =>
-  keys.map((grant) => onKeys(grant, at));
+/**
+ * Converts a function's key grants to IAM statements. They are separate because key policies refer
+ * back to the roles.
+ */
+export const keyStatementsFor = ({ keys = [] }: Grants, arns: ResourceArns): PolicyStatement[] =>
+  keys.map((grant) => keyStatement(grant, arns));
 
-const onTable = (
+const tableStatements = (
   actions: readonly TableAction[] = [],
   table: string,
   indexes: readonly { readonly name: string }[],
 ): PolicyStatement[] => {
   if (actions.length === 0) return [];
   const all = actions.map((action) => `dynamodb:${action}`);
-  const onIndexes = indexes.map(({ name }) => `${table}/index/${name}`);
+  const indexArns = indexes.map(({ name }) => `${table}/index/${name}`);
   return [
     allow(all, table),
-    // An index can be queried, and nothing else.
-    ...(actions.includes("Query") && onIndexes.length > 0
-      ? [allow(["dynamodb:Query"], ...onIndexes)]
+    // Indexes are granted Query only.
+    ...(actions.includes("Query") && indexArns.length > 0
+      ? [allow(["dynamodb:Query"], ...indexArns)]
       : []),
   ];
 };
 
-const onFiles = (granted: readonly string[] = [], { buckets }: Places): PolicyStatement[] => {
+const fileStatements = (
+  granted: readonly string[] = [],
+  { buckets }: ResourceArns,
+): PolicyStatement[] => {
   const actions = {
     read: ["s3:GetObject", "s3:GetObjectVersion"],
     write: ["s3:PutObject"],
@@ -49,33 +55,36 @@ const onFiles = (granted: readonly string[] = [], { buckets }: Places): PolicySt
     passkeys: `${buckets.decisions}/passkeys/*`,
     seal: `${buckets.decisions}/seal/*`,
   };
-  const each = Object.entries(actions).flatMap(([verb, allowed]) =>
-    Object.entries(paths).flatMap(([place, path]) =>
-      granted.includes(`${verb} ${place}`) ? [allow(allowed, path)] : [],
+  const objectStatements = Object.entries(actions).flatMap(([verb, allowed]) =>
+    Object.entries(paths).flatMap(([prefix, path]) =>
+      granted.includes(`${verb} ${prefix}`) ? [allow(allowed, path)] : [],
     ),
   );
-  // What is written once is written together with how long it is locked, and looked up without a table,
-  // versions that were covered up too.
-  const once = ["decisions", "checkpoints", "casts", "passkeys"] as const;
-  const listed = once.filter((place) => granted.includes(`read ${place}`));
+  // Write-once objects are put with a retention period. They have no table entry, so readers list
+  // them, including overwritten versions.
+  const writeOncePrefixes = ["decisions", "checkpoints", "casts", "passkeys"] as const;
+  const listed = writeOncePrefixes.filter((prefix) => granted.includes(`read ${prefix}`));
   return [
-    ...each,
-    ...once
-      .filter((place) => granted.includes(`write ${place}`))
-      .map((place) => allow(["s3:PutObjectRetention"], paths[place])),
+    ...objectStatements,
+    ...writeOncePrefixes
+      .filter((prefix) => granted.includes(`write ${prefix}`))
+      .map((prefix) => allow(["s3:PutObjectRetention"], paths[prefix])),
     ...(listed.length > 0
       ? [
           new PolicyStatement({
             actions: ["s3:ListBucketVersions"],
             resources: [buckets.decisions],
-            conditions: { StringLike: { "s3:prefix": listed.map((place) => `${place}/*`) } },
+            conditions: { StringLike: { "s3:prefix": listed.map((prefix) => `${prefix}/*`) } },
           }),
         ]
       : []),
   ];
 };
 
-const onMachines = (grant: NonNullable<Grants["machines"]>[number], { machines }: Places) => {
+const machineStatements = (
+  grant: NonNullable<Grants["machines"]>[number],
+  { machines }: ResourceArns,
+) => {
   const all = Object.values(machines);
   switch (grant) {
     case "start nomination":
@@ -97,7 +106,7 @@ const onMachines = (grant: NonNullable<Grants["machines"]>[number], { machines }
   }
 };
 
-const onKeys = (grant: NonNullable<Grants["keys"]>[number], { keys }: Places) => {
+const keyStatement = (grant: NonNullable<Grants["keys"]>[number], { keys }: ResourceArns) => {
   switch (grant) {
     case "make ballot key":
       return allow(["kms:GenerateDataKeyPairWithoutPlaintext"], keys.ballots);
@@ -122,15 +131,15 @@ const onKeys = (grant: NonNullable<Grants["keys"]>[number], { keys }: Places) =>
   }
 };
 
-const toSend = ({ sender }: Places) =>
+const sendEmailStatement = ({ sender }: ResourceArns) =>
   new PolicyStatement({
     actions: ["ses:SendEmail"],
     resources: [...sender.arns],
     conditions: { StringEquals: { "ses:FromAddress": sender.address } },
   });
 
-/** Tables and buckets use their key in the name of whoever asks, and only they may. */
-const toReadAndWriteAtRest = ({ keys, services }: Places) =>
+/** Allows use of the records key only through DynamoDB and S3, on the caller's behalf. */
+const encryptionAtRestStatement = ({ keys, services }: ResourceArns) =>
   new PolicyStatement({
     actions: [
       "kms:Decrypt",

@@ -1,9 +1,9 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { bundling } from "../../schemas/bundling.ts";
+import { bundlingOptions } from "../../schemas/bundling.ts";
 import { codeRoot } from "../installation.ts";
-import { entryOf } from "../routes.ts";
+import { prepareEntryFile } from "../routes.ts";
 
 /** Where the package holds the Lambda bundles, relative to `dist/`. */
 export const prebuiltLambdasPath = "bundles/lambda";
@@ -23,9 +23,9 @@ export const buildLambdaBundles = async (folder: string): Promise<void> => {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(entries, { recursive: true });
   await build({
-    ...bundling,
+    ...bundlingOptions,
     entryPoints: Object.entries<FunctionSpec>(manifest).map(([name, spec]) => ({
-      in: entryOf(codeRoot, entries, name, spec),
+      in: prepareEntryFile(codeRoot, entries, name, spec),
       out: `${name}/index`,
     })),
     outdir: folder,

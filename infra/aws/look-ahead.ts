@@ -6,184 +6,196 @@ import {
 import { GetAccountSettingsCommand, LambdaClient } from "@aws-sdk/client-lambda";
 import { GetAccountCommand, SESv2Client } from "@aws-sdk/client-sesv2";
 import { AssumeRoleCommand, GetCallerIdentityCommand, STSClient } from "@aws-sdk/client-sts";
-import { findIdentity } from "./find-identity.ts";
+import { findSesIdentity } from "./find-identity.ts";
 
-/** Something to do in the account, with the command that does it. */
-export type ToDo = {
-  readonly what: string;
+/** A problem in the AWS account found before deployment, with the command that fixes it. */
+export type PreflightIssue = {
+  readonly description: string;
   readonly command?: string;
-  /** Until it is done, a deployment fails; without it, one only serves less. */
-  readonly stops: boolean;
+  /** True if the deployment would fail; false if the product would only be limited. */
+  readonly isBlocking: boolean;
 };
 
-/** What an account is like before a deployment. */
-type Ahead = {
-  readonly toDo: readonly ToDo[];
-  /** Whether the product stands there already. */
-  readonly stands: boolean;
+type PreflightResult = {
+  readonly issues: readonly PreflightIssue[];
+  /** Whether the product stack already exists. */
+  readonly isDeployed: boolean;
 };
 
 /**
- * Looks at everything in the account that a deployment will need, and says all that is missing at once.
+ * Checks everything that a deployment needs in the AWS account and returns all problems at once.
  * Changes nothing.
  */
-export const lookAhead = async (domain: string | undefined): Promise<Ahead> => {
-  const visitor = await whoDeploys();
-  if (!("arn" in visitor)) return { toDo: visitor, stands: false };
+export const runPreflightChecks = async (domain: string | undefined): Promise<PreflightResult> => {
+  const deployer = await identifyDeployer();
+  if (!("arn" in deployer)) return { issues: deployer, isDeployed: false };
   const [bootstrap, mail, product] = await Promise.all(
     ["CDKToolkit", "suy-ton-mail", "suy-ton"].map(findStack),
   );
   const found = await Promise.all([
-    bootstrapped(visitor, bootstrap),
-    enoughFunctions(),
-    mayMailAnybody(),
-    ...(domain === undefined ? [] : [freeDomain(domain, exists(mail))]),
+    checkBootstrap(deployer, bootstrap),
+    checkLambdaConcurrency(),
+    checkSesProductionAccess(),
+    ...(domain === undefined ? [] : [checkDomainAvailable(domain, exists(mail))]),
   ]);
   return {
-    toDo: [...found.flat(), ...stuck(mail), ...stuck(product)],
-    stands: exists(product) && !isFailedStart(product),
+    issues: [...found.flat(), ...checkStackStatus(mail), ...checkStackStatus(product)],
+    isDeployed: exists(product) && !isFailedCreation(product),
   };
 };
 
-type Visitor = { readonly account: string; readonly region: string; readonly arn: string };
+type Deployer = { readonly account: string; readonly region: string; readonly arn: string };
 
-/** Who deploys where; or what is missing for that, of which there may be two things. */
-const whoDeploys = async (): Promise<Visitor | readonly ToDo[]> => {
+/**
+ * Returns the caller's identity and region, or the problems: no region, no valid credentials, or
+ * both.
+ */
+const identifyDeployer = async (): Promise<Deployer | readonly PreflightIssue[]> => {
   const region = await new STSClient({}).config.region().catch(() => "");
   const noRegion = {
-    what: "No region is chosen.",
+    description: "No region is chosen.",
     command: "export AWS_REGION=ap-southeast-1",
-    stops: true,
+    isBlocking: true,
   };
   try {
-    // Who somebody is does not depend on the region.
+    // The caller's identity does not depend on the region.
     const client = new STSClient({ region: region || "us-east-1" });
     const { Account = "", Arn = "" } = await client.send(new GetCallerIdentityCommand({}));
     return region === "" ? [noRegion] : { account: Account, region, arn: Arn };
   } catch (error) {
     const { name, message } = asError(error);
-    const unknown = {
-      what: `AWS does not know who deploys (${name}: ${message}).`,
+    const noCredentials = {
+      description: `AWS did not accept the credentials (${name}: ${message}).`,
       command: "aws login, or export AWS_ACCESS_KEY_ID=… AWS_SECRET_ACCESS_KEY=…",
-      stops: true,
+      isBlocking: true,
     };
-    return region === "" ? [noRegion, unknown] : [unknown];
+    return region === "" ? [noRegion, noCredentials] : [noCredentials];
   }
 };
 
-/** A stack; `refused` when whoever deploys may not look at it. */
-type Found = Stack | "absent" | "refused";
+/** A stack, or `refused` if the deployer may not describe it. */
+type StackLookup = Stack | "absent" | "refused";
 
-const findStack = async (name: string): Promise<Found> => {
+const findStack = async (name: string): Promise<StackLookup> => {
   try {
-    const asked = new DescribeStacksCommand({ StackName: name });
-    return (await new CloudFormationClient({}).send(asked)).Stacks?.[0] ?? "absent";
+    const request = new DescribeStacksCommand({ StackName: name });
+    return (await new CloudFormationClient({}).send(request)).Stacks?.[0] ?? "absent";
   } catch (error) {
     const { message } = asError(error);
     if (message.includes("does not exist")) return "absent";
-    if (isRefusal(error)) return "refused";
+    if (isAccessDenied(error)) return "refused";
     throw error;
   }
 };
 
-const exists = (found: Found | undefined): boolean => typeof found === "object";
+const exists = (found: StackLookup | undefined): boolean => typeof found === "object";
 
-/** What the CDK asks of the stack that it makes for itself. */
-const leastBootstrap = 6;
+/** The lowest bootstrap stack version that the CDK accepts. */
+const minBootstrapVersion = 6;
 
-const bootstrapped = async (
-  { account, region, arn }: Visitor,
-  found: Found | undefined,
-): Promise<ToDo[]> => {
+const checkBootstrap = async (
+  { account, region, arn }: Deployer,
+  found: StackLookup | undefined,
+): Promise<PreflightIssue[]> => {
   const command = `npx cdk bootstrap aws://${account}/${region}`;
-  if (found === "refused") return [lacking("cloudformation:DescribeStacks", arn, account)];
+  if (found === "refused")
+    return [missingPermission("cloudformation:DescribeStacks", arn, account)];
   const outputs = typeof found === "object" ? (found.Outputs ?? []) : [];
   const version = outputs.find(({ OutputKey }) => OutputKey === "BootstrapVersion")?.OutputValue;
-  if (Number(version ?? 0) < leastBootstrap) {
-    return [{ what: `The CDK is not set up in ${account}, ${region}.`, command, stops: true }];
+  if (Number(version ?? 0) < minBootstrapVersion) {
+    return [
+      { description: `The CDK is not set up in ${account}, ${region}.`, command, isBlocking: true },
+    ];
   }
-  // Nobody lets a root user take on a role, and it needs none.
+  // A root user cannot assume a role and does not need to.
   if (arn.endsWith(":root")) return [];
   const role = `arn:aws:iam::${account}:role/cdk-hnb659fds-deploy-role-${account}-${region}`;
   try {
-    const asked = new AssumeRoleCommand({ RoleArn: role, RoleSessionName: "look-ahead" });
-    await new STSClient({}).send(asked);
+    const request = new AssumeRoleCommand({ RoleArn: role, RoleSessionName: "look-ahead" });
+    await new STSClient({}).send(request);
     return [];
   } catch (error) {
-    if (!isRefusal(error)) throw error;
-    return [lacking("sts:AssumeRole", arn, account)];
+    if (!isAccessDenied(error)) throw error;
+    return [missingPermission("sts:AssumeRole", arn, account)];
   }
 };
 
-/** Says which right is missing, with the command that gives it to exactly this user or role. */
-const lacking = (action: string, arn: string, account: string): ToDo => {
+/** Reports a missing permission, with the command that grants it to this user or role. */
+const missingPermission = (action: string, arn: string, account: string): PreflightIssue => {
   const [, kind = "", name = ""] = /:(user|assumed-role)\/(?:.*\/)?([^/]+)/u.exec(arn) ?? [];
-  const whose = kind === "user" ? "user" : "role";
+  const principalType = kind === "user" ? "user" : "role";
   const resource = action.startsWith("sts:") ? `arn:aws:iam::${account}:role/cdk-*` : "*";
   const statement = { Effect: "Allow", Action: action, Resource: resource };
   const policy = JSON.stringify({ Version: "2012-10-17", Statement: [statement] });
   return {
-    what: `${arn} lacks the right ${action}; somebody who may gives it.`,
-    command: `aws iam put-${whose}-policy --${whose}-name ${name} --policy-name deploy-suy-ton-${action.replace(":", "-")} --policy-document '${policy}'`,
-    stops: true,
+    description: `${arn} lacks the permission ${action}; an administrator can grant it.`,
+    command: `aws iam put-${principalType}-policy --${principalType}-name ${name} --policy-name deploy-suy-ton-${action.replace(":", "-")} --policy-document '${policy}'`,
+    isBlocking: true,
   };
 };
 
-const isFailedStart = (found: Found | undefined): boolean =>
+const isFailedCreation = (found: StackLookup | undefined): boolean =>
   typeof found === "object" &&
   ["CREATE_FAILED", "REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"].includes(
     found.StackStatus ?? "",
   );
 
-/** A stack that no deployment can go on from by itself. A first attempt that failed is cleared away by the CDK. */
-const stuck = (found: Found | undefined): ToDo[] => {
+/**
+ * Reports a stack whose status blocks deployment. The CDK deletes a stack whose creation failed,
+ * unless it is protected.
+ */
+const checkStackStatus = (found: StackLookup | undefined): PreflightIssue[] => {
   if (typeof found !== "object") return [];
   const { StackName: name = "", StackStatus: status = "" } = found;
-  const stop = (what: string, command: string): ToDo[] => [
+  const blockingIssue = (what: string, command: string): PreflightIssue[] => [
     {
-      what: `${name} ${what} (${status}).`,
+      description: `${name} ${what} (${status}).`,
       command: `${command} --stack-name ${name}`,
-      stops: true,
+      isBlocking: true,
     },
   ];
-  if (isFailedStart(found)) {
+  if (isFailedCreation(found)) {
     return found.EnableTerminationProtection === true
-      ? stop(
-          "failed at its first attempt, and may not be cleared away",
+      ? blockingIssue(
+          "failed to be created, and termination protection prevents its deletion",
           "aws cloudformation update-termination-protection --no-enable-termination-protection",
         )
       : [];
   }
   if (status.endsWith("_IN_PROGRESS"))
-    return stop("is being changed; wait until it is done", "aws cloudformation describe-stacks");
+    return blockingIssue(
+      "is being changed; wait until it is done",
+      "aws cloudformation describe-stacks",
+    );
   if (status === "UPDATE_ROLLBACK_FAILED")
-    return stop("is stuck half-way", "aws cloudformation continue-update-rollback");
-  if (status === "DELETE_FAILED") return stop("is half deleted", "aws cloudformation delete-stack");
+    return blockingIssue("is stuck half-way", "aws cloudformation continue-update-rollback");
+  if (status === "DELETE_FAILED")
+    return blockingIssue("is half deleted", "aws cloudformation delete-stack");
   return [];
 };
 
-/** Enough for everybody who opens a page in the same second. New accounts have ten. */
-const enoughCopies = 100;
+/** Enough for all users who open a page in the same second. New accounts have a limit of ten. */
+const minConcurrency = 100;
 
-const enoughFunctions = async (): Promise<ToDo[]> => {
+const checkLambdaConcurrency = async (): Promise<PreflightIssue[]> => {
   try {
     const { AccountLimit } = await new LambdaClient({}).send(new GetAccountSettingsCommand({}));
-    const copies = AccountLimit?.ConcurrentExecutions ?? enoughCopies;
-    if (copies >= enoughCopies) return [];
+    const concurrency = AccountLimit?.ConcurrentExecutions ?? minConcurrency;
+    if (concurrency >= minConcurrency) return [];
     return [
       {
-        what: `Lambda serves ${copies} requests at the same time in this account; more people than that wait, or are refused.`,
+        description: `Lambda allows only ${concurrency} concurrent executions in this account; further requests are throttled.`,
         command:
           "aws service-quotas request-service-quota-increase --service-code lambda --quota-code L-B99A9384 --desired-value 1000",
-        stops: false,
+        isBlocking: false,
       },
     ];
   } catch (error) {
-    return unseen(error, "how many functions may run at once");
+    return skipIfDenied(error, "how many functions may run at once");
   }
 };
 
-const mayMailAnybody = async (): Promise<ToDo[]> => {
+const checkSesProductionAccess = async (): Promise<PreflightIssue[]> => {
   try {
     const { ProductionAccessEnabled, SendingEnabled } = await new SESv2Client({}).send(
       new GetAccountCommand({}),
@@ -191,39 +203,45 @@ const mayMailAnybody = async (): Promise<ToDo[]> => {
     if (ProductionAccessEnabled === true && SendingEnabled !== false) return [];
     return [
       {
-        what: "SES mails only to addresses that were verified one by one, until AWS opens it; that takes about a day.",
+        description:
+          "SES is in the sandbox and sends only to verified addresses; production access takes about a day.",
         command:
           'aws sesv2 put-account-details --production-access-enabled --mail-type TRANSACTIONAL --contact-language EN --website-url https://… --use-case-description "Mails to officers, reviewers and voters of an award procedure, each about their own case"',
-        stops: false,
+        isBlocking: false,
       },
     ];
   } catch (error) {
-    return unseen(error, "whether SES mails to anybody");
+    return skipIfDenied(error, "whether SES has production access");
   }
 };
 
-const freeDomain = async (domain: string, isOurs: boolean): Promise<ToDo[]> => {
+const checkDomainAvailable = async (domain: string, isOurs: boolean): Promise<PreflightIssue[]> => {
   try {
-    if (isOurs || !(await findIdentity(domain))) return [];
+    if (isOurs || !(await findSesIdentity(domain))) return [];
     return [
       {
-        what: `SES has the domain ${domain} already, but not from here; it can only be made anew.`,
+        description: `SES already has an identity for ${domain} that this app did not create; delete it first.`,
         command: `aws sesv2 delete-email-identity --email-identity ${domain}`,
-        stops: true,
+        isBlocking: true,
       },
     ];
   } catch (error) {
-    return unseen(error, `whether SES has ${domain} already`);
+    return skipIfDenied(error, `whether SES has ${domain} already`);
   }
 };
 
-/** Not to be allowed to look is no reason to stop. */
-const unseen = (error: unknown, what: string): ToDo[] => {
-  if (!isRefusal(error)) throw error;
-  return [{ what: `Whoever deploys may not see ${what}: look in the console.`, stops: false }];
+/** Turns an access-denied error into a non-blocking issue and rethrows any other error. */
+const skipIfDenied = (error: unknown, what: string): PreflightIssue[] => {
+  if (!isAccessDenied(error)) throw error;
+  return [
+    {
+      description: `The current credentials may not read ${what}: check it in the console.`,
+      isBlocking: false,
+    },
+  ];
 };
 
 const asError = (error: unknown): Error =>
   error instanceof Error ? error : new Error(String(error));
 
-const isRefusal = (error: unknown): boolean => asError(error).name.startsWith("AccessDenied");
+const isAccessDenied = (error: unknown): boolean => asError(error).name.startsWith("AccessDenied");

@@ -11,21 +11,20 @@ import {
 import { Construct } from "constructs";
 import type { Settings } from "./settings.ts";
 
-/** What the mail's own stack is made from. */
 interface MailStackProps extends StackProps {
   readonly domain: string;
 }
 
 /**
- * The domain of the mails. It stands apart and comes first because the rest can only be made once
- * the domain's DNS holds the records printed here.
+ * The SES domain identity. It is a separate stack, deployed first, because the product stack can be
+ * created only after the DNS contains the records that this one outputs.
  */
 export class MailStack extends Stack {
   constructor(scope: Construct, id: string, { domain, ...props }: MailStackProps) {
     super(scope, id, props);
     const { identity } = new Mail(this, "Mail", { domain });
-    for (const [at, { name, value }] of identity.dkimRecords.entries()) {
-      new CfnOutput(this, `Record${at + 1}`, {
+    for (const [index, { name, value }] of identity.dkimRecords.entries()) {
+      new CfnOutput(this, `Record${index + 1}`, {
         value: `${name} CNAME ${value}`,
         description: `To be entered in the DNS of ${domain}`,
       });
@@ -33,7 +32,7 @@ export class MailStack extends Stack {
   }
 }
 
-/** The domain that mails come from, and word of those that come back. */
+/** The sending domain, with a configuration set that publishes bounces to EventBridge. */
 class Mail extends Construct {
   readonly identity: EmailIdentity;
 
@@ -46,7 +45,7 @@ class Mail extends Construct {
       reputationMetrics: true,
     });
     configurationSet.addEventDestination("Returned", {
-      // SES tells the default bus only.
+      // SES publishes only to the default bus.
       destination: EventDestination.eventBus(EventBus.fromEventBusName(this, "Bus", "default")),
       events: [EmailSendingEvent.BOUNCE],
     });
@@ -58,20 +57,23 @@ class Mail extends Construct {
   }
 }
 
-/** Every mail of the domain is sent under this set, named so that grants can name it too. */
+/**
+ * The configuration set of all outgoing email. The name is fixed so that IAM statements can refer
+ * to it.
+ */
 const configurationSetName = "suy-ton";
 
-/** The fixed sender in its parts. */
+/** The parsed From address of all outgoing email. */
 export interface Sender {
   readonly domain: string;
   readonly name: string;
   readonly address: string;
-  /** Whoever sends a mail uses the domain and its configuration set. */
+  /** The identity and the configuration set. Sending needs permission on both. */
   readonly arns: readonly string[];
 }
 
-/** Takes `Name <address>` apart, and says what a mail from there uses. */
-export const senderOf = (stack: Stack, { domain, mailFrom }: Settings): Sender => {
+/** Parses the `mailFrom` setting (`Name <address>`) and adds the ARNs needed to send from it. */
+export const parseSender = (stack: Stack, { domain, mailFrom }: Settings): Sender => {
   const [, name = "", address = ""] = /^(.+) <(.+)>$/u.exec(mailFrom) ?? [];
   const arn = (resource: string, resourceName: string) =>
     stack.formatArn({

@@ -5,8 +5,8 @@ import type { Keys } from "./constructs/keys.ts";
 import type { Tables } from "./constructs/tables.ts";
 import type { Sender } from "./mail-stack.ts";
 
-/** Where everything is that a grant can name: ARNs, and what goes with them. */
-export interface Places {
+/** The ARNs of every resource that a manifest grant can refer to. */
+export interface ResourceArns {
   readonly tables: { readonly work: string; readonly ballots: string };
   readonly buckets: { readonly dossiers: string; readonly decisions: string };
   readonly machines: Readonly<Record<MachineName, string>>;
@@ -14,20 +14,25 @@ export interface Places {
     Record<"records" | "ballots" | "stamps" | "access" | "checkpoints" | "decisions", string>
   >;
   readonly sender: Sender;
-  /** The services that may use the key of the records in somebody's name. */
+  /** The services that may use the records key on a caller's behalf (`kms:ViaService`). */
   readonly services: readonly string[];
 }
 
-/** What the stack is made of. */
-export interface Parts {
+/** The constructs whose ARNs are used in grants. */
+export interface StackResources {
   readonly keys: Keys;
   readonly tables: Tables;
   readonly buckets: Buckets;
   readonly sender: Sender;
 }
 
-/** Reads the places off the parts of a stack. */
-export const placesOf = ({ keys, tables, buckets, sender }: Parts): Places => {
+/** Collects the ARNs of a stack's tables, buckets, keys and state machines. */
+export const collectResourceArns = ({
+  keys,
+  tables,
+  buckets,
+  sender,
+}: StackResources): ResourceArns => {
   const stack = Stack.of(keys);
   return {
     tables: { work: tables.work.tableArn, ballots: tables.ballots.tableArn },
@@ -46,20 +51,20 @@ export const placesOf = ({ keys, tables, buckets, sender }: Parts): Places => {
   };
 };
 
-/** What a machine is called on AWS. */
-export const machineNameOn = (stack: Stack, machine: MachineName): string =>
+/** Returns a state machine's name on AWS, prefixed with the stack name. */
+export const deployedMachineName = (stack: Stack, machine: MachineName): string =>
   `${stack.stackName}-${machine}`;
 
 /**
- * Where the machines will be, spelled out rather than referred to: machines need their functions,
- * and functions the machines they resume, which CloudFormation would take for a circle.
+ * Builds the ARNs from names instead of references. State machines refer to their functions and
+ * functions to the machines they resume, which would be a circular dependency in CloudFormation.
  */
 const machineArns = (stack: Stack): Readonly<Record<MachineName, string>> => {
   const arn = (machine: MachineName) =>
     stack.formatArn({
       service: "states",
       resource: "stateMachine",
-      resourceName: machineNameOn(stack, machine),
+      resourceName: deployedMachineName(stack, machine),
       arnFormat: ArnFormat.COLON_RESOURCE_NAME,
     });
   return { nomination: arn("nomination"), session: arn("session"), decision: arn("decision") };

@@ -2,32 +2,32 @@ import * as z from "zod";
 import { HelpLine } from "../../schemas/env.ts";
 
 /**
- * What differs from one deployment to another: context of the CDK (`-c domain=…`), or else variables
- * of the environment (`DOMAIN=…`).
+ * Per-deployment settings, from CDK context (`-c domain=…`) or else environment variables
+ * (`DOMAIN=…`).
  */
 export const Settings = z.object({
-  /** The domain that mails come from; its DNS must take the records that the stack prints. */
+  /** The sending domain. Its DNS must contain the records that the mail stack outputs. */
   domain: z.hostname(),
   /** The fixed sender, `Name <address at the domain>`. */
   mailFrom: z.string().regex(/^[^<>]+ <[^<>@\s]+@[^<>@\s]+>$/u, "must read: Name <address>"),
-  /** Where people phone for help, as every mail and page says it. */
+  /** The help phone number shown on every page and email. */
   helpLine: HelpLine,
-  /** Who hears of alarms. */
+  /** The recipient of alarms. */
   alarmEmail: z.email(),
-  /** Who becomes the first administrator; once there has been one, this gives nobody power. */
+  /** The first administrator. Ignored once an administrator has existed. */
   adminEmail: z.email().optional(),
-  /** Where people reach the pages; the API's own address when left out. */
+  /** The public URL of the site. Defaults to the API's own endpoint. */
   publicUrl: z.url({ protocol: /^https$/u }).optional(),
-  /** `configured` once the Alliance's own seal and certificates lie in the bucket of decisions. */
+  /** `configured` once the Alliance's own seal and certificates are in the decisions bucket. */
   sealMode: z.enum(["mock", "configured"]).optional(),
-  /** A time authority (RFC 3161) that stamps signatures. */
+  /** An RFC 3161 timestamp authority for signatures. */
   tsaUrl: z.url({ protocol: /^https?$/u }).optional(),
 });
 export type Settings = z.infer<typeof Settings>;
 
 type Name = keyof Settings;
 
-/** How each setting is called in the environment. */
+/** The environment variable of each setting. */
 const variables: Readonly<Record<Name, string>> = {
   domain: "DOMAIN",
   mailFrom: "MAIL_FROM",
@@ -39,7 +39,7 @@ const variables: Readonly<Record<Name, string>> = {
   tsaUrl: "TSA_URL",
 };
 
-/** Enough to see the whole template; nothing of it exists. */
+/** Placeholder settings that are enough to synthesize the whole template. */
 export const sampleSettings: Settings = {
   domain: "suyton.example",
   mailFrom: "Suy Tôn <khong-tra-loi@suyton.example>",
@@ -47,8 +47,8 @@ export const sampleSettings: Settings = {
   alarmEmail: "canh-bao@suyton.example",
 };
 
-/** Settings as they were given: by context first, then by the environment. */
-export const givenSettings = (
+/** Reads the unvalidated deployment settings. CDK context takes precedence over the environment. */
+export const readRawSettings = (
   context: (name: string) => unknown,
   environment: Readonly<Record<string, string | undefined>>,
 ): Record<string, unknown> =>
@@ -59,15 +59,15 @@ export const givenSettings = (
     }),
   );
 
-/** One line on each setting that is missing or malformed, or the settings. */
+/** Validates deployment settings. Returns them, or one message per missing or malformed setting. */
 export const checkSettings = (
-  given: Readonly<Record<string, unknown>>,
+  rawSettings: Readonly<Record<string, unknown>>,
 ): { readonly settings: Settings } | { readonly problems: readonly string[] } => {
-  const { success, data, error } = Settings.safeParse(given);
+  const { success, data, error } = Settings.safeParse(rawSettings);
   if (success) return { settings: data };
   const problems = error.issues.map(({ path, message }) => {
     const name = path.join(".");
-    return given[name] === undefined ? `${name} is missing` : `${name}: ${message}`;
+    return rawSettings[name] === undefined ? `${name} is missing` : `${name}: ${message}`;
   });
   return { problems };
 };

@@ -7,7 +7,7 @@ import type { Env } from "../../schemas/env.ts";
 import { Alarms } from "./constructs/alarms.ts";
 import { Buckets } from "./constructs/buckets.ts";
 import { DataMigration } from "./constructs/data-migration.ts";
-import { Happenings } from "./constructs/happenings.ts";
+import { EventTriggers } from "./constructs/happenings.ts";
 import { Keys } from "./constructs/keys.ts";
 import { Machines } from "./constructs/machines.ts";
 import { MalwareScan } from "./constructs/malware-scan.ts";
@@ -15,15 +15,20 @@ import { ProductFunctions } from "./constructs/product-functions.ts";
 import { RegistryLoad } from "./constructs/registry-load.ts";
 import { Tables } from "./constructs/tables.ts";
 import { Website } from "./constructs/website.ts";
-import { MailStack, senderOf } from "./mail-stack.ts";
-import { placesOf, type Parts, type Places } from "./places.ts";
+import { MailStack, parseSender } from "./mail-stack.ts";
+import { collectResourceArns, type StackResources, type ResourceArns } from "./places.ts";
 import type { Settings } from "./settings.ts";
 
 /**
- * Puts both stacks into an app. What does not stand yet is not protected: a first attempt that fails has to be
- * cleared away before the second.
+ * Adds the mail stack and the product stack to an app. Pass `isProtected = false` for the first
+ * deployment, so that a failed attempt can be deleted before the next.
  */
-export const addStacks = (app: App, settings: Settings, bundlesFolder: string, stands = true) => {
+export const addStacks = (
+  app: App,
+  settings: Settings,
+  bundlesFolder: string,
+  isProtected = true,
+) => {
   const mail = new MailStack(app, "suy-ton-mail", {
     domain: settings.domain,
     description: "Suy Ton: the domain that mails come from",
@@ -31,56 +36,63 @@ export const addStacks = (app: App, settings: Settings, bundlesFolder: string, s
   const product = new SuyTonStack(app, "suy-ton", {
     settings,
     bundlesFolder,
-    stands,
+    isProtected,
     description: "Suy Ton: award nominations of the Vietnam Cooperative Alliance",
-    terminationProtection: stands,
+    terminationProtection: isProtected,
   });
   product.addStackDependency(mail);
   return { mail, product };
 };
 
-/** What one deployment is made from. */
 interface SuyTonStackProps extends StackProps {
   readonly settings: Settings;
   /** Holds one folder of bundled code per function, named as in the manifest. */
   readonly bundlesFolder: string;
-  /** Whether there is something to protect. */
-  readonly stands: boolean;
+  /** Whether the tables have deletion protection. */
+  readonly isProtected: boolean;
 }
 
-/** Everything on AWS. */
+/** The product stack: every AWS resource except the mail domain. */
 class SuyTonStack extends Stack {
   constructor(
     scope: Construct,
     id: string,
-    { settings, bundlesFolder, stands, ...props }: SuyTonStackProps,
+    { settings, bundlesFolder, isProtected, ...props }: SuyTonStackProps,
   ) {
     super(scope, id, props);
-    // CDK lets a function wait for its role by name as well as by use: that is harmless.
+    // CDK adds a redundant but harmless DependsOn from each function to its role.
     this.templateOptions.metadata = { "cfn-lint": { config: { ignore_checks: ["W3005"] } } };
-    const sender = senderOf(this, settings);
+    const sender = parseSender(this, settings);
 
     const website = new Website(this, "Website");
     const publicUrl = settings.publicUrl ?? website.api.apiEndpoint;
     const keys = new Keys(this, "Keys");
-    const tables = new Tables(this, "Tables", { key: keys.records, stands });
+    const tables = new Tables(this, "Tables", { key: keys.records, isProtected });
     const buckets = new Buckets(this, "Buckets", { key: keys.records, publicUrl });
-    const places = placesOf({ keys, tables, buckets, sender });
+    const resourceArns = collectResourceArns({ keys, tables, buckets, sender });
 
     const functions = new ProductFunctions(this, "Functions", {
       manifest,
       bundlesFolder,
-      places,
-      settings: environmentOf({ tables, buckets, places, publicUrl, settings }),
+      resourceArns,
+      settings: buildEnvironment({ tables, buckets, resourceArns, publicUrl, settings }),
     });
-    reserveKey(keys.ballots, opening, functions.holding("open ballots"));
-    reserveKey(keys.stamps, ["kms:Sign"], functions.holding("stamp ballots"));
-    reserveKey(keys.access, ["kms:Sign"], functions.holding("stamp access"));
-    reserveKey(keys.checkpoints, ["kms:Sign"], functions.holding("sign checkpoints"));
-    reserveKey(keys.decisions, ["kms:Sign"], functions.holding("sign decisions"));
+    restrictKeyToRoles(
+      keys.ballots,
+      ballotKeyUnwrapActions,
+      functions.rolesWithGrant("open ballots"),
+    );
+    restrictKeyToRoles(keys.stamps, ["kms:Sign"], functions.rolesWithGrant("stamp ballots"));
+    restrictKeyToRoles(keys.access, ["kms:Sign"], functions.rolesWithGrant("stamp access"));
+    restrictKeyToRoles(
+      keys.checkpoints,
+      ["kms:Sign"],
+      functions.rolesWithGrant("sign checkpoints"),
+    );
+    restrictKeyToRoles(keys.decisions, ["kms:Sign"], functions.rolesWithGrant("sign decisions"));
 
     const machines = new Machines(this, "Machines", { functions });
-    const happenings = new Happenings(this, "Happenings", {
+    const triggers = new EventTriggers(this, "Happenings", {
       bucketName: buckets.dossiers.bucketName,
     });
     new MalwareScan(this, "MalwareScan", {
@@ -88,9 +100,9 @@ class SuyTonStack extends Stack {
       prefix: "incoming/",
       key: keys.records,
     });
-    for (const [name, made] of functions.all) {
-      website.route(name, made);
-      happenings.bring(name, made);
+    for (const [name, productFunction] of functions.all) {
+      website.route(name, productFunction);
+      triggers.connect(name, productFunction);
     }
     const migration = new DataMigration(this, "Migration", functions.named("MigrateData").lambda);
     // No function of the previous release may still write the old format.
@@ -106,7 +118,7 @@ class SuyTonStack extends Stack {
       website,
       functions: functions.all,
       machines: machines.all,
-      failed: happenings.failed,
+      deadLetterQueue: triggers.deadLetterQueue,
       bucketName: buckets.dossiers.bucketName,
     });
 
@@ -124,53 +136,65 @@ class SuyTonStack extends Stack {
   }
 }
 
-type Sources = Pick<Parts, "tables" | "buckets"> & {
-  readonly places: Places;
+type EnvironmentSources = Pick<StackResources, "tables" | "buckets"> & {
+  readonly resourceArns: ResourceArns;
   readonly publicUrl: string;
   readonly settings: Pick<Settings, "helpLine" | "sealMode" | "tsaUrl">;
 };
 
-/** Every setting of the functions, once; each is given only those that the manifest lists for it. */
-const environmentOf = (sources: Sources): Env => {
-  const { tables, buckets, places, publicUrl, settings } = sources;
+/**
+ * Builds all environment variables. Each function receives only those that its manifest entry
+ * lists.
+ */
+const buildEnvironment = (sources: EnvironmentSources): Env => {
+  const { tables, buckets, resourceArns, publicUrl, settings } = sources;
   return {
     TABLE_NAME: tables.work.tableName,
     BALLOT_TABLE_NAME: tables.ballots.tableName,
     DOSSIER_BUCKET: buckets.dossiers.bucketName,
     DECISION_BUCKET: buckets.decisions.bucketName,
-    NOMINATION_MACHINE_ARN: places.machines.nomination,
-    SESSION_MACHINE_ARN: places.machines.session,
-    DECISION_MACHINE_ARN: places.machines.decision,
-    MAIL_FROM: `${places.sender.name} <${places.sender.address}>`,
+    NOMINATION_MACHINE_ARN: resourceArns.machines.nomination,
+    SESSION_MACHINE_ARN: resourceArns.machines.session,
+    DECISION_MACHINE_ARN: resourceArns.machines.decision,
+    MAIL_FROM: `${resourceArns.sender.name} <${resourceArns.sender.address}>`,
     HELP_LINE: settings.helpLine,
     PUBLIC_URL: publicUrl,
     STORE_ORIGIN: `https://${buckets.dossiers.bucketRegionalDomainName}`,
-    BALLOT_KEY_ID: places.keys.ballots,
-    STAMP_KEY_ID: places.keys.stamps,
-    ACCESS_KEY_ID: places.keys.access,
-    CHECKPOINT_KEY_ID: places.keys.checkpoints,
-    SIGNING_KEY_ID: places.keys.decisions,
-    SEAL_MODE: settings.sealMode ?? "mock", // Until the Alliance brings its own seal and certificate.
+    BALLOT_KEY_ID: resourceArns.keys.ballots,
+    STAMP_KEY_ID: resourceArns.keys.stamps,
+    ACCESS_KEY_ID: resourceArns.keys.access,
+    CHECKPOINT_KEY_ID: resourceArns.keys.checkpoints,
+    SIGNING_KEY_ID: resourceArns.keys.decisions,
+    SEAL_MODE: settings.sealMode ?? "mock", // The default until the Alliance provides its own seal and certificate.
     TSA_URL: settings.tsaUrl ?? "",
     DEMO_PEOPLE: "",
   };
 };
 
-/** Every way by which a ballot box's private key could come out of the key that wraps it. */
-const opening = ["kms:Decrypt", "kms:ReEncryptFrom", "kms:GenerateDataKeyPair", "kms:CreateGrant"];
+/** Every KMS action that could reveal a ballot box's private key. */
+const ballotKeyUnwrapActions = [
+  "kms:Decrypt",
+  "kms:ReEncryptFrom",
+  "kms:GenerateDataKeyPair",
+  "kms:CreateGrant",
+];
 
 /**
- * Lets these roles alone use a key in these ways. A denial in the key's own policy also holds against
- * administrators, who would have to change the key first, and that is seen.
+ * Denies `actions` on a key to every principal except `roles`. A deny in the key policy also binds
+ * administrators, who would first have to make a visible change to that policy.
  */
-const reserveKey = (key: Key, actions: readonly string[], roles: readonly IRole[]): void => {
+const restrictKeyToRoles = (
+  key: Key,
+  actions: readonly string[],
+  roles: readonly IRole[],
+): void => {
   key.addToResourcePolicy(
     new PolicyStatement({
       sid: "TheseRolesOnly",
       effect: Effect.DENY,
       principals: [new AnyPrincipal()],
       actions: [...actions],
-      resources: ["*"], // In a key's policy this is the key itself.
+      resources: ["*"], // In a key policy, `*` means the key itself.
       conditions: { ArnNotEquals: { "aws:PrincipalArn": roles.map(({ roleArn }) => roleArn) } },
     }),
   );

@@ -1,14 +1,14 @@
 import { commands, type Command } from "./commands.ts";
 
-/** What a command line asks for. */
-export type Action =
+/** The parsed command line: run a command, print the help or version, or reject the arguments. */
+export type CliAction =
   | { readonly kind: "run"; readonly command: Command; readonly args: readonly string[] }
   | { readonly kind: "help"; readonly text: string }
   | { readonly kind: "version" }
   | { readonly kind: "refuse"; readonly reason: string };
 
 /** Picks the subcommand. A command that takes arguments validates them itself. */
-export const parseArguments = (argv: readonly string[]): Action => {
+export const parseArguments = (argv: readonly string[]): CliAction => {
   // "--" is needed after `npm run <script>`, so people type it here too.
   const [name = "start", ...args] = argv.filter((arg) => arg !== "--");
   if (name === "help" && args.length > 0) return parseArguments([...args, "--help"]);

@@ -1,27 +1,30 @@
 import { createHmac } from "node:crypto";
 import { manifest, type FunctionSpec, type Grants } from "../../functions/manifest.ts";
 
-/** Who signed a request to an embedded service. The operator is the host itself, and tests. */
+/**
+ * The identity that signed a request to an emulated service. The operator (the host and tests) may
+ * do everything.
+ */
 export type Caller = { readonly name: string; readonly grants: Grants | "everything" };
 
-/** A pair of keys as the SDK takes them. */
+/** AWS credentials in the shape that the SDK takes. */
 export type AccessKeys = { readonly accessKeyId: string; readonly secretAccessKey: string };
 
-/** The accounts of the embedded host: one for each function, one for the operator. */
+/** The embedded host's stand-in for IAM: credentials for each function and for the operator. */
 export type Access = {
-  readonly keysOf: (name: string) => AccessKeys;
-  readonly callerOf: (accessKeyId: string) => Caller | undefined;
-  readonly secretOf: (accessKeyId: string) => string | undefined;
+  readonly credentialsFor: (name: string) => AccessKeys;
+  readonly findCaller: (accessKeyId: string) => Caller | undefined;
+  readonly findSecret: (accessKeyId: string) => string | undefined;
 };
 
-/** The name under which the host itself and the tests sign. */
+/** The caller name that the host itself and the tests use. */
 export const operator = "operator";
 
 /**
- * Gives every function keys of its own, derived from one secret kept in the data folder so that a
- * presigned address still works after a restart.
+ * Creates credentials for every function. They are derived from one secret in the data folder, so
+ * presigned URLs survive a restart.
  */
-export const accessFor = (
+export const createAccess = (
   secret: string,
   functions: Readonly<Record<string, FunctionSpec>> = manifest,
 ): Access => {
@@ -30,18 +33,18 @@ export const accessFor = (
     ...Object.entries(functions).map(([name, { grants }]) => ({ name, grants })),
   ];
   const sign = (text: string) => createHmac("sha256", secret).update(text).digest("hex");
-  const keysOf = (name: string): AccessKeys => ({
+  const credentialsFor = (name: string): AccessKeys => ({
     accessKeyId: `LOCAL${sign(`id ${name}`).slice(0, 15).toUpperCase()}`,
     secretAccessKey: sign(`secret ${name}`),
   });
-  const byKey = new Map(callers.map((caller) => [keysOf(caller.name).accessKeyId, caller]));
+  const byKey = new Map(callers.map((caller) => [credentialsFor(caller.name).accessKeyId, caller]));
 
   return {
-    keysOf,
-    callerOf: (accessKeyId) => byKey.get(accessKeyId),
-    secretOf: (accessKeyId) => {
+    credentialsFor,
+    findCaller: (accessKeyId) => byKey.get(accessKeyId),
+    findSecret: (accessKeyId) => {
       const caller = byKey.get(accessKeyId);
-      return caller && keysOf(caller.name).secretAccessKey;
+      return caller && credentialsFor(caller.name).secretAccessKey;
     },
   };
 };

@@ -1,9 +1,9 @@
 import { operator, type Access } from "./access.ts";
 import { isRecord } from "./is-record.ts";
-import { product } from "./product.ts";
+import { localConfig } from "./product.ts";
 import { StartFailure } from "./reason-of.ts";
 
-/** An error that a service answered, by the name it gave. */
+/** An error response from an emulated service. `name` is the AWS error type. */
 export class ServiceError extends Error {
   override readonly name: string;
 
@@ -16,22 +16,22 @@ export class ServiceError extends Error {
 /** A service that speaks the AWS JSON protocol. */
 type JsonService = {
   readonly url: string;
-  /** As in a signature: `states`, `dynamodb`. */
+  /** The SigV4 service name: `states`, `dynamodb`. */
   readonly name: string;
-  /** What stands before the operation: `AWSStepFunctions`. */
+  /** The `x-amz-target` prefix, such as `AWSStepFunctions`. */
   readonly target: string;
 };
 
 /**
- * Sends requests as the operator. The signature is for show: a service on this machine knows its
- * callers by their key, and so none of the SDK has to be loaded.
+ * Returns a function that sends raw requests to an emulator as the operator. The signature is a
+ * dummy: these emulators identify callers by access key, which avoids loading the SDK.
  */
-export const awsRequest =
+export const createAwsRequester =
   ({ url, name, target }: JsonService, access: Access) =>
   async (operation: string, input: unknown): Promise<{ status: number; body: string }> => {
     const day = new Date().toISOString().slice(0, 10).replaceAll("-", "");
-    const { accessKeyId } = access.keysOf(operator);
-    const scope = `${day}/${product.region}/${name}/aws4_request`;
+    const { accessKeyId } = access.credentialsFor(operator);
+    const scope = `${day}/${localConfig.region}/${name}/aws4_request`;
     const response = await fetch(url, {
       method: "POST",
       headers: {
@@ -42,24 +42,27 @@ export const awsRequest =
       },
       body: JSON.stringify(input),
     }).catch((error: unknown) => {
-      throw new StartFailure(`nothing answers at ${url}, where ${name} should be`, {
+      throw new StartFailure(`cannot reach ${name} at ${url}`, {
         cause: error,
       });
     });
     return { status: response.status, body: await response.text() };
   };
 
-/** Calls operations as the operator: fields in and out, errors thrown by their name. */
-export const awsCall = (service: JsonService, access: Access) => {
-  const send = awsRequest(service, access);
+/**
+ * Returns a function that calls an emulator's operations as the operator, parses the JSON response
+ * and throws `ServiceError` on failure.
+ */
+export const createAwsCaller = (service: JsonService, access: Access) => {
+  const send = createAwsRequester(service, access);
   return async (operation: string, input: unknown): Promise<Readonly<Record<string, unknown>>> => {
     const { status, body } = await send(operation, input);
-    const answer: unknown = JSON.parse(body);
-    const fields = isRecord(answer) ? answer : {};
+    const parsed: unknown = JSON.parse(body);
+    const fields = isRecord(parsed) ? parsed : {};
     if (status === 200) return fields;
     const { __type: type, message = fields["Message"] } = fields;
-    throw new ServiceError(textOf(type).replace(/^.*#/, ""), textOf(message));
+    throw new ServiceError(stringOrEmpty(type).replace(/^.*#/, ""), stringOrEmpty(message));
   };
 };
 
-const textOf = (value: unknown) => (typeof value === "string" ? value : "");
+const stringOrEmpty = (value: unknown) => (typeof value === "string" ? value : "");

@@ -1,21 +1,25 @@
 import { ServiceError } from "./aws-call.ts";
 import type { Invoke } from "./functions/invocation.ts";
-import { type Invoke as CallTask, functionNameIn, invokeEndpoint } from "./states/invoke.ts";
+import {
+  type InvokeTask as CallTask,
+  parseFunctionName,
+  createEndpointInvoker,
+} from "./states/invoke.ts";
 import { fromJson } from "./states/payload.ts";
 
 /**
- * How the states engine calls a function: the product's own here, any other at the Lambda service
- * that was set from outside.
+ * Returns the task invoker for the Step Functions emulator. The product's functions run locally;
+ * any other goes to the external Lambda endpoint, if one is configured.
  */
-export const callTask = (
+export const createTaskCaller = (
   invoke: Invoke,
   isOwn: (name: string) => boolean,
   lambdaUrl: string | undefined,
 ): CallTask => {
-  const elsewhere = lambdaUrl === undefined ? undefined : invokeEndpoint(lambdaUrl);
+  const invokeExternal = lambdaUrl === undefined ? undefined : createEndpointInvoker(lambdaUrl);
   return async (nameOrArn, payload) => {
-    const name = functionNameIn(nameOrArn);
-    if (!isOwn(name) && elsewhere) return elsewhere(nameOrArn, payload);
+    const name = parseFunctionName(nameOrArn);
+    if (!isOwn(name) && invokeExternal) return invokeExternal(nameOrArn, payload);
     const invocation = await invoke(name, JSON.stringify(payload ?? {}));
     switch (invocation.outcome) {
       case "answered":
@@ -35,7 +39,9 @@ const failure = (errorType: string, errorMessage: string) => ({
   error: { errorType, errorMessage },
 });
 
-/** Calling a function as one calls any other: values in and out, errors thrown by their name. */
+/**
+ * Wraps `invoke` so that it takes and returns plain values and throws `ServiceError` on failure.
+ */
 export const invokeOrThrow =
   (invoke: Invoke) =>
   async (name: string, payload: unknown): Promise<unknown> => {

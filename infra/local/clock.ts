@@ -1,28 +1,27 @@
 import { join } from "node:path";
-import { readKept, writeKept } from "./kept-file.ts";
+import { readTextFile, writeFileAtomically } from "./kept-file.ts";
 import { StartFailure } from "./reason-of.ts";
-/** A moment that something waits for. */
 type Timer = { readonly due: number; readonly order: number; readonly run: () => unknown };
 
-/** The one clock of the embedded host: real time plus whatever was added by hand. */
+/** The embedded host's clock: real time plus an offset that can be advanced manually. */
 export type VirtualClock = {
-  /** Milliseconds since 1970, as the functions and the engine see them. */
+  /** Epoch milliseconds, as the functions and the workflow engine see them. */
   readonly now: () => number;
-  /** Runs something once at a moment (milliseconds since 1970); the answer cancels it. */
+  /** Schedules `run` once at `due` (epoch milliseconds). Returns a function that cancels it. */
   readonly at: (due: number, run: () => unknown) => () => void;
-  /** Moves the clock forward, running whatever falls due in order, each finished before the next. */
+  /** Moves the clock forward, running due timers in order and awaiting each before the next. */
   readonly advance: (milliseconds: number) => Promise<void>;
-  /** Milliseconds added to real time so far: what has to be kept to continue after a restart. */
+  /** Milliseconds added to real time so far. Persist this to continue after a restart. */
   readonly offset: () => number;
-  /** Milliseconds that the advance under way still has to go; 0 while time merely passes. */
-  readonly ahead: () => number;
+  /** Milliseconds left in the advance in progress, or 0 if there is none. */
+  readonly remainingAdvanceMs: () => number;
   readonly stop: () => void;
 };
 
-const longestTimeout = 2 ** 31 - 1;
+const maxTimeoutMs = 2 ** 31 - 1;
 
-/** Makes a clock that runs `offset` milliseconds away from real time. */
-export const virtualClock = (startOffset = 0): VirtualClock => {
+/** Creates a clock that runs `startOffset` milliseconds ahead of real time. */
+export const createVirtualClock = (startOffset = 0): VirtualClock => {
   const timers = new Set<Timer>();
   const running = new Set<Promise<void>>();
   let offset = startOffset;
@@ -32,8 +31,7 @@ export const virtualClock = (startOffset = 0): VirtualClock => {
   let destination = 0;
 
   const now = () => Date.now() + offset;
-  const first = () =>
-    [...timers].sort((one, two) => one.due - two.due || one.order - two.order).at(0);
+  const earliestTimer = () => [...timers].sort((a, b) => a.due - b.due || a.order - b.order).at(0);
 
   const run = async (timer: Timer) => {
     try {
@@ -52,23 +50,24 @@ export const virtualClock = (startOffset = 0): VirtualClock => {
 
   const rearm = () => {
     clearTimeout(alarm);
-    const next = first();
+    const next = earliestTimer();
     if (!next) return;
-    const wait = Math.min(Math.max(next.due - now(), 0), longestTimeout);
+    const wait = Math.min(Math.max(next.due - now(), 0), maxTimeoutMs);
     alarm = setTimeout(() => {
       const due = [...timers].filter((timer) => timer.due <= now());
       void Promise.all(due.map(fire)).then(rearm);
-      rearm(); // A timer that takes long must not hold up those that fall due meanwhile.
+      rearm(); // A slow timer must not delay those that fall due while it runs.
     }, wait);
     alarm.unref();
   };
 
-  const walkTo = async (target: number) => {
+  const advanceTo = async (target: number) => {
     destination = target;
     for (;;) {
-      // One of the same moment may have begun by itself: a request under way must not become days old.
+      // Wait for timers that already fired in real time, or an in-flight request would appear to
+      // take days.
       await Promise.all(running);
-      const next = first();
+      const next = earliestTimer();
       if (!next || next.due > target) break;
       offset += Math.max(0, next.due - now());
       await fire(next);
@@ -80,7 +79,7 @@ export const virtualClock = (startOffset = 0): VirtualClock => {
   return {
     now,
     offset: () => offset,
-    ahead: () => Math.max(0, destination - now()),
+    remainingAdvanceMs: () => Math.max(0, destination - now()),
     at: (due, run) => {
       const timer = { due, order: order++, run };
       timers.add(timer);
@@ -90,7 +89,7 @@ export const virtualClock = (startOffset = 0): VirtualClock => {
       };
     },
     advance: (milliseconds) => {
-      const done = advancing.then(() => walkTo(now() + milliseconds));
+      const done = advancing.then(() => advanceTo(now() + milliseconds));
       advancing = done.catch(() => undefined);
       return done;
     },
@@ -102,38 +101,40 @@ export const virtualClock = (startOffset = 0): VirtualClock => {
 };
 
 /**
- * The clock of a data folder: after a restart it stands where it would stand had the host never
- * stopped. It is kept before anything that falls due runs, so no record is ever from the future.
+ * Creates a virtual clock whose offset is stored in the data folder, so it survives restarts. The
+ * offset is saved before each due timer runs, so no record is ever dated in the future.
  */
-export const keptClock = (folder: string, startAt?: number): VirtualClock => {
+export const createPersistentClock = (folder: string, startAt?: number): VirtualClock => {
   const path = join(folder, "clock.txt");
-  let kept = readOffset(path);
-  const clock = virtualClock(kept ?? (startAt === undefined ? 0 : startAt - Date.now()));
+  let savedOffset = readOffset(path);
+  const clock = createVirtualClock(
+    savedOffset ?? (startAt === undefined ? 0 : startAt - Date.now()),
+  );
 
-  const keep = () => {
+  const saveOffset = () => {
     const offset = clock.offset();
-    if (offset === kept) return;
-    writeKept(path, String(offset));
-    kept = offset;
+    if (offset === savedOffset) return;
+    writeFileAtomically(path, String(offset));
+    savedOffset = offset;
   };
-  keep();
+  saveOffset();
 
   return {
     ...clock,
     at: (due, run) =>
       clock.at(due, () => {
-        keep();
+        saveOffset();
         return run();
       }),
     advance: async (milliseconds) => {
       await clock.advance(milliseconds);
-      keep();
+      saveOffset();
     },
   };
 };
 
 const readOffset = (path: string): number | undefined => {
-  const text = readKept(path);
+  const text = readTextFile(path);
   if (text === undefined) return undefined;
   const offset = Number(text);
   if (text.trim() !== "" && Number.isFinite(offset)) return offset;

@@ -5,15 +5,15 @@ import { readFolderMarker } from "./migrations/folder-marker.ts";
 import { StartFailure } from "./reason-of.ts";
 import { assertDataFolderWritable } from "./writable-folder.ts";
 
-/** A data folder that belongs to this host until it is released or the process ends, however. */
+/** A data folder locked by this host until it is released or the process ends. */
 type DataFolder = {
   readonly path: string;
-  /** Says where the owner answers, for whoever tries to take the folder meanwhile. */
+  /** Records the host's URL, which is shown to any other process that tries to lock the folder. */
   readonly announce: (url: string) => void;
   readonly release: () => void;
 };
 
-/** Another process has the folder; `url` is where it answers, once it does. */
+/** Another process has locked the data folder. `url` is its address, once it is listening. */
 export class FolderInUse extends StartFailure {
   readonly url: string | undefined;
 
@@ -30,48 +30,48 @@ export const assertFolderUsable = (folder: string): void => {
 };
 
 /**
- * Takes a data folder for one host alone. The lock is the system's own on an empty SQLite file, so a
- * killed host leaves none behind.
+ * Locks a data folder for this host. It uses an OS-level lock on an empty SQLite file, so a killed
+ * host leaves no stale lock.
  */
-export const takeDataFolder = (folder: string): DataFolder => {
+export const lockDataFolder = (folder: string): DataFolder => {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const path = realpathSync(folder);
-  const note = join(path, "host.txt");
+  const ownerFile = join(path, "host.txt");
   const lock = new DatabaseSync(join(path, "host.lock"), { timeout: 0 });
   try {
     lock.exec("BEGIN EXCLUSIVE");
   } catch (error) {
     lock.close();
-    switch (resultOf(error)) {
+    switch (sqliteErrorCode(error)) {
       case 5: // SQLITE_BUSY
-        throw new FolderInUse(folder, ownerIn(note));
+        throw new FolderInUse(folder, readOwner(ownerFile));
       case 26: // SQLITE_NOTADB
         throw new StartFailure(`${folder}/host.lock is corrupt: delete it, nothing is kept in it`);
       default:
         throw error;
     }
   }
-  writeFileSync(note, `process ${process.pid}`);
+  writeFileSync(ownerFile, `process ${process.pid}`);
 
   return {
     path,
     announce: (url) => {
-      writeFileSync(note, `process ${process.pid}, which answers at ${url}`);
+      writeFileSync(ownerFile, `process ${process.pid}, which answers at ${url}`);
     },
     release: () => {
-      rmSync(note, { force: true });
+      rmSync(ownerFile, { force: true });
       lock.close();
     },
   };
 };
 
-/** SQLite's own number of what went wrong. */
-const resultOf = (error: unknown) =>
+/** Returns the SQLite result code of an error. */
+const sqliteErrorCode = (error: unknown) =>
   error instanceof Error && "errcode" in error ? error.errcode : undefined;
 
-const ownerIn = (note: string) => {
+const readOwner = (ownerFile: string) => {
   try {
-    return readFileSync(note, "utf8");
+    return readFileSync(ownerFile, "utf8");
   } catch {
     return "another process";
   }

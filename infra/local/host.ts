@@ -1,72 +1,80 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { currentFormat } from "../../schemas/data-format.ts";
-import { accessFor, type Access } from "./access.ts";
-import { callTask, invokeOrThrow } from "./call-task.ts";
-import { keptClock, type VirtualClock } from "./clock.ts";
-import { assertFolderUsable, takeDataFolder } from "./data-folder.ts";
-import { people } from "./demo/people.ts";
+import { currentDataFormat } from "../../schemas/data-format.ts";
+import { createAccess, type Access } from "./access.ts";
+import { createTaskCaller, invokeOrThrow } from "./call-task.ts";
+import { createPersistentClock, type VirtualClock } from "./clock.ts";
+import { assertFolderUsable, lockDataFolder } from "./data-folder.ts";
+import { listDemoUsers } from "./demo/people.ts";
 import type { Mailbox } from "./emulators/mail/mailbox.ts";
-import { bundleOf } from "./functions/bundler.ts";
-import { functionRunner, type FunctionRunner } from "./functions/function-runner.ts";
+import { prepareBundle } from "./functions/bundler.ts";
+import { createFunctionRunner, type FunctionRunner } from "./functions/function-runner.ts";
 import type { Invoke } from "./functions/invocation.ts";
-import { openDoor } from "./gateway/door.ts";
-import { gateway } from "./gateway/gateway.ts";
-import { ownPaths, signInPath } from "./gateway/own-paths.ts";
-import { keptPorts, keptSecret } from "./kept-file.ts";
-import { callsForLater, hearEvents } from "./later.ts";
-import { logFile } from "./log-file.ts";
+import { openPublicServer } from "./gateway/door.ts";
+import { createGateway } from "./gateway/gateway.ts";
+import { createHostPathHandler, signInPath } from "./gateway/own-paths.ts";
+import { withSavedPorts, loadOrCreateSecret } from "./kept-file.ts";
+import { createAsyncInvoker, createEventDispatchers } from "./later.ts";
+import { openLogFile } from "./log-file.ts";
 import { ensureMachines } from "./machines.ts";
 import { writeFolderMarker } from "./migrations/folder-marker.ts";
 import { migrateTable, prepareFolder } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
 import { startSchedules } from "./schedules.ts";
-import { mustBeUsable, openSealFolder, placeSeal, sealSettings } from "./seal-folder.ts";
+import {
+  assertSealUsable,
+  openSealFolder,
+  uploadSealFiles,
+  readSealSettings,
+} from "./seal-folder.ts";
 import { startServices } from "./services.ts";
-import { type Endpoints, endpointVariables, helpLineSet, settingsOf } from "./settings.ts";
-import type { Running } from "./states/states-service.ts";
-import { mustHoldRecords, showsDemonstration } from "./used-folder.ts";
+import { type Endpoints, endpointVariables, readHelpLine, createEnvBuilder } from "./settings.ts";
+import type { ExecutionInfo } from "./states/states-service.ts";
+import { assertDatabaseNotEmpty, resolveDemoMode } from "./used-folder.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
 
-/** How a host is to be started. */
+/** Options for starting the embedded host. */
 export type HostOptions = {
   readonly dataDir: string;
-  /** 0 takes the port of the last time, or any that is free. */
+  /** 0 reuses the previous port, or picks a free one. */
   readonly port: number;
-  /** Milliseconds since 1970 at which the clock of a new data folder starts; now, if left out. */
+  /** The epoch milliseconds at which a new data folder's clock starts. Defaults to now. */
   readonly clockStart?: number;
-  /** The functions to run in place of the product's. */
+  /** Replaces the product's function manifest. */
   readonly functions?: Functions;
-  /** Addresses of services from outside, by variable; the process's environment if left out. */
-  readonly outside?: Readonly<Record<string, string | undefined>>;
-  /** What the functions are given instead of the services' own addresses. */
-  readonly detour?: (endpoints: Endpoints) => Promise<Endpoints>;
-  /** Idle functions kept in memory. */
-  readonly keep?: number;
-  /** Told what the host cannot go on from, such as a full disk. */
-  readonly fell?: (error: unknown) => void;
+  /** External service endpoints and other settings. Defaults to `process.env`. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** Replaces the endpoints given to the functions, for example with proxies. */
+  readonly overrideEndpoints?: (endpoints: Endpoints) => Promise<Endpoints>;
+  /** The number of idle functions kept in memory. */
+  readonly maxIdleFunctions?: number;
+  /** Called with an error that the host cannot recover from, such as a full disk. */
+  readonly onFatalError?: (error: unknown) => void;
 };
 
-/** A running host. */
+/** The running embedded host: the whole product on local emulators of AWS. */
 export type Host = {
   readonly url: string;
   /** The data folder, as a real path. */
   readonly folder: string;
-  /** Whether the invented people and seasons belong to it. */
+  /** Whether the data folder contains the demo's invented people and seasons. */
   readonly demo: boolean;
   readonly endpoints: Endpoints;
   readonly clock: VirtualClock;
   readonly access: Access;
-  /** Calls a function; throws an error of the name that the function threw. */
+  /** Invokes a function. If it fails, throws an error with the same name. */
   readonly invoke: (name: string, payload: unknown) => Promise<unknown>;
-  /** The mails that were sent; absent with a mail service from outside. */
+  /** The sent emails. Undefined when an external SES endpoint is used. */
   readonly mailbox: Mailbox | undefined;
-  readonly executions: () => readonly Running[];
-  /** How often the functions have asked the database; 0 where it does not live here. */
+  readonly executions: () => readonly ExecutionInfo[];
+  /**
+   * The number of in-process DynamoDB requests; 0 if the functions use an external or proxied
+   * database.
+   */
   readonly tableRequests: () => number;
-  /** Settles when nothing more happens without a person or the clock. */
+  /** Resolves when no work is left that does not wait for a user or the clock. */
   readonly settled: () => Promise<void>;
   /** Names of the functions in memory. */
   readonly loaded: () => readonly string[];
@@ -74,129 +82,136 @@ export type Host = {
 };
 
 const root = join(import.meta.dirname, "../..");
-const keptInMemory = 12;
-/** Milliseconds that running functions are given when the host stops. */
-const patience = 2_000;
+const defaultMaxIdleFunctions = 12;
+/** How long running functions may take to finish at shutdown. */
+const shutdownGraceMs = 2_000;
 
-/** Starts everything that the product runs on, in this process and over one data folder. */
+/**
+ * Starts the embedded host on one data folder: the service emulators, functions, gateway and
+ * schedules.
+ */
 export const startHost = async (options: HostOptions): Promise<Host> => {
   const {
     dataDir,
     port,
     clockStart,
     functions = manifest,
-    outside = process.env,
-    keep = keptInMemory,
-    fell = report,
+    env = process.env,
+    maxIdleFunctions = defaultMaxIdleFunctions,
+    onFatalError = logFatalError,
   } = options;
-  // Lambda's time zone, so that a date that forgets to name its own is wrong here too.
+  // Use Lambda's time zone, so that code that omits a time zone misbehaves locally too.
   process.env["TZ"] = "UTC";
 
-  await using started = new AsyncDisposableStack();
+  await using cleanup = new AsyncDisposableStack();
   assertFolderUsable(dataDir);
-  const folder = takeDataFolder(dataDir);
-  started.defer(folder.release);
-  const access = accessFor(keptSecret(folder.path), functions);
-  const folderState = await prepareFolder(folder.path, access, outside);
-  const clock = keptClock(folder.path, clockStart);
-  started.defer(clock.stop);
-  const door =
-    port === 0 ? await keptPorts(folder.path)("gateway", openDoor) : await openDoor(port);
-  started.defer(door.close);
-  folder.announce(door.url);
+  const folder = lockDataFolder(dataDir);
+  cleanup.defer(folder.release);
+  const access = createAccess(loadOrCreateSecret(folder.path), functions);
+  const folderState = await prepareFolder(folder.path, access, env);
+  const clock = createPersistentClock(folder.path, clockStart);
+  cleanup.defer(clock.stop);
+  const server =
+    port === 0
+      ? await withSavedPorts(folder.path)("gateway", openPublicServer)
+      : await openPublicServer(port);
+  cleanup.defer(server.close);
+  folder.announce(server.url);
   const log = (name: string) => {
-    const file = logFile(join(folder.path, "logs", name), fell);
-    started.defer(file.flush);
+    const file = openLogFile(join(folder.path, "logs", name), onFatalError);
+    cleanup.defer(file.flush);
     return file;
   };
 
-  // Services go on with what was running as soon as they start: such calls wait for the runner.
+  // The services resume pending work as soon as they start, so invocations wait for the runner.
   const runner = Promise.withResolvers<FunctionRunner>();
   const invoke: Invoke = async (name, payload) => (await runner.promise).invoke(name, payload);
-  const later = callsForLater(join(folder.path, "later"), clock, invoke);
-  // Whoever is given other addresses asks there.
-  const isBesideDatabase = !options.detour && !outside[endpointVariables.dynamodb];
-  const bundle = bundleOf(root, functions, isBesideDatabase);
-  started.defer(bundle.close);
-  const seal = openSealFolder(outside["SEAL_DIR"]);
-  const demo = showsDemonstration(folder.path, outside);
+  const asyncInvoker = createAsyncInvoker(join(folder.path, "later"), clock, invoke);
+  // With overridden or external endpoints, the functions must use the network.
+  const inProcessDatabase = !options.overrideEndpoints && !env[endpointVariables.dynamodb];
+  const bundle = prepareBundle(root, functions, inProcessDatabase);
+  cleanup.defer(bundle.close);
+  const seal = openSealFolder(env["SEAL_DIR"]);
+  const demo = resolveDemoMode(folder.path, env);
   const services = await startServices({
     folder: folder.path,
     access,
     clock,
-    outside,
+    env,
     signingKey: seal?.key,
-    callTask: callTask(invoke, (name) => name in functions, outside["AWS_ENDPOINT_URL_LAMBDA"]),
-    ...hearEvents(functions, invoke),
+    callTask: createTaskCaller(invoke, (name) => name in functions, env["AWS_ENDPOINT_URL_LAMBDA"]),
+    ...createEventDispatchers(functions, invoke),
   });
-  started.defer(services.close);
+  cleanup.defer(services.close);
   const { endpoints, mailbox } = services;
-  await mustHoldRecords(folder.path, endpoints, access);
+  await assertDatabaseNotEmpty(folder.path, endpoints, access);
   const tableFormat = await readTableFormat(endpoints.dynamodb, access);
 
   const machines = await ensureMachines(endpoints.states, access);
-  const database = isBesideDatabase ? services.dynamodb : undefined;
-  const envOf = settingsOf({
+  const database = inProcessDatabase ? services.dynamodb : undefined;
+  const envOf = createEnvBuilder({
     functions,
     access,
     machines,
-    publicUrl: door.url,
-    endpoints: (await options.detour?.(endpoints)) ?? endpoints,
-    seal: sealSettings(outside),
-    helpLine: helpLineSet(outside),
+    publicUrl: server.url,
+    endpoints: (await options.overrideEndpoints?.(endpoints)) ?? endpoints,
+    seal: readSealSettings(env),
+    helpLine: readHelpLine(env),
     demoPeople: demo ? signInPath : "",
   });
-  const running = functionRunner({
+  const functionRunner = createFunctionRunner({
     functions,
     bundle,
     clock,
     envOf,
-    keep,
-    database: database?.as,
+    maxIdleFunctions,
+    database: database?.clientFor,
     log: log("functions.jsonl"),
   });
-  started.defer(() =>
-    Promise.race([running.settled(), pause(patience, undefined, { ref: false })]),
+  cleanup.defer(() =>
+    Promise.race([functionRunner.settled(), pause(shutdownGraceMs, undefined, { ref: false })]),
   );
   // Workflows and requests wait until the data has the current format.
-  if (tableFormat !== currentFormat && "MigrateData" in functions) {
+  if (tableFormat !== currentDataFormat && "MigrateData" in functions) {
     const { from, to } = await migrateTable(
       folder.path,
       folderState,
-      invokeOrThrow(running.invoke),
+      invokeOrThrow(functionRunner.invoke),
     );
     if (from < to)
       console.error(`suy-ton: migrated ${folder.path} from data format ${from} to ${to}`);
   }
-  writeFolderMarker(folder.path, { format: currentFormat, completed: [] });
-  runner.resolve(running);
+  writeFolderMarker(folder.path, { format: currentDataFormat, completed: [] });
+  runner.resolve(functionRunner);
 
   if (seal) {
-    await placeSeal(seal, endpoints.s3, access);
-    await mustBeUsable(seal, invokeOrThrow(invoke));
+    await uploadSealFiles(seal, endpoints.s3, access);
+    await assertSealUsable(seal, invokeOrThrow(invoke));
   }
 
   const executions = () => services.states?.executions() ?? [];
-  const own = ownPaths({
+  const handleHostPath = createHostPathHandler({
     invoke,
-    later: later.call,
+    invokeAsync: asyncInvoker.enqueue,
     clock,
-    publicUrl: door.url,
+    publicUrl: server.url,
     endpoints,
     mailbox,
     executions,
     access,
-    people: demo ? people() : [],
+    people: demo ? listDemoUsers() : [],
   });
-  door.serve(gateway({ functions, invoke, clock, log: log("requests.jsonl"), own }));
-  started.defer(door.close);
-  started.defer(startSchedules(functions, clock, invoke));
-  started.defer(later.stop);
-  later.resume();
+  server.serve(
+    createGateway({ functions, invoke, clock, log: log("requests.jsonl"), handleHostPath }),
+  );
+  cleanup.defer(server.close);
+  cleanup.defer(startSchedules(functions, clock, invoke));
+  cleanup.defer(asyncInvoker.stop);
+  asyncInvoker.resume();
 
-  const everything = started.move();
+  const resources = cleanup.move();
   return {
-    url: door.url,
+    url: server.url,
     folder: folder.path,
     demo,
     endpoints,
@@ -204,17 +219,17 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     access,
     mailbox,
     executions,
-    tableRequests: () => database?.asked() ?? 0,
+    tableRequests: () => database?.requestCount() ?? 0,
     invoke: invokeOrThrow(invoke),
     settled: async () => {
       await services.states?.settled();
-      await running.settled();
+      await functionRunner.settled();
     },
-    loaded: running.loaded,
-    close: () => everything.disposeAsync(),
+    loaded: functionRunner.loaded,
+    close: () => resources.disposeAsync(),
   };
 };
 
-const report = (error: unknown) => {
-  console.error("the embedded host is in trouble", error);
+const logFatalError = (error: unknown) => {
+  console.error("the embedded host hit a fatal error", error);
 };

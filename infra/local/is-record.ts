@@ -1,3 +1,3 @@
-/** Whether something is an object with members, so that they may be looked at one by one. */
+/** Narrows a value to a non-null object. Arrays also pass. */
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;

@@ -3,68 +3,82 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import type { FunctionSpec } from "../../functions/manifest.ts";
-import { queued } from "../routes.ts";
+import { toSqsEvent } from "../routes.ts";
 import type { VirtualClock } from "./clock.ts";
 import type { Invocation, Invoke } from "./functions/invocation.ts";
-import { writeKept } from "./kept-file.ts";
+import { writeFileAtomically } from "./kept-file.ts";
 import { StartFailure } from "./reason-of.ts";
 
-const Waiting = z.object({ name: z.string(), payload: z.string(), order: z.number() });
-type Waiting = z.infer<typeof Waiting>;
+const PendingInvocation = z.object({ name: z.string(), payload: z.string(), order: z.number() });
+type PendingInvocation = z.infer<typeof PendingInvocation>;
 
-/** Calls that nobody waits for: events, and Lambda's `Event` invocations. */
-type Later = {
-  /** Keeps a call and makes it; from here on it survives the end of the process. */
-  readonly call: (name: string, payload: string) => void;
-  /** Makes the calls that an earlier process left. */
+/** Runs Lambda's asynchronous (`Event`) invocations. */
+type AsyncInvoker = {
+  /** Stores an invocation on disk, so that it survives a crash, and starts it. */
+  readonly enqueue: (name: string, payload: string) => void;
+  /** Starts the invocations that an earlier process left unfinished. */
   readonly resume: () => void;
   readonly stop: () => void;
 };
 
-/** Milliseconds before each further try, as Lambda has it. */
-const pauses = [60_000, 120_000];
+/** Lambda's delays before the second and third attempts. */
+const retryDelaysMs = [60_000, 120_000];
 
-/** Makes calls until they succeed or were tried three times; kept on disk until then. */
-export const callsForLater = (folder: string, clock: VirtualClock, invoke: Invoke): Later => {
+/**
+ * Creates the asynchronous invoker. Each invocation stays on disk until it succeeds or has failed
+ * three times.
+ */
+export const createAsyncInvoker = (
+  folder: string,
+  clock: VirtualClock,
+  invoke: Invoke,
+): AsyncInvoker => {
   mkdirSync(folder, { recursive: true });
   const cancels = new Set<() => void>();
   let stopped = false;
   let order = clock.now();
 
-  const attempt = async (path: string, waiting: Waiting, tried: number): Promise<void> => {
-    const invocation = await invoke(waiting.name, waiting.payload);
+  const attempt = async (
+    path: string,
+    pending: PendingInvocation,
+    retries: number,
+  ): Promise<void> => {
+    const invocation = await invoke(pending.name, pending.payload);
     if (stopped && invocation.outcome !== "answered") return;
-    const pause = pauses[tried];
-    if (invocation.outcome === "answered" || pause === undefined) {
+    const delayMs = retryDelaysMs[retries];
+    if (invocation.outcome === "answered" || delayMs === undefined) {
       rmSync(path, { force: true });
-      if (invocation.outcome !== "answered") report(waiting.name, invocation);
+      if (invocation.outcome !== "answered") logFailure(pending.name, invocation);
       return;
     }
-    const cancel = clock.at(clock.now() + pause, () => {
+    const cancel = clock.at(clock.now() + delayMs, () => {
       cancels.delete(cancel);
-      return attempt(path, waiting, tried + 1);
+      return attempt(path, pending, retries + 1);
     });
     cancels.add(cancel);
   };
-  const make = (path: string, waiting: Waiting) => {
-    attempt(path, waiting, 0).catch((error: unknown) => {
-      console.error(`an event for ${waiting.name} stays for the next start`, error);
+  const start = (path: string, pending: PendingInvocation) => {
+    attempt(path, pending, 0).catch((error: unknown) => {
+      console.error(
+        `invoking ${pending.name} failed; the event will be retried at the next start`,
+        error,
+      );
     });
   };
 
   return {
-    call: (name, payload) => {
-      const waiting = { name, payload, order: order++ };
+    enqueue: (name, payload) => {
+      const pending = { name, payload, order: order++ };
       const path = join(folder, `${randomUUID()}.json`);
-      writeKept(path, JSON.stringify(waiting));
-      make(path, waiting);
+      writeFileAtomically(path, JSON.stringify(pending));
+      start(path, pending);
     },
     resume: () => {
-      const left = readdirSync(folder)
+      const unfinished = readdirSync(folder)
         .filter((file) => file.endsWith(".json"))
-        .map((file) => ({ path: join(folder, file), ...readWaiting(join(folder, file)) }));
-      for (const { path, ...waiting } of left.sort((one, two) => one.order - two.order)) {
-        make(path, waiting);
+        .map((file) => ({ path: join(folder, file), ...readPending(join(folder, file)) }));
+      for (const { path, ...pending } of unfinished.sort((a, b) => a.order - b.order)) {
+        start(path, pending);
       }
     },
     stop: () => {
@@ -74,9 +88,9 @@ export const callsForLater = (folder: string, clock: VirtualClock, invoke: Invok
   };
 };
 
-const readWaiting = (path: string): Waiting => {
+const readPending = (path: string): PendingInvocation => {
   try {
-    return Waiting.parse(JSON.parse(readFileSync(path, "utf8")));
+    return PendingInvocation.parse(JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
     throw new StartFailure(`${path} is corrupt: it held a call to a function; delete it to go on`, {
       cause: error,
@@ -84,24 +98,35 @@ const readWaiting = (path: string): Waiting => {
   }
 };
 
-const report = (name: string, invocation: Invocation) => {
+const logFailure = (name: string, invocation: Invocation) => {
   const reason = invocation.outcome === "failed" ? invocation.error.errorType : invocation.outcome;
-  console.error(`${name} did not take an event in three tries: ${reason}`);
+  console.error(`${name} failed to process an event after three attempts: ${reason}`);
 };
 
-/** What the services tell the host, brought to the functions that the manifest names. */
-export const hearEvents = (functions: Readonly<Record<string, FunctionSpec>>, invoke: Invoke) => {
-  const hearing = (event: string) =>
+/**
+ * Creates the callbacks that deliver upload and bounce events to the functions subscribed in the
+ * manifest.
+ */
+export const createEventDispatchers = (
+  functions: Readonly<Record<string, FunctionSpec>>,
+  invoke: Invoke,
+) => {
+  const subscribersOf = (event: string) =>
     Object.entries(functions).flatMap(([name, { on }]) =>
       typeof on === "object" && "event" in on && on.event === event ? [name] : [],
     );
 
-  // Rejects unless every function took it: whoever tells of an event tells again, after a crash too.
-  const bring = (event: string) => async (detail: object) => {
-    for (const name of hearing(event)) {
-      const { outcome } = await invoke(name, JSON.stringify(queued(detail)));
-      if (outcome !== "answered") throw new Error(`${name} did not take "${event}": ${outcome}`);
+  // Rejects unless every function succeeds. The emulator then redelivers the event, even after a
+  // crash.
+  const dispatcherFor = (event: string) => async (detail: object) => {
+    for (const name of subscribersOf(event)) {
+      const { outcome } = await invoke(name, JSON.stringify(toSqsEvent(detail)));
+      if (outcome !== "answered")
+        throw new Error(`${name} failed to process the event "${event}": ${outcome}`);
     }
   };
-  return { fileReceived: bring("file received"), mailBounced: bring("mail bounced") };
+  return {
+    fileReceived: dispatcherFor("file received"),
+    mailBounced: dispatcherFor("mail bounced"),
+  };
 };

@@ -1,45 +1,45 @@
 import { appendFileSync, mkdirSync, renameSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 
-/** A file of JSON lines that never grows beyond twice its limit. */
+/** A JSON Lines log with one rotated copy, so it uses about twice its size limit at most. */
 export type LogFile = {
   readonly write: (line: Readonly<Record<string, unknown>>) => void;
-  /** Writes what is still in memory. */
+  /** Writes the buffered lines. */
   readonly flush: () => void;
 };
 
-const limit = 8_000_000;
-const flushEvery = 250;
+const maxLogBytes = 8_000_000;
+const flushDelayMs = 250;
 
-/** Opens a log; lines are gathered for a moment, and a failure to write goes to `failed`. */
-export const logFile = (path: string, failed: (error: unknown) => void): LogFile => {
+/** Opens a buffered log file. Write errors go to `onError`. */
+export const openLogFile = (path: string, onError: (error: unknown) => void): LogFile => {
   mkdirSync(dirname(path), { recursive: true });
-  let waiting = "";
+  let buffered = "";
   let timer: NodeJS.Timeout | undefined;
   let size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 
   const flush = () => {
     clearTimeout(timer);
     timer = undefined;
-    if (waiting === "") return;
-    const text = waiting;
-    waiting = "";
+    if (buffered === "") return;
+    const text = buffered;
+    buffered = "";
     try {
-      if (size > limit) {
+      if (size > maxLogBytes) {
         renameSync(path, `${path}.old`);
         size = 0;
       }
       appendFileSync(path, text);
       size += Buffer.byteLength(text);
     } catch (error) {
-      failed(error);
+      onError(error);
     }
   };
 
   return {
     write: (line) => {
-      waiting += `${JSON.stringify(line)}\n`;
-      timer ??= setTimeout(flush, flushEvery).unref();
+      buffered += `${JSON.stringify(line)}\n`;
+      timer ??= setTimeout(flush, flushDelayMs).unref();
     },
     flush,
   };

@@ -1,27 +1,27 @@
-import { machines, type MachineName } from "../../workflows/definitions.ts";
+import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
 import type { Access } from "./access.ts";
-import { awsCall, ServiceError } from "./aws-call.ts";
-import { functionArn, machineArn, machineName, product } from "./product.ts";
+import { createAwsCaller, ServiceError } from "./aws-call.ts";
+import { functionArn, machineArn, machineName, localConfig } from "./product.ts";
 
-/** Where each machine is. */
+/** The ARN of each of the product's state machines. */
 export type MachineArns = Readonly<Record<MachineName, string>>;
 
-/** Creates the product's machines, or brings those of an earlier start up to date. */
+/** Creates the product's state machines, or updates their definitions if they exist. */
 export const ensureMachines = async (url: string, access: Access): Promise<MachineArns> => {
-  const call = awsCall({ url, name: "states", target: "AWSStepFunctions" }, access);
-  const roleArn = `arn:aws:iam::${product.account}:role/suy-ton`;
+  const call = createAwsCaller({ url, name: "states", target: "AWSStepFunctions" }, access);
+  const roleArn = `arn:aws:iam::${localConfig.account}:role/suy-ton`;
 
-  const ensured = async (machine: MachineName) => {
-    const { source, tasks } = machines[machine];
-    const definition = withArns(source, tasks);
+  const ensureMachine = async (machine: MachineName) => {
+    const { source, tasks } = stateMachines[machine];
+    const definition = substituteArns(source, tasks);
     try {
-      const made = await call("CreateStateMachine", {
+      const created = await call("CreateStateMachine", {
         name: machineName(machine),
         definition,
         roleArn,
       });
-      return typeof made["stateMachineArn"] === "string"
-        ? made["stateMachineArn"]
+      return typeof created["stateMachineArn"] === "string"
+        ? created["stateMachineArn"]
         : machineArn(machine);
     } catch (error) {
       const exists = error instanceof ServiceError && error.name === "StateMachineAlreadyExists";
@@ -32,11 +32,11 @@ export const ensureMachines = async (url: string, access: Access): Promise<Machi
     }
   };
   return {
-    nomination: await ensured("nomination"),
-    session: await ensured("session"),
-    decision: await ensured("decision"),
+    nomination: await ensureMachine("nomination"),
+    session: await ensureMachine("session"),
+    decision: await ensureMachine("decision"),
   };
 };
 
-const withArns = (source: string, tasks: readonly string[]) =>
+const substituteArns = (source: string, tasks: readonly string[]) =>
   tasks.reduce((text, task) => text.replaceAll(`\${${task}Arn}`, functionArn(task)), source);

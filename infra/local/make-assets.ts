@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
-import { assetModules } from "./asset-modules.ts";
+import { generateAssetModules } from "./asset-modules.ts";
 
-for (const { path, text } of await assetModules()) {
+for (const { path, text } of await generateAssetModules()) {
   await writeFile(new URL(`../../${path}`, import.meta.url), text);
   console.log(`${path} (${Math.round(text.length / 1024)} KB)`);
 }

@@ -1,5 +1,5 @@
-/** Names that both the functions and the embedded services go by on this machine. */
-export const product = {
+/** The fixed resource names and defaults of the embedded host. */
+export const localConfig = {
   region: "ap-southeast-1",
   account: "000000000000",
   tables: { work: "suy-ton", ballots: "suy-ton-ballots" },
@@ -15,13 +15,13 @@ export const product = {
   helpLine: "024 0000 0000 (số mẫu)",
 } as const;
 
-/** The address of a function here. */
+/** Returns a function's ARN on the embedded host. */
 export const functionArn = (name: string): string =>
-  `arn:aws:lambda:${product.region}:${product.account}:function:${name}`;
+  `arn:aws:lambda:${localConfig.region}:${localConfig.account}:function:${name}`;
 
-/** The name of a machine in Step Functions. */
+/** Returns the Step Functions name of one of the product's state machines. */
 export const machineName = (machine: string): string => `suy-ton-${machine}`;
 
-/** The address of a machine here. */
+/** Returns a state machine's ARN on the embedded host. */
 export const machineArn = (machine: string): string =>
-  `arn:aws:states:${product.region}:${product.account}:stateMachine:${machineName(machine)}`;
+  `arn:aws:states:${localConfig.region}:${localConfig.account}:stateMachine:${machineName(machine)}`;

@@ -2,28 +2,28 @@ import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest } from "../../functions/manifest.ts";
 import { pendingMigrations } from "../../schemas/data-format.ts";
-import { accessFor } from "./access.ts";
+import { createAccess } from "./access.ts";
 import { invokeOrThrow } from "./call-task.ts";
-import { keptClock } from "./clock.ts";
-import { assertFolderUsable, takeDataFolder } from "./data-folder.ts";
+import { createPersistentClock } from "./clock.ts";
+import { assertFolderUsable, lockDataFolder } from "./data-folder.ts";
 import { startDynamodb } from "./emulators/dynamodb/start-dynamodb.ts";
 import type { Emulator } from "./emulators/emulator.ts";
 import { startKms } from "./emulators/kms/start-kms.ts";
 import { startS3 } from "./emulators/s3/start-s3.ts";
-import { bundleOf } from "./functions/bundler.ts";
-import { functionRunner } from "./functions/function-runner.ts";
-import { keptSecret } from "./kept-file.ts";
-import { logFile } from "./log-file.ts";
+import { prepareBundle } from "./functions/bundler.ts";
+import { createFunctionRunner } from "./functions/function-runner.ts";
+import { loadOrCreateSecret } from "./kept-file.ts";
+import { openLogFile } from "./log-file.ts";
 import { migrateTable, prepareFolder } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
-import { product } from "./product.ts";
+import { localConfig } from "./product.ts";
 import { StartFailure } from "./reason-of.ts";
-import { openSealFolder, sealSettings } from "./seal-folder.ts";
-import { endpointVariables, type ServiceName, settingsOf } from "./settings.ts";
-import { tables } from "./tables.ts";
+import { openSealFolder, readSealSettings } from "./seal-folder.ts";
+import { endpointVariables, type ServiceName, createEnvBuilder } from "./settings.ts";
+import { tableDefinitions } from "./tables.ts";
 
-/** A host that can do one thing only: it has no gateway, and nothing that waits goes on in it. */
-type QuietHost = {
+/** A minimal host that can only verify records. It has no gateway and resumes no pending work. */
+type VerificationHost = {
   readonly verifyRecord: (payload: unknown) => Promise<unknown>;
   readonly close: () => Promise<void>;
 };
@@ -33,82 +33,100 @@ const functions = {
   MigrateData: manifest.MigrateData,
   VerifyRecord: manifest.VerifyRecord,
 };
-const nowhere = "http://127.0.0.1:9";
+const unusedEndpoint = "http://127.0.0.1:9";
 const buckets = {
-  dossiers: { name: product.buckets.dossiers, announce: [] },
-  decisions: { name: product.buckets.decisions, objectLock: true, announce: [] },
+  dossiers: { name: localConfig.buckets.dossiers, notifyPrefixes: [] },
+  decisions: { name: localConfig.buckets.decisions, objectLock: true, notifyPrefixes: [] },
 };
 
 /**
- * Opens a data folder to read in it: database, files and keys without the machines, the mail and
- * the schedules, since a proof must not send a mail or let a stage run out.
+ * Opens a data folder for verification, with only DynamoDB, S3 and KMS. Workflows, email and
+ * schedules stay off, because verifying must not send an email or expire a stage.
  */
-export const startQuietHost = async (
+export const startVerificationHost = async (
   dataDir: string,
-  outside: Readonly<Record<string, string | undefined>>,
-): Promise<QuietHost> => {
+  env: Readonly<Record<string, string | undefined>>,
+): Promise<VerificationHost> => {
   assertFolderUsable(dataDir);
   if (!existsSync(join(dataDir, "secret.txt"))) {
     throw new StartFailure(`${dataDir} holds no data of this system: set DATA_DIR`);
   }
-  await using started = new AsyncDisposableStack();
-  const folder = takeDataFolder(dataDir);
-  started.defer(folder.release);
-  const seal = openSealFolder(outside["SEAL_DIR"]);
-  const access = accessFor(keptSecret(folder.path), functions);
-  const folderState = await prepareFolder(folder.path, access, outside);
+  await using cleanup = new AsyncDisposableStack();
+  const folder = lockDataFolder(dataDir);
+  cleanup.defer(folder.release);
+  const seal = openSealFolder(env["SEAL_DIR"]);
+  const access = createAccess(loadOrCreateSecret(folder.path), functions);
+  const folderState = await prepareFolder(folder.path, access, env);
   // Verification needs the current format but must not upgrade anything, so it migrates a copy of the database.
   const needsMigration = pendingMigrations(folderState).length > 0;
-  if (needsMigration && (outside[endpointVariables.dynamodb] ?? "") !== "") {
+  if (needsMigration && (env[endpointVariables.dynamodb] ?? "") !== "") {
     throw new StartFailure(
       `the external table still has data format ${folderState.format}: start the host once to migrate it, then verify`,
     );
   }
-  const databaseCopy = needsMigration ? copyDatabase(folder.path, started) : undefined;
-  const clock = keptClock(folder.path);
-  started.defer(clock.stop);
+  const databaseCopy = needsMigration ? copyDatabase(folder.path, cleanup) : undefined;
+  const clock = createPersistentClock(folder.path);
+  cleanup.defer(clock.stop);
 
-  const starting = async (name: ServiceName, start: (own: string) => Promise<Emulator>) => {
-    const url = outside[endpointVariables[name]] ?? "";
+  const startUnlessExternal = async (
+    name: ServiceName,
+    start: (serviceFolder: string) => Promise<Emulator>,
+  ) => {
+    const url = env[endpointVariables[name]] ?? "";
     if (url !== "") return url;
-    const own = join(folder.path, name);
-    mkdirSync(own, { recursive: true });
-    const service = await start(own);
-    started.defer(service.close);
+    const serviceFolder = join(folder.path, name);
+    mkdirSync(serviceFolder, { recursive: true });
+    const service = await start(serviceFolder);
+    cleanup.defer(service.close);
     return service.url;
   };
   const endpoints = {
-    dynamodb: await starting("dynamodb", (own) =>
-      startDynamodb({ folder: databaseCopy ?? own, access, tables }),
+    dynamodb: await startUnlessExternal("dynamodb", (serviceFolder) =>
+      startDynamodb({ folder: databaseCopy ?? serviceFolder, access, tables: tableDefinitions }),
     ),
-    s3: await starting("s3", (own) => startS3({ folder: own, clock, access, buckets })),
-    kms: await starting("kms", (own) => startKms({ folder: own, access, signingKey: seal?.key })),
-    states: nowhere,
-    ses: nowhere,
+    s3: await startUnlessExternal("s3", (serviceFolder) =>
+      startS3({ folder: serviceFolder, clock, access, buckets }),
+    ),
+    kms: await startUnlessExternal("kms", (serviceFolder) =>
+      startKms({ folder: serviceFolder, access, signingKey: seal?.key }),
+    ),
+    states: unusedEndpoint,
+    ses: unusedEndpoint,
   };
   await readTableFormat(endpoints.dynamodb, access);
 
-  const bundle = bundleOf(root, functions);
-  started.defer(bundle.close);
-  const machines = { nomination: nowhere, session: nowhere, decision: nowhere };
-  const envOf = settingsOf({
+  const bundle = prepareBundle(root, functions);
+  cleanup.defer(bundle.close);
+  const machines = {
+    nomination: unusedEndpoint,
+    session: unusedEndpoint,
+    decision: unusedEndpoint,
+  };
+  const envOf = createEnvBuilder({
     functions,
     access,
     endpoints,
     machines,
-    publicUrl: nowhere,
-    seal: sealSettings(outside),
-    helpLine: product.helpLine,
+    publicUrl: unusedEndpoint,
+    seal: readSealSettings(env),
+    helpLine: localConfig.helpLine,
     demoPeople: "",
   });
-  const log = logFile(join(folder.path, "logs", "verify.jsonl"), () => undefined);
-  started.defer(log.flush);
-  const runner = functionRunner({ functions, bundle, clock, envOf, log, keep: 1 });
+  const log = openLogFile(join(folder.path, "logs", "verify.jsonl"), () => undefined);
+  cleanup.defer(log.flush);
+  const runner = createFunctionRunner({
+    functions,
+    bundle,
+    clock,
+    envOf,
+    log,
+    maxIdleFunctions: 1,
+  });
   if (needsMigration) await migrateTable(folder.path, folderState, invokeOrThrow(runner.invoke));
-  const everything = started.move();
+  const resources = cleanup.move();
   return {
     verifyRecord: (payload) => invokeOrThrow(runner.invoke)("VerifyRecord", payload),
-    close: () => everything.disposeAsync(),
+    close: () => resources.disposeAsync(),
   };
 };
 
@@ -124,15 +142,15 @@ const copyDatabase = (folder: string, cleanup: AsyncDisposableStack): string => 
   return copy;
 };
 
-/** Asks a host that runs already, by Lambda's Invoke path. */
-export const askHost = async (url: string, payload: unknown): Promise<unknown> => {
+/** Runs VerifyRecord on a running host through Lambda's Invoke API. */
+export const verifyOnRunningHost = async (url: string, payload: unknown): Promise<unknown> => {
   const response = await fetch(`${url}/2015-03-31/functions/VerifyRecord/invocations`, {
     method: "POST",
     body: JSON.stringify(payload),
   });
   const text = await response.text();
-  if (response.ok && !response.headers.has("x-amz-function-error")) return parsed(text);
+  if (response.ok && !response.headers.has("x-amz-function-error")) return parseJson(text);
   throw new StartFailure(`the host at ${url} could not verify: ${text}`);
 };
 
-const parsed = (text: string): unknown => JSON.parse(text);
+const parseJson = (text: string): unknown => JSON.parse(text);

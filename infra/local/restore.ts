@@ -1,23 +1,23 @@
 import { commandLine, startCommandLine } from "../installation.ts";
-import { restoreBackup, wordToReplace } from "./backup/restore-backup.ts";
-import { reasonOf } from "./reason-of.ts";
+import { restoreBackup, replaceArgument } from "./backup/restore-backup.ts";
+import { describeError } from "./reason-of.ts";
 
-const usage = `usage: ${commandLine("restore")} <folder of a backup> [${wordToReplace}]
-Puts a backup into DATA_DIR. Data that is there makes room only with the word "${wordToReplace}".`;
+const usage = `usage: ${commandLine("restore")} <folder of a backup> [${replaceArgument}]
+Puts a backup into DATA_DIR. Existing data is moved aside, and only with the argument "${replaceArgument}".`;
 
-const [from, word, ...more] = process.argv.slice(2);
-if (from === undefined || more.length > 0) {
+const [backupFolder, confirmation, ...extraArgs] = process.argv.slice(2);
+if (backupFolder === undefined || extraArgs.length > 0) {
   console.error(usage);
   process.exitCode = 2;
 } else {
   process.umask(0o077);
   try {
     const dataDir = process.env["DATA_DIR"] ?? ".local";
-    const { madeAt, before } = await restoreBackup(from, dataDir, word);
-    console.log(`${dataDir} is as it was at ${madeAt}; ${startCommandLine} goes on from there.`);
-    if (before !== undefined) console.log(`What was there before is in ${before}.`);
+    const { madeAt, previousDataPath } = await restoreBackup(backupFolder, dataDir, confirmation);
+    console.log(`${dataDir} is restored to ${madeAt}; ${startCommandLine} continues from there.`);
+    if (previousDataPath !== undefined) console.log(`The previous data is in ${previousDataPath}.`);
   } catch (error) {
-    console.error(`suy-ton: ${reasonOf(error)}`);
+    console.error(`suy-ton: ${describeError(error)}`);
     process.exitCode = 1;
   }
 }

@@ -1,66 +1,68 @@
 import {
   appointAdministrator,
-  demoStart,
-  loadBase,
-  loadDemo,
-  playOnce,
+  demoStartMs,
+  loadBaseRegistry,
+  loadDemoRegistry,
+  seedDemoWithRetries,
 } from "./demo/start-demo.ts";
-import { guardProcess } from "./functions/guard-process.ts";
+import { routeUncaughtErrors } from "./functions/guard-process.ts";
 import { startHost, type Host } from "./host.ts";
-import { isForeseen, reasonOf, StartFailure } from "./reason-of.ts";
+import { isEnvironmentError, describeError, StartFailure } from "./reason-of.ts";
 
-const secondsToStop = 8;
+const shutdownTimeoutSeconds = 8;
 
-/** Starts the host as the environment says, until a signal or something it cannot go on from. */
+/**
+ * Runs the embedded host, configured from the environment, until a stop signal or a fatal error.
+ */
 export const runHost = async (): Promise<void> => {
-  let ending = false;
+  let isShuttingDown = false;
   let starting: Promise<Host> | undefined;
 
-  const end = (code: number) => {
-    if (ending) return;
-    ending = true;
+  const shutDown = (code: number) => {
+    if (isShuttingDown) return;
+    isShuttingDown = true;
     process.exitCode = code;
     const stop = () => process.exit(code);
-    setTimeout(stop, secondsToStop * 1000).unref();
-    // A start that is under way is finished first: it alone knows what to stop.
+    setTimeout(stop, shutdownTimeoutSeconds * 1000).unref();
+    // Let a start in progress finish, because only the started host can be closed.
     void Promise.resolve(starting)
       .then((host) => host?.close())
       .then(stop, stop);
   };
-  const fell = (error: unknown) => {
-    if (!ending) console.error(`suy-ton: ${reasonOf(error)}`);
-    // What nobody foresaw is a fault of ours, and whoever mends it wants to know where.
-    if (!ending && !isForeseen(error)) console.error(error);
-    end(1);
+  const onFatalError = (error: unknown) => {
+    if (!isShuttingDown) console.error(`suy-ton: ${describeError(error)}`);
+    // An unexpected error is a bug, so print its stack too.
+    if (!isShuttingDown && !isEnvironmentError(error)) console.error(error);
+    shutDown(1);
   };
   for (const signal of ["SIGTERM", "SIGINT", "SIGHUP"] as const) {
     process.on(signal, () => {
-      end(0);
+      shutDown(0);
     });
   }
-  guardProcess(fell);
-  // Mails with their links, tokens and keys lie in the folder: nobody else on the machine reads it.
+  routeUncaughtErrors(onFatalError);
+  // The data folder holds emailed links, tokens and keys, so only this user may read it.
   process.umask(0o077);
-  // Whoever read the first line may close the pipe: that is no reason to stop.
+  // The parent may close the pipe after reading the first line; keep running.
   for (const output of [process.stdout, process.stderr]) output.on("error", () => undefined);
 
   try {
     const dataDir = process.env["DATA_DIR"] ?? ".local";
-    const clockStart = process.env["DEMO"] === "0" ? {} : { clockStart: demoStart };
-    starting = startHost({ dataDir, port: portSet(), fell, ...clockStart });
+    const clockStart = process.env["DEMO"] === "0" ? {} : { clockStart: demoStartMs };
+    starting = startHost({ dataDir, port: readPort(), onFatalError, ...clockStart });
     const host = await starting;
-    await loadBase(host);
-    if (host.demo) await loadDemo(host);
+    await loadBaseRegistry(host);
+    if (host.demo) await loadDemoRegistry(host);
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
-    // Whoever opens it at once shall see a system in use, not an empty one.
-    if (host.demo) await playOnce(host);
+    // Seed before printing `ready`, so that the first page shows data.
+    if (host.demo) await seedDemoWithRetries(host);
     console.log(`ready ${host.url}\nmail  ${host.url}/_local/mail`);
   } catch (error) {
-    fell(error);
+    onFatalError(error);
   }
 };
 
-const portSet = () => {
+const readPort = () => {
   const text = process.env["PORT"] ?? "3000";
   const port = Number(text);
   if (/^\d{1,5}$/.test(text) && port <= 65535) return port;

@@ -5,7 +5,7 @@ type Run = (name: string, payload: string) => Promise<unknown>;
 
 /**
  * Runs scheduled functions on the virtual clock, at whole multiples of their period so that a
- * restart neither repeats nor shifts them. The answer ends it.
+ * restart neither repeats nor shifts them. Returns a function that stops them.
  */
 export const startSchedules = (
   functions: Readonly<Record<string, FunctionSpec>>,
@@ -14,7 +14,11 @@ export const startSchedules = (
 ): (() => void) => {
   const cancels = Object.entries(functions).flatMap(([name, { on }]) =>
     typeof on === "object" && "schedule" in on
-      ? [every(minutesOf(on.schedule) * 60_000, clock, () => run(name, eventAt(clock.now())))]
+      ? [
+          repeatEvery(parseRateMinutes(on.schedule) * 60_000, clock, () =>
+            run(name, scheduledEvent(clock.now())),
+          ),
+        ]
       : [],
   );
   return () => {
@@ -22,16 +26,16 @@ export const startSchedules = (
   };
 };
 
-const every = (period: number, clock: VirtualClock, run: () => Promise<unknown>) => {
+const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unknown>) => {
   let cancel: () => void = () => undefined;
   const arm = () => {
-    const [now, ahead] = [clock.now(), clock.ahead()];
+    const [now, ahead] = [clock.now(), clock.remainingAdvanceMs()];
     const last = Math.floor((now + ahead) / period) * period;
-    // Whoever moves the clock far is served once a day, at seven in Vietnam, and at the end.
+    // During a long clock advance, run only daily at 07:00 Vietnam time, and at the last due time.
     const due =
-      ahead > aMorning && last > now
-        ? Math.min(after(now, Math.max(period, aDay)), last)
-        : after(now, period);
+      ahead > longAdvanceMs && last > now
+        ? Math.min(nextMultiple(now, Math.max(period, dayMs)), last)
+        : nextMultiple(now, period);
     cancel = clock.at(due, async () => {
       arm();
       await run();
@@ -43,15 +47,15 @@ const every = (period: number, clock: VirtualClock, run: () => Promise<unknown>)
   };
 };
 
-const aMorning = 21_600_000;
-const aDay = 86_400_000;
+const longAdvanceMs = 21_600_000;
+const dayMs = 86_400_000;
 
-/** The first whole multiple of a period after a moment. */
-const after = (moment: number, period: number) => (Math.floor(moment / period) + 1) * period;
+/** Returns the first multiple of `period` after a time. */
+const nextMultiple = (time: number, period: number) => (Math.floor(time / period) + 1) * period;
 
-const minutesOf = (schedule: string) => Number(/\d+/.exec(schedule)?.[0] ?? 15);
+const parseRateMinutes = (schedule: string) => Number(/\d+/.exec(schedule)?.[0] ?? 15);
 
-const eventAt = (now: number) =>
+const scheduledEvent = (now: number) =>
   JSON.stringify({
     "detail-type": "Scheduled Event",
     source: "aws.events",

@@ -2,10 +2,10 @@ import type { FunctionSpec } from "../../functions/manifest.ts";
 import { type Env, HelpLine } from "../../schemas/env.ts";
 import type { Access } from "./access.ts";
 import type { MachineArns } from "./machines.ts";
-import { product } from "./product.ts";
+import { localConfig } from "./product.ts";
 import { StartFailure } from "./reason-of.ts";
 
-type Places = {
+type EnvironmentSources = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;
   readonly access: Access;
   readonly endpoints: Endpoints;
@@ -17,21 +17,21 @@ type Places = {
 };
 
 /**
- * The whole environment of one function: what the manifest names, its own keys, and where the
- * services are. Nothing else of the machine is in it.
+ * Returns a function that builds a Lambda function's whole environment: its manifest variables, its
+ * credentials and the service endpoints. Nothing is inherited from the host.
  */
-export const settingsOf =
-  ({ functions, access, ...places }: Places) =>
+export const createEnvBuilder =
+  ({ functions, access, ...sources }: EnvironmentSources) =>
   (name: string): Readonly<Record<string, string>> => {
-    const all = everySetting(places);
+    const all = allVariables(sources);
     const { env = [], memory = 512 } = functions[name] ?? {};
-    const { accessKeyId, secretAccessKey } = access.keysOf(name);
+    const { accessKeyId, secretAccessKey } = access.credentialsFor(name);
     return {
       ...Object.fromEntries(env.map((key) => [key, all[key]])),
       ...Object.fromEntries(
-        serviceNames.map((service) => [endpointVariables[service], places.endpoints[service]]),
+        serviceNames.map((service) => [endpointVariables[service], sources.endpoints[service]]),
       ),
-      AWS_REGION: product.region,
+      AWS_REGION: localConfig.region,
       AWS_ACCESS_KEY_ID: accessKeyId,
       AWS_SECRET_ACCESS_KEY: secretAccessKey,
       AWS_LAMBDA_FUNCTION_NAME: name,
@@ -39,54 +39,53 @@ export const settingsOf =
     };
   };
 
-const everySetting = ({
+const allVariables = ({
   endpoints,
   machines,
   publicUrl,
   seal,
   helpLine,
   demoPeople,
-}: Omit<Places, "functions" | "access">): Env => ({
-  TABLE_NAME: product.tables.work,
-  BALLOT_TABLE_NAME: product.tables.ballots,
-  DOSSIER_BUCKET: product.buckets.dossiers,
-  DECISION_BUCKET: product.buckets.decisions,
+}: Omit<EnvironmentSources, "functions" | "access">): Env => ({
+  TABLE_NAME: localConfig.tables.work,
+  BALLOT_TABLE_NAME: localConfig.tables.ballots,
+  DOSSIER_BUCKET: localConfig.buckets.dossiers,
+  DECISION_BUCKET: localConfig.buckets.decisions,
   NOMINATION_MACHINE_ARN: machines.nomination,
   SESSION_MACHINE_ARN: machines.session,
   DECISION_MACHINE_ARN: machines.decision,
-  MAIL_FROM: product.mailFrom,
+  MAIL_FROM: localConfig.mailFrom,
   HELP_LINE: helpLine,
   PUBLIC_URL: publicUrl,
   STORE_ORIGIN: new URL(endpoints.s3).origin,
-  BALLOT_KEY_ID: product.keys.ballots,
-  STAMP_KEY_ID: product.keys.stamps,
-  ACCESS_KEY_ID: product.keys.access,
-  CHECKPOINT_KEY_ID: product.keys.checkpoints,
-  SIGNING_KEY_ID: product.keys.decisions,
+  BALLOT_KEY_ID: localConfig.keys.ballots,
+  STAMP_KEY_ID: localConfig.keys.stamps,
+  ACCESS_KEY_ID: localConfig.keys.access,
+  CHECKPOINT_KEY_ID: localConfig.keys.checkpoints,
+  SIGNING_KEY_ID: localConfig.keys.decisions,
   ...seal,
   DEMO_PEOPLE: demoPeople,
 });
 
-/** Where people phone for help, as whoever started the host says it; a sample until then. */
-export const helpLineSet = (
-  outside: Readonly<Record<string, string | undefined>>,
+/** Reads and validates `HELP_LINE`, defaulting to a sample number. */
+export const readHelpLine = (
+  env: Readonly<Record<string, string | undefined>>,
 ): Env["HELP_LINE"] => {
-  const text = outside["HELP_LINE"] ?? "";
-  const read = HelpLine.safeParse(text === "" ? product.helpLine : text);
-  if (read.success) return read.data;
-  throw new StartFailure(`HELP_LINE is "${text}": it ${read.error.issues[0]?.message ?? ""}`);
+  const text = env["HELP_LINE"] ?? "";
+  const parsed = HelpLine.safeParse(text === "" ? localConfig.helpLine : text);
+  if (parsed.success) return parsed.data;
+  throw new StartFailure(`HELP_LINE is "${text}": it ${parsed.error.issues[0]?.message ?? ""}`);
 };
 
-/** The services that the functions talk to, as the host names them. */
 const serviceNames = ["dynamodb", "s3", "states", "ses", "kms"] as const;
 
-/** The name of a service. */
+/** An AWS service that the embedded host emulates. */
 export type ServiceName = (typeof serviceNames)[number];
 
-/** Where each service answers. */
+/** The endpoint URL of each service. */
 export type Endpoints = Readonly<Record<ServiceName, string>>;
 
-/** The variable by which each is set from outside: the SDK's own. */
+/** The AWS SDK's environment variable for overriding each service's endpoint. */
 export const endpointVariables: Readonly<Record<ServiceName, string>> = {
   dynamodb: "AWS_ENDPOINT_URL_DYNAMODB",
   s3: "AWS_ENDPOINT_URL_S3",

@@ -2,41 +2,42 @@ import { VerifyRecordOutput } from "../../schemas/verification.ts";
 import { commandLine } from "../installation.ts";
 import { exitOnSignal } from "../signals.ts";
 import { FolderInUse } from "./data-folder.ts";
-import { askHost, startQuietHost } from "./quiet-host.ts";
-import { reasonOf } from "./reason-of.ts";
+import { verifyOnRunningHost, startVerificationHost } from "./quiet-host.ts";
+import { describeError } from "./reason-of.ts";
 
 const usage = `usage: ${commandLine("verify")} <number of a decision, id of a nomination, a session or a decision, or: seal, seats>
-Proves a record from what is stored in DATA_DIR, without asking anyone.
-Ends with 0 when everything fits, 1 when something differs, 2 when nothing could be verified.`;
+Verifies a record offline, from what is stored in DATA_DIR.
+Exits with 0 when everything fits, 1 when something differs, 2 when nothing could be verified.`;
 
-/** Asks whoever has the data folder: a host that runs, or one that is opened for this alone. */
-const verify = async (asked: string): Promise<unknown> => {
+/**
+ * Verifies a record on a temporary host, or on the running host if one has locked the data folder.
+ */
+const verify = async (record: string): Promise<unknown> => {
   const dataDir = process.env["DATA_DIR"] ?? ".local";
   try {
-    const host = await startQuietHost(dataDir, process.env);
+    const host = await startVerificationHost(dataDir, process.env);
     try {
-      return await host.verifyRecord({ asked });
+      return await host.verifyRecord({ asked: record });
     } finally {
       await host.close();
     }
   } catch (error) {
     if (error instanceof FolderInUse && error.url !== undefined) {
-      return askHost(error.url, { asked });
+      return verifyOnRunningHost(error.url, { asked: record });
     }
     throw error;
   }
 };
 
-/** How a report reads on a terminal, and the status that the command ends with. */
+/** The lines to print and the exit code. */
 type Report = { readonly lines: readonly string[]; readonly status: 0 | 1 | 2 };
 
-/** What a verification came to, in plain sentences. */
-const reportOf = (asked: string, output: VerifyRecordOutput): Report => {
+const formatReport = (record: string, output: VerifyRecordOutput): Report => {
   switch (output.outcome) {
     case "unreadable":
       return {
         lines: [
-          `"${asked}" is neither a number with its year, such as 01/2022 or 01/QĐ-LMHTXVN/2022, nor the id of a nomination, a session or a decision.`,
+          `"${record}" is neither a number with its year, such as 01/2022 or 01/QĐ-LMHTXVN/2022, nor the id of a nomination, a session or a decision.`,
         ],
         status: 2,
       };
@@ -45,32 +46,32 @@ const reportOf = (asked: string, output: VerifyRecordOutput): Report => {
     case "fits":
     case "differs": {
       const { checks, subject } = output;
-      const wrong = checks.filter(({ differences }) => differences.length > 0);
+      const failedChecks = checks.filter(({ differences }) => differences.length > 0);
       const lines = checks.flatMap(({ checked, differences }) => [
         `${differences.length > 0 ? "DIFFERS" : "ok     "}  ${checked}`,
         ...differences.map((difference) => `           - ${difference}`),
       ]);
-      const end =
-        wrong.length === 0
+      const summary =
+        failedChecks.length === 0
           ? `Everything fits: ${checks.length} checks of the ${subject}.`
-          : `${wrong.length} of ${checks.length} checks of the ${subject} found differences.`;
-      return { lines: [...lines, "", end], status: wrong.length === 0 ? 0 : 1 };
+          : `${failedChecks.length} of ${checks.length} checks of the ${subject} found differences.`;
+      return { lines: [...lines, "", summary], status: failedChecks.length === 0 ? 0 : 1 };
     }
   }
 };
 
-const [asked, ...more] = process.argv.slice(2);
-if (asked === undefined || more.length > 0) {
+const [record, ...extraArgs] = process.argv.slice(2);
+if (record === undefined || extraArgs.length > 0) {
   console.error(usage);
   process.exitCode = 2;
 } else {
   exitOnSignal();
   try {
-    const { lines, status } = reportOf(asked, VerifyRecordOutput.parse(await verify(asked)));
+    const { lines, status } = formatReport(record, VerifyRecordOutput.parse(await verify(record)));
     console.log(lines.join("\n"));
     process.exitCode = status;
   } catch (error) {
-    console.error(`suy-ton: ${reasonOf(error)}`);
+    console.error(`suy-ton: ${describeError(error)}`);
     process.exitCode = 2;
   }
 }

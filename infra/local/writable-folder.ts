@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { codeOf, StartFailure } from "./reason-of.ts";
+import { errorCodeOf, StartFailure } from "./reason-of.ts";
 
 /** What the host writes into. Other files are replaced by renaming, or never change. */
 const writtenPaths = [
@@ -20,7 +20,7 @@ const writtenPaths = [
   "states/states.sqlite",
 ];
 
-/** Refuses a data folder that cannot be written, or created, before anything in it changes. */
+/** Throws `StartFailure` if the data folder cannot be written or created. Changes nothing. */
 export const assertDataFolderWritable = (folder: string): void => {
   const existing = writtenPaths
     .map((path) => join(folder, path))
@@ -29,7 +29,7 @@ export const assertDataFolderWritable = (folder: string): void => {
     assertWritable(path, "set DATA_DIR");
 };
 
-/** Refuses a path that cannot be written. For one that does not exist, the closest existing parent decides. */
+/** Throws `StartFailure` if a path, or its closest existing parent, is not writable. */
 export const assertWritable = (path: string, alternative: string): void => {
   let existing = resolve(path);
   while (!existsSync(existing)) existing = dirname(existing);
@@ -46,7 +46,7 @@ const isWritable = (path: string): boolean => {
     accessSync(path, constants.W_OK);
     return true;
   } catch (error) {
-    if (["EACCES", "EPERM", "EROFS"].includes(codeOf(error) ?? "")) return false;
+    if (["EACCES", "EPERM", "EROFS"].includes(errorCodeOf(error) ?? "")) return false;
     throw error;
   }
 };

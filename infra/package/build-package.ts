@@ -6,7 +6,7 @@ import * as z from "zod";
 import { manifest } from "../../functions/manifest.ts";
 import { buildLambdaBundles, prebuiltLambdasPath } from "../aws/lambda-bundles.ts";
 import { codeRoot } from "../installation.ts";
-import { bundleOf } from "../local/functions/bundler.ts";
+import { prepareBundle } from "../local/functions/bundler.ts";
 import { prebuiltBundlePath } from "../local/functions/prebuilt-bundle.ts";
 
 /**
@@ -57,8 +57,8 @@ const writePackageJson = async (dist: string) => {
   await writeFile(join(dist, "package.json"), `${JSON.stringify(fields, null, 2)}\n`);
 };
 
-const writeEmbeddedBundle = async (dist: string, besideDatabase: boolean) => {
-  const path = join(dist, prebuiltBundlePath(besideDatabase));
+const writeEmbeddedBundle = async (dist: string, inProcessDatabase: boolean) => {
+  const path = join(dist, prebuiltBundlePath(inProcessDatabase));
   await mkdir(dirname(path), { recursive: true });
-  await writeFile(path, await bundleOf(codeRoot, manifest, besideDatabase).text());
+  await writeFile(path, await prepareBundle(codeRoot, manifest, inProcessDatabase).text());
 };

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { FileType } from "../dossier.ts";
 import { Digest, Id, Instant, Slug } from "../primitives.ts";
 
-/** The bytes of a written opinion as they were checked: this version of this object, no other. */
+/** A scanned file of a written opinion, pinned to the S3 object version that was checked. */
 const ScanFile = z.object({
   id: Id,
   name: z.string().min(1).max(120),
@@ -15,20 +15,25 @@ const ScanFile = z.object({
   versionId: z.string(),
 });
 
-/** Most files (photographed pages) in one written opinion. */
+/** The maximum number of files (photographed pages) in one written opinion. */
 export const maxOpinionFiles = 10;
 
-/** The first file of an opinion and the pages added to it. Adding a page gives the whole a new id. */
+/**
+ * The scan of a written opinion: its first file and any added pages, each pinned to an S3 version.
+ * Adding a page changes the id.
+ */
 export const PinnedScan = ScanFile.extend({ laterPages: z.array(ScanFile).optional() });
 export type PinnedScan = z.infer<typeof PinnedScan>;
 
-const received = { sessionId: Id, personId: Slug, receivedAt: Instant };
+const receiptFields = { sessionId: Id, personId: Slug, receivedAt: Instant };
 
-/** A paper that was sent in as an absent member's opinion, after its check. */
+/**
+ * An uploaded scan of an absent member's written opinion, accepted or refused by the file check.
+ */
 export const OpinionScan = z.discriminatedUnion("state", [
-  PinnedScan.extend({ ...received, state: z.literal("accepted") }),
+  PinnedScan.extend({ ...receiptFields, state: z.literal("accepted") }),
   z.object({
-    ...received,
+    ...receiptFields,
     state: z.literal("refused"),
     id: Id,
     name: z.string().min(1).max(120),

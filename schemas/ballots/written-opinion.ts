@@ -1,47 +1,52 @@
 import * as z from "zod";
-import { StampedBallot } from "./ballot-box.ts";
+import { SignedBallot } from "./ballot-box.ts";
 import { PinnedScan } from "./opinion.ts";
 import { Id, Instant, Slug } from "../primitives.ts";
-import { Answer, Receipt } from "../session.ts";
-
-/** What a person reads on a paper; with the receipt once a ballot was made of it. */
-export const PaperReading = z.object({
-  answers: z.array(Answer).min(1),
-  receipt: Receipt.optional(),
-});
-export type PaperReading = z.infer<typeof PaperReading>;
-
-/** A reading as it is kept: sealed, so that only whoever may see the paper itself can read it. */
-const KeptReading = z.object({ by: Slug, at: Instant, sealed: z.string() });
+import { BallotAnswer, Receipt } from "../session.ts";
 
 /**
- * The ballot that two people agree on, together with whose it is. It is kept wrapped until the closing, so
- * that nobody who reads the tables can use it for somebody else, or know it again in the box.
+ * The votes that one person transcribed from a written opinion, with the receipt once they have
+ * become a ballot.
+ */
+export const OpinionTranscription = z.object({
+  answers: z.array(BallotAnswer).min(1),
+  receipt: Receipt.optional(),
+});
+export type OpinionTranscription = z.infer<typeof OpinionTranscription>;
+
+/** A stored transcription, encrypted so that only those who may see the scan can read it. */
+const StoredTranscription = z.object({ by: Slug, at: Instant, sealed: z.string() });
+
+/**
+ * The ballot from two matching transcriptions, with its member's id. It is stored encrypted until
+ * the round closes, so that table access is not enough to reuse it for another member or recognise
+ * it in the box.
  */
 export const AgreedBallot = z.object({
   personId: Slug,
   enteredBy: Slug,
   comparedBy: Slug,
-  ballot: StampedBallot,
+  ballot: SignedBallot,
 });
 export type AgreedBallot = z.infer<typeof AgreedBallot>;
 
 /**
- * The paper of an absent member for one round, typed in by one person and once more by another. Until
- * both have read the same it is no ballot, and a ballot of the member's own always goes before it.
+ * An absent member's written vote for one round, transcribed independently by two people. It
+ * becomes a ballot only when both transcriptions match, and a ballot that the member casts takes
+ * precedence.
  */
 export const WrittenOpinion = z.object({
   sessionId: Id,
   round: z.int().positive(),
   personId: Slug,
   scan: PinnedScan,
-  /** By whoever runs the session. */
-  entered: KeptReading,
-  /** By somebody else, who has not seen the first reading; not kept twice once both are alike. */
-  compared: KeptReading.optional(),
-  /** Nominees on whom the two readings differ. */
+  /** The first transcription, by the person who runs the session. */
+  entered: StoredTranscription,
+  /** The second transcription, by a person who has not seen the first. Dropped once both match. */
+  compared: StoredTranscription.optional(),
+  /** Nominees on which the two transcriptions differ. */
   differing: z.array(Id).optional(),
-  /** The ballot that both readings come to, wrapped for the count; it waits for the closing. */
+  /** The encrypted `AgreedBallot`, which is cast when the round closes. */
   ready: z.string().min(1).optional(),
   version: z.int().nonnegative(),
 });

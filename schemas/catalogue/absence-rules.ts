@@ -1,16 +1,19 @@
 import type { Bilingual, LocalDate } from "../primitives.ts";
 
-/** What a member may do who cannot take part in a vote. */
+/** The options of a member who cannot attend a vote: a written opinion or a deputy. */
 export type AbsenceRule = {
   /** `counted`: a written opinion is a ballot, and its member is present for the quorum. */
   readonly written: "counted" | "not-counted";
-  /** `registered`: only somebody with a seat at the member's body; `named`: also somebody else of it. */
+  /**
+   * `registered`: the deputy must hold a seat at the member's organisation. `named`: any person
+   * from that organisation.
+   */
   readonly deputies: "none" | "registered" | "named";
-  /** Who may be named. */
+  /** Describes to the member who is eligible as a deputy. */
   readonly deputyIs: Bilingual;
 };
 
-type DatedRule = AbsenceRule & {
+type DatedAbsenceRule = AbsenceRule & {
   readonly from: LocalDate;
   readonly until?: LocalDate;
   readonly body: "cluster" | "council";
@@ -18,11 +21,11 @@ type DatedRule = AbsenceRule & {
 };
 
 /**
- * The rules by date and body. That absent members give a written opinion, which the minutes record,
- * is the practice of NĐ 98/2023 Art. 30; that it counts, and who may stand in, are defaults which an
- * administrator may change here.
+ * Absence rules by date and voting body. Written opinions recorded in the minutes follow NĐ 98/2023
+ * Art. 30. Whether they count and who may deputise are defaults that an administrator may change
+ * here.
  */
-export const absenceRules: readonly DatedRule[] = [
+export const absenceRules: readonly DatedAbsenceRule[] = [
   {
     from: "2017-10-01",
     body: "council",
@@ -30,7 +33,7 @@ export const absenceRules: readonly DatedRule[] = [
     deputies: "named",
     deputyIs: {
       vi: "cấp phó hoặc người được giao phụ trách trong cùng đơn vị với ông/bà",
-      en: "your deputy, or whoever acts for you in your own organisation",
+      en: "your deputy, or the person who acts for you in your own organisation",
     },
     source: {
       vi: "Quy chế Hội đồng Thi đua - Khen thưởng: thành viên vắng mặt gửi ý kiến bằng văn bản, hoặc cử người thay.",
@@ -44,7 +47,7 @@ export const absenceRules: readonly DatedRule[] = [
     deputies: "named",
     deputyIs: {
       vi: "Phó Chủ tịch hoặc người được giao phụ trách Liên minh HTX của ông/bà",
-      en: "a vice chair of your alliance, or whoever acts for it",
+      en: "a vice chair of your alliance, or the person who acts for it",
     },
     source: {
       vi: "Quy ước hoạt động của Cụm thi đua: đơn vị vắng mặt gửi ý kiến bằng văn bản, hoặc cử cấp phó dự thay.",

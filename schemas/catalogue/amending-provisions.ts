@@ -1,20 +1,20 @@
 import type { AmendingAct } from "../nomination.ts";
 
-/** A provision by which issued decisions are amended or revoked, with the days on which it holds. */
+/** A legal provision for amending or revoking issued decisions, with its period of validity. */
 type AmendingProvision = {
   readonly acts: readonly AmendingAct[];
   readonly from: string;
   readonly until?: string;
-  /** As it is cited. */
+  /** The citation as it appears in a decision. */
   readonly citation: string;
-  /** What it says, in short, and where that was read. */
+  /** A summary of the provision and the text that it was checked against. */
   readonly source: string;
 };
 
 /**
- * The provisions that the desk is offered as an example; it may cite another one. The decree on
- * clerical work has a wrong content mended by a document of the same form, so a wrong name is
- * corrected by a decision; what is wrong with the form alone it leaves to an official letter.
+ * The provisions suggested to the desk, which may cite another. Under the decree on clerical work,
+ * wrong content is corrected by a document of the same type, so a wrong name needs a decision.
+ * Errors of form alone need only an official letter.
  */
 export const amendingProvisions: readonly AmendingProvision[] = [
   {

@@ -6,117 +6,120 @@ import type { StageName } from "./stages.ts";
 export type NomineeKind = "collective" | "individual";
 
 /**
- * How an award is conferred: a `title` under its name in quotation marks, anything else as the thing it
- * is, which its certificate names in large letters with the inscription below.
+ * How documents word the award. A `title` is its name in quotation marks. Any other award is an
+ * object (`as`), which the certificate prints in large letters above the inscription.
  */
-type Conferred = "title" | { readonly as: string; readonly inscription?: string };
+type Conferral = "title" | { readonly as: string; readonly inscription?: string };
 
-/** What is fixed about one award: for whom, by which way, with which papers, signed by whom. */
+/** The definition of an award: eligible nominees, routes, required documents and signatory. */
 export type Award = {
   readonly name: Bilingual;
-  readonly conferred: Conferred;
-  /** What papers say of whoever receives it; the year of an annual season comes after. */
+  readonly conferred: Conferral;
+  /** The citation that documents use for recipients. An annual season appends its year. */
   readonly merits: string;
   readonly for: readonly NomineeKind[];
-  /** Required slots; the others of the list may stay empty. */
+  /** The dossier slots that must be filled. */
   readonly required: readonly Slot[];
   readonly optional: readonly Slot[];
   readonly routes: Readonly<Record<SeasonKind, readonly StageName[]>>;
   /** The body named in the authority line and the signature block. */
   readonly signedFor: "executive-committee" | "chairman";
-  /** Granted once in a lifetime and for all of it, so that papers name no year. */
+  /** A lifetime award: granted only once, and documents name no year. */
   readonly once: boolean;
-  /** What somebody must have had before, so many years running. */
+  /** A prerequisite award that the nominee must have received for this many consecutive years. */
   readonly follows?: { readonly award: string; readonly years: number };
-  /** Limited by a number of places per cluster. */
+  /** Subject to a quota per cluster. */
   readonly perCluster: boolean;
-  /** Given each year, and only to whom has registered for the year's campaign where one could. */
+  /** An annual award that requires a pledge for the year's campaign, if one was open. */
   readonly pledged: boolean;
-  /** Votes of a hundred that the decrees ask for; more than half where they say nothing of the award. */
+  /** The percentage of votes that the decrees require. If absent, more than half. */
   readonly passingPercent?: number;
 };
 
-const unitPapers: readonly Slot[] = [
+const collectiveSlots: readonly Slot[] = [
   "submission-letter",
   "achievement-report",
   "minutes",
   "score-sheet",
   "tax-confirmation",
 ];
-const personPapers: readonly Slot[] = ["submission-letter", "achievement-report", "minutes"];
+const individualSlots: readonly Slot[] = ["submission-letter", "achievement-report", "minutes"];
 
-const throughCluster: readonly StageName[] = [
+const clusterRoute: readonly StageName[] = [
   "province-review",
   "cluster-vote",
   "appraisal",
   "council-vote",
   "decision",
 ];
-const throughCouncil: readonly StageName[] = [
+const councilRoute: readonly StageName[] = [
   "province-review",
   "appraisal",
   "council-vote",
   "decision",
 ];
-const straight: readonly StageName[] = ["province-review", "appraisal", "decision"];
+const directRoute: readonly StageName[] = ["province-review", "appraisal", "decision"];
 
-const excellent = "đã có thành tích xuất sắc trong phong trào thi đua";
+const excellentMerits = "đã có thành tích xuất sắc trong phong trào thi đua";
 
-const award = ({
+const defineAward = ({
   vi,
   en,
-  annual = throughCouncil,
-  ...of
+  annual = councilRoute,
+  ...definition
 }: { readonly vi: string; readonly en: string; readonly annual?: readonly StageName[] } & Pick<
   Award,
   "for" | "conferred" | "merits"
 > &
   Partial<Omit<Award, "name" | "routes">>): Award => ({
   name: { vi, en },
-  required: of.for.includes("collective") ? unitPapers : personPapers,
+  required: definition.for.includes("collective") ? collectiveSlots : individualSlots,
   optional: ["evidence"],
-  routes: { annual, thematic: throughCouncil, "ad-hoc": straight },
+  routes: { annual, thematic: councilRoute, "ad-hoc": directRoute },
   signedFor: "chairman",
   once: false,
   perCluster: false,
-  pledged: of.conferred === "title",
-  ...of,
+  pledged: definition.conferred === "title",
+  ...definition,
 });
 
-/** The awards of the Alliance. A route, a checklist or the words of their papers are changed here alone. */
+/**
+ * The catalogue of the Alliance's awards, and the only place that defines their routes, checklists
+ * and wording.
+ */
 export const awards = {
-  FLAG_VCA: award({
+  FLAG_VCA: defineAward({
     vi: "Cờ thi đua của Ban Chấp hành Liên minh Hợp tác xã Việt Nam",
     en: "Emulation Flag of the Executive Committee of the Vietnam Cooperative Alliance",
     conferred: { as: "Cờ thi đua" },
     merits: "đã có thành tích xuất sắc, tiêu biểu dẫn đầu phong trào thi đua",
     for: ["collective"],
-    annual: throughCluster,
+    annual: clusterRoute,
     signedFor: "executive-committee",
     perCluster: true,
     pledged: true,
     passingPercent: 80,
   }),
-  MERIT_BCH: award({
+  MERIT_BCH: defineAward({
     vi: "Bằng khen của Ban Chấp hành Liên minh Hợp tác xã Việt Nam",
     en: "Certificate of Merit of the Executive Committee",
     conferred: { as: "Bằng khen" },
-    merits: excellent,
+    merits: excellentMerits,
     for: ["collective", "individual"],
-    required: personPapers,
+    required: individualSlots,
     optional: ["score-sheet", "tax-confirmation", "evidence"],
     signedFor: "executive-committee",
   }),
-  MERIT_CHAIR: award({
+  MERIT_CHAIR: defineAward({
     vi: "Bằng khen của Chủ tịch Liên minh Hợp tác xã Việt Nam",
     en: "Certificate of Merit of the Chairman",
     conferred: { as: "Bằng khen" },
-    merits: excellent,
+    merits: excellentMerits,
     for: ["collective", "individual"],
-    required: personPapers,
+    required: individualSlots,
     optional: ["score-sheet", "tax-confirmation", "evidence"],
   }),
-  MEDAL_COOP: award({
+  MEDAL_COOP: defineAward({
     vi: "Kỷ niệm chương “Vì sự nghiệp phát triển hợp tác xã”",
     en: "Medal “For the Cause of Cooperative Development”",
     conferred: { as: "Kỷ niệm chương", inscription: "“Vì sự nghiệp phát triển hợp tác xã”" },
@@ -125,57 +128,56 @@ export const awards = {
     required: ["submission-letter", "achievement-report"],
     once: true,
   }),
-  FIGHTER_SECTOR: award({
+  FIGHTER_SECTOR: defineAward({
     vi: "Chiến sỹ thi đua ngành",
     en: "Emulation Fighter of the Sector",
     conferred: "title",
-    merits: excellent,
+    merits: excellentMerits,
     for: ["individual"],
-    required: [...personPapers, "initiative"],
+    required: [...individualSlots, "initiative"],
     follows: { award: "FIGHTER_BASE", years: 3 },
     passingPercent: 90,
   }),
-  FIGHTER_BASE: award({
+  FIGHTER_BASE: defineAward({
     vi: "Chiến sỹ thi đua cơ sở",
     en: "Emulation Fighter at Grassroots Level",
     conferred: "title",
-    merits: excellent,
+    merits: excellentMerits,
     for: ["individual"],
-    required: [...personPapers, "initiative"],
+    required: [...individualSlots, "initiative"],
     passingPercent: 80,
   }),
-  WORKER_ADV: award({
+  WORKER_ADV: defineAward({
     vi: "Lao động tiên tiến",
     en: "Advanced Worker",
     conferred: "title",
-    merits: excellent,
+    merits: excellentMerits,
     for: ["individual"],
   }),
-  TEAM_EXCELLENT: award({
+  TEAM_EXCELLENT: defineAward({
     vi: "Tập thể lao động xuất sắc",
     en: "Excellent Labour Team",
     conferred: "title",
-    merits: excellent,
+    merits: excellentMerits,
     for: ["collective"],
-    required: personPapers,
+    required: individualSlots,
   }),
-  TEAM_ADV: award({
+  TEAM_ADV: defineAward({
     vi: "Tập thể lao động tiên tiến",
     en: "Advanced Labour Team",
     conferred: "title",
-    merits: excellent,
+    merits: excellentMerits,
     for: ["collective"],
-    required: personPapers,
+    required: individualSlots,
   }),
 } as const satisfies Readonly<Record<string, Award>>;
 
 export type AwardCode = keyof typeof awards;
 
-/** Whether a text is the code of an award. */
 export const isAwardCode = (text: string): text is AwardCode => Object.hasOwn(awards, text);
 
-/** The codes of all awards, in the order of the catalogue. */
+/** All award codes, in catalogue order. */
 export const awardCodes: readonly AwardCode[] = Object.keys(awards).filter(isAwardCode);
 
-/** An award by its code, with the type that hides which award it is. */
-export const awardOf = (code: AwardCode): Award => awards[code];
+/** Returns an award's definition, widened from its literal type to `Award`. */
+export const getAward = (code: AwardCode): Award => awards[code];

@@ -1,15 +1,21 @@
-/** How another office is asked for its opinion on a nominee, whose silence holds nothing up; and how the public is answered. */
+/**
+ * Deadlines for consulting another office about a nominee and for answering public objections. An
+ * unanswered consultation blocks nothing.
+ */
 export const consultRules = {
-  /** Until when it is asked to answer, unless whoever asks says otherwise. */
+  /** The default time that the office has to answer. */
   workingDays: 10,
-  mostDays: 90,
-  /** So many working days before that day it is reminded, once. */
-  daysToRemind: 2,
-  /** How long it can still answer when that day has passed. */
-  daysLate: 60,
-  /** Working days in which the desk answers an objection; from the day before on it is reminded every day. */
-  daysToObjection: 3,
-  /** What it is asked, in words that whoever asks may change. Offices read Vietnamese. */
+  maxDays: 90,
+  /** The office gets one reminder this many working days before the deadline. */
+  reminderWorkingDays: 2,
+  /** Days after the deadline during which an answer is still accepted. */
+  graceDays: 60,
+  /**
+   * Working days in which the desk must answer an objection. It is reminded daily, starting the day
+   * before.
+   */
+  objectionWorkingDays: 3,
+  /** The default question, which the requester may edit. In Vietnamese, because offices read it. */
   question:
     "Quý cơ quan có biết điều gì khiến không nên khen thưởng đơn vị, cá nhân này không? Ví dụ: còn nợ thuế, nợ bảo hiểm xã hội, đang bị xử phạt, đang có khiếu nại.",
 } as const;

@@ -1,38 +1,42 @@
 import type { LocalDate } from "../primitives.ts";
 
-/** A share that a source names: strictly more than so many of a hundred. */
-export type NamedShare = {
+/** A benchmark share from an official source, met by strictly more than `percent`. */
+export type BenchmarkShare = {
   readonly percent: number;
   readonly from: LocalDate;
   readonly source: string;
-  /** The words of the source. */
+  /** The quotation from the source. */
   readonly quoted: string;
 };
 
-/** How the fairness report counts; defaults of this product, which an administrator may change here. */
+/**
+ * Parameters of the fairness report. They are product defaults that an administrator may change
+ * here.
+ */
 export const fairnessRules = {
-  /** Years that one report may span, and spans when nothing was chosen. */
-  longestPeriod: 10,
-  usualPeriod: 5,
-  /** The first year that can be chosen. */
+  /** The maximum and default number of years in one report. */
+  maxPeriodYears: 10,
+  defaultPeriodYears: 5,
+  /** The earliest year that can be selected. */
   firstYear: 2015,
-  /** An award is rested when the province had none of it in so many years before. */
+  /** An award counts as rested if the province did not receive it in this many preceding years. */
   restYears: 3,
-  /** Somebody is nominated for the first time when no award of so many years before is on record. */
+  /** A nominee counts as first-time if no award is on record in this many preceding years. */
   firstTimeYears: 10,
-  /** Years in which something was awarded, below which nothing is said about taking turns. */
-  leastTurnYears: 3,
-  /** Announced sessions that are read for one report, the latest first. */
-  mostSessions: 60,
-  /** Rows that a page shows of one session; the sheet has all. */
-  mostRows: 10,
+  /** The minimum number of years with awards before the report comments on rotation. */
+  minRotationYears: 3,
+  /** The maximum number of announced sessions read for one report, latest first. */
+  maxSessions: 60,
+  /** The maximum number of rows shown per session. The spreadsheet has all of them. */
+  maxRows: 10,
 } as const;
 
 /**
- * Báo cáo of 18/6/2021 on the first half of 2021 (002_f07ec2800b0a46a3), section II.2 and again in
- * the general assessment. It says what was reached, and no regulation demands it.
+ * The benchmark share of awards that go to cooperatives, from the Alliance's report of 18/6/2021 on
+ * the first half of 2021 (002_f07ec2800b0a46a3), section II.2. It is a reported result, not a legal
+ * requirement.
  */
-export const cooperativeShare: NamedShare = {
+export const cooperativeShare: BenchmarkShare = {
   percent: 70,
   from: "2021-06-18",
   source: "Báo cáo công tác thi đua, khen thưởng 6 tháng đầu năm 2021, mục II.2",

@@ -1,7 +1,10 @@
 import type { AwardCode } from "./awards.ts";
 
-/** How many of each award were granted, as a report of the time prints it; it names nobody. */
-export type GrantedFigures = {
+/**
+ * The number of each award granted in a period, as published in an official report. Contains no
+ * names.
+ */
+export type PublishedAwardCounts = {
   readonly year: number;
   readonly source: string;
   readonly granted: readonly {
@@ -9,12 +12,15 @@ export type GrantedFigures = {
     readonly collectives: number;
     readonly individuals: number;
   }[];
-  /** What the rows come to, counted by hand beside the report, so that a slip in a row is seen. */
+  /** The totals of the rows, recorded separately so that a mistyped row is detected. */
   readonly totals: { readonly collectives: number; readonly individuals: number };
 };
 
-/** Report of 18/6/2021 (002_f07ec2800b0a46a3), section II.2: the first half of 2021. */
-export const grantedFigures: readonly GrantedFigures[] = [
+/**
+ * Published award counts for the first half of 2021, from the report of 18/6/2021
+ * (002_f07ec2800b0a46a3), section II.2.
+ */
+export const publishedAwardCounts: readonly PublishedAwardCounts[] = [
   {
     year: 2021,
     source: "Báo cáo công tác thi đua, khen thưởng 6 tháng đầu năm 2021, mục II.2",

@@ -1,7 +1,7 @@
 /**
- * Public holidays of Vietnam by year, `MM-DD`, Tết by the lunar calendar included; made from the
- * package `date-holidays`, which a test compares. On which side of the new year Tết has more of its five days, the
- * government says for each year; up to 2026 it is as it was announced. Other days that it moves are not known here.
+ * Vietnam's public holidays by year as `MM-DD`, including Tết. Derived from the `date-holidays`
+ * package, which a test compares them with. The government sets Tết's five days each year; up to
+ * 2026 they match its announcements. Other days off that it moves are not included.
  */
 export const holidays: Readonly<Record<string, readonly string[]>> = {
   "2018": [

@@ -1,8 +1,11 @@
 import type { OrganisationKind } from "../registry.ts";
 import type { StageName } from "./stages.ts";
 
-/** How a body numbers its submissions, and who signs them [A]; the forms differ from body to body. */
-export const submissionForms: Readonly<
+/**
+ * The document code and signatory's title of a submission letter, by kind of organisation. These
+ * are assumed conventions.
+ */
+export const submissionLetterTemplates: Readonly<
   Record<OrganisationKind, { readonly code: string; readonly title: string }>
 > = {
   cooperative: { code: "TTr-HTX", title: "NGƯỜI ĐẠI DIỆN THEO PHÁP LUẬT" },
@@ -13,8 +16,11 @@ export const submissionForms: Readonly<
   "national-alliance": { code: "TTr-LMHTXVN", title: "CHỦ TỊCH" },
 };
 
-/** Who issues a notice of return, when it does not follow from the nomination, and who signs it [A]. */
-type NoticeForm = {
+/**
+ * The issuer and signatory of a return notice, by assumed convention. A missing issuer is derived
+ * from the nomination.
+ */
+type NoticeTemplate = {
   readonly parent?: string;
   readonly issuer?: readonly string[];
   readonly code: string;
@@ -24,10 +30,11 @@ type NoticeForm = {
 };
 
 /**
- * A notice of return by the stage that returned. A vote is secret, so its notice names the office and
- * nobody who voted. The signature stage returns nothing; its row is the desk's.
+ * The letterhead and signature block of a return notice, by the stage that returned the dossier.
+ * Votes are secret, so their notices name an office and no voter. The signature stage never returns
+ * a dossier; its entry repeats the desk's.
  */
-export const noticeForms: Readonly<Record<StageName, NoticeForm>> = {
+export const returnNoticeTemplates: Readonly<Record<StageName, NoticeTemplate>> = {
   "province-review": { code: "TB-LMHTX", instead: "TL. CHỦ TỊCH", title: "NGƯỜI THẨM ĐỊNH" },
   "cluster-vote": { code: "TB-CTĐ", title: "CỤM TRƯỞNG" },
   appraisal: {

@@ -1,2 +1,5 @@
-/** The id of the Vietnam Cooperative Alliance itself in the registry: the desk, the council, the chairman. */
+/**
+ * The registry id of the Vietnam Cooperative Alliance, which has the desk, council and chairman
+ * seats.
+ */
 export const nationalAllianceId = "lien-minh-htx-viet-nam";

@@ -3,9 +3,9 @@ import type { OrganisationKind } from "../registry.ts";
 import type { AwardCode, NomineeKind } from "./awards.ts";
 import { womenFirst } from "./vote-rules.ts";
 
-/** A question of an achievement report. Its answer stands on paper under `heading`. */
-export type Question = {
-  /** `achievements` is asked of everybody: the one answer that an old or imported nomination has. */
+/** A question of an achievement report. Its answer is printed under `heading`. */
+export type OutlineQuestion = {
+  /** Every outline has `achievements`, the only answer that an older or imported nomination has. */
   readonly key: "about" | "achievements" | "methods" | "community";
   readonly heading: string;
   readonly ask: Bilingual;
@@ -13,66 +13,81 @@ export type Question = {
   readonly required: boolean;
 };
 
-/** A figure of a report, asked for the year and the one before. */
-export type Figure = {
+/** A numeric field of an achievement report, requested for the award year and the year before. */
+export type OutlineFigure = {
   readonly key: string;
   readonly label: Bilingual;
-  /** Money is counted in millions of đồng; what is typed in billions or đồng is converted. */
+  /** Money is in millions of đồng. Input in billions or in đồng is converted. */
   readonly money: boolean;
   readonly unit: Bilingual;
-  /** Beyond this somebody has probably typed another unit. */
-  readonly most: number;
+  /** A larger value was probably entered in another unit. */
+  readonly maxValue: number;
   readonly required: boolean;
-  /** Asked for the year alone, and only while it can decide between nominees who are equal; tells how. */
-  readonly decides?: Bilingual;
+  /**
+   * Set for a tie-break figure, and explains how it breaks ties. Requested only for the award year,
+   * and only while the tie-break applies.
+   */
+  readonly tieBreakHint?: Bilingual;
 };
 
-/** What the achievement report of an award says, as questions that its writer can answer. */
-export type Outline = {
-  readonly questions: readonly Question[];
-  readonly figures: readonly Figure[];
+/** The questions and figures that make up an award's achievement report. */
+export type ReportOutline = {
+  readonly questions: readonly OutlineQuestion[];
+  readonly figures: readonly OutlineFigure[];
 };
 
 const people: Bilingual = { vi: "người", en: "people" };
 const millions: Bilingual = { vi: "triệu đồng", en: "million đồng" };
 
-const count = (key: string, vi: string, en: string, unit = people, required = false): Figure => ({
+const countFigure = (
+  key: string,
+  vi: string,
+  en: string,
+  unit = people,
+  required = false,
+): OutlineFigure => ({
   key,
   label: { vi, en },
   unit,
   required,
   money: false,
-  most: 1_000_000,
+  maxValue: 1_000_000,
 });
-const money = (key: string, vi: string, en: string, most: number, required = false): Figure => ({
+const money = (
+  key: string,
+  vi: string,
+  en: string,
+  maxValue: number,
+  required = false,
+): OutlineFigure => ({
   key,
   label: { vi, en },
   unit: millions,
   required,
   money: true,
-  most,
+  maxValue,
 });
 
-/** The share of women, of those whom `workers` counts. */
-const women: Figure = {
-  ...count("women", "Lao động nữ", "Women who work there"),
-  decides: {
+/** The number of women among `workers`. */
+const women: OutlineFigure = {
+  ...countFigure("women", "Lao động nữ", "Female workers"),
+  tieBreakHint: {
     vi: `Vì sao hỏi: khi các đơn vị bằng nhau mà chỉ còn một cờ, đơn vị có từ ${womenFirst.percent}% lao động là nữ được chọn trước (${womenFirst.citation}). Không ghi thì không được ưu tiên.`,
-    en: `Why this is asked: where units are equal and one flag is left, a unit of whose workers ${womenFirst.percent}% or more are women comes first (${womenFirst.citation}). Without it there is no preference.`,
+    en: `Why we ask: if units are tied for the last flag, a unit where ${womenFirst.percent}% or more of the workers are women comes first (${womenFirst.citation}). If you leave this empty, no preference applies.`,
   },
 };
 
-const methods: Question = {
+const methods: OutlineQuestion = {
   key: "methods",
   heading: "Biện pháp, sáng kiến",
   ask: { vi: "Nhờ làm cách nào mà được như vậy?", en: "How was this achieved?" },
   help: {
     vi: "Cách làm mới, máy móc, thị trường, sự đoàn kết. Ví dụ: lắp tưới nhỏ giọt cho 12 ha; ký hợp đồng bán cho hai siêu thị từ tháng 3.",
-    en: "New ways, machines, markets, unity. For example: drip irrigation on 12 ha; contracts with two supermarkets since March.",
+    en: "New methods, machinery, markets or teamwork. For example: drip irrigation on 12 ha; contracts with two supermarkets since March.",
   },
   required: true,
 };
-const community: Question = {
+const community: OutlineQuestion = {
   key: "community",
   heading: "Chăm lo thành viên, đóng góp cho cộng đồng",
   ask: {
@@ -86,8 +101,8 @@ const community: Question = {
   required: false,
 };
 
-/** A cooperative, a union of them, a credit fund: what it earns and what its people live on. */
-const business: Outline = {
+/** The outline for a cooperative, a cooperative union or a credit fund. */
+const businessOutline: ReportOutline = {
   questions: [
     {
       key: "about",
@@ -107,11 +122,11 @@ const business: Outline = {
       heading: "Thành tích nổi bật",
       ask: {
         vi: "Trong năm, đơn vị làm được việc gì nổi bật?",
-        en: "What stands out in what the unit did this year?",
+        en: "What were the unit’s main achievements this year?",
       },
       help: {
         vi: "Kể hai, ba việc, mỗi việc một dòng, có kết quả. Ví dụ: Xuất lô cà phê đầu tiên, 18 tấn. Mở xưởng sấy, thêm việc làm cho 9 người.",
-        en: "Two or three things, one a line, with what came of them. For example: First export of coffee, 18 tons. A drying shop, work for 9 more people.",
+        en: "List two or three, one per line, with their results. For example: First export of coffee, 18 tons. Opened a drying shop, creating 9 jobs.",
       },
       required: true,
     },
@@ -119,25 +134,25 @@ const business: Outline = {
     community,
   ],
   figures: [
-    count("members", "Thành viên", "Members", people, true),
-    count("workers", "Lao động thường xuyên", "Permanent workers"),
+    countFigure("members", "Thành viên", "Members", people, true),
+    countFigure("workers", "Lao động thường xuyên", "Permanent workers"),
     women,
     money("revenue", "Doanh thu", "Turnover", 1_000_000, true),
     money("profit", "Lợi nhuận", "Profit", 200_000),
     money("tax", "Nộp thuế, nộp ngân sách", "Taxes paid", 200_000),
-    money("income", "Thu nhập một lao động mỗi tháng", "A worker’s monthly income", 100),
+    money("income", "Thu nhập một lao động mỗi tháng", "Monthly income per worker", 100),
   ],
 };
 
-/** An alliance or a unit of one: whom it helped. */
-const office: Outline = {
+/** The outline for an alliance or one of its units. */
+const officeOutline: ReportOutline = {
   questions: [
     {
       key: "about",
       heading: "Sơ lược về đơn vị",
       ask: {
         vi: "Đơn vị có nhiệm vụ gì, bao nhiêu người làm?",
-        en: "What is the unit’s task, and how many work there?",
+        en: "What does the unit do, and how many people work there?",
       },
       help: {
         vi: "Một hai câu là đủ. Ví dụ: Đại diện, hỗ trợ 120 hợp tác xã trong tỉnh; 3 phòng, 14 cán bộ.",
@@ -150,11 +165,11 @@ const office: Outline = {
       heading: "Thành tích nổi bật",
       ask: {
         vi: "Trong năm, đơn vị làm được việc gì nổi bật?",
-        en: "What stands out in what the unit did this year?",
+        en: "What were the unit’s main achievements this year?",
       },
       help: {
         vi: "Kể hai, ba việc, mỗi việc một dòng, có kết quả. Ví dụ: Giúp 28 hợp tác xã thành lập. Nối 15 hợp tác xã với siêu thị.",
-        en: "Two or three things, one a line, with what came of them. For example: Helped found 28 cooperatives. Brought 15 together with supermarkets.",
+        en: "List two or three, one per line, with their results. For example: Helped found 28 cooperatives. Connected 15 with supermarkets.",
       },
       required: true,
     },
@@ -163,21 +178,27 @@ const office: Outline = {
   ],
   figures: [
     {
-      ...count("workers", "Người làm việc tại đơn vị", "Staff"),
-      decides: { vi: "Để tính tỷ lệ nữ ở câu dưới.", en: "For the share of women, below." },
+      ...countFigure("workers", "Người làm việc tại đơn vị", "Staff"),
+      tieBreakHint: {
+        vi: "Để tính tỷ lệ nữ ở câu dưới.",
+        en: "Used to calculate the share of women below.",
+      },
     },
     women,
-    count("units", "Đơn vị thành viên", "Member units", { vi: "đơn vị", en: "units" }),
-    count("founded", "Hợp tác xã mới thành lập", "Cooperatives founded", {
+    countFigure("units", "Đơn vị thành viên", "Member units", { vi: "đơn vị", en: "units" }),
+    countFigure("founded", "Hợp tác xã mới thành lập", "Cooperatives founded", {
       vi: "hợp tác xã",
       en: "cooperatives",
     }),
-    count("trained", "Lượt người được tập huấn", "People trained"),
+    countFigure("trained", "Lượt người được tập huấn", "People trained"),
     money("lent", "Vốn cho vay, hỗ trợ", "Loans and support", 1_000_000),
   ],
 };
 
-const person = (achievements: Pick<Question, "ask" | "help">, how: Question): Outline => ({
+const individualOutline = (
+  achievements: Pick<OutlineQuestion, "ask" | "help">,
+  methodsQuestion: OutlineQuestion,
+): ReportOutline => ({
   questions: [
     {
       key: "about",
@@ -193,37 +214,37 @@ const person = (achievements: Pick<Question, "ask" | "help">, how: Question): Ou
       required: false,
     },
     { key: "achievements", heading: "Thành tích đạt được", required: true, ...achievements },
-    how,
+    methodsQuestion,
   ],
   figures: [],
 });
 
-const ofTheYear: Pick<Question, "ask" | "help"> = {
+const annualAchievements: Pick<OutlineQuestion, "ask" | "help"> = {
   ask: {
     vi: "Trong năm, người này làm được việc gì nổi bật?",
-    en: "What stands out in what this person did this year?",
+    en: "What were this person’s main achievements this year?",
   },
   help: {
     vi: "Kể hai, ba việc, mỗi việc một dòng, có kết quả. Ví dụ: Tìm được hai nơi mua mới, doanh thu tăng 20 %.",
-    en: "Two or three things, one a line, with what came of them. For example: Found two new buyers, turnover up 20 %.",
+    en: "List two or three, one per line, with their results. For example: Found two new buyers, raising turnover by 20%.",
   },
 };
-const optionalMethods: Question = { ...methods, required: false };
+const optionalMethods: OutlineQuestion = { ...methods, required: false };
 
-const worker = person(ofTheYear, optionalMethods);
-const fighter = person(ofTheYear, {
+const workerOutline = individualOutline(annualAchievements, optionalMethods);
+const fighterOutline = individualOutline(annualAchievements, {
   ...optionalMethods,
   heading: "Sáng kiến, giải pháp",
   ask: {
     vi: "Sáng kiến hoặc cách làm mới là gì, đem lại lợi ích gì?",
-    en: "What is the initiative, and what has it brought?",
+    en: "What is the initiative, and what benefits has it brought?",
   },
   help: {
     vi: "Đúng tên ghi trên giấy chứng nhận sáng kiến. Ví dụ: “Sấy cà phê bằng vỏ trấu”, bớt 40 triệu đồng tiền điện mỗi vụ.",
     en: "Named as on its certificate. For example: “Drying coffee with rice husks”, 40 million đồng less for electricity a season.",
   },
 });
-const veteran = person(
+const veteranOutline = individualOutline(
   {
     ask: {
       vi: "Người này đã đóng góp gì cho hợp tác xã, trong bao nhiêu năm?",
@@ -231,26 +252,33 @@ const veteran = person(
     },
     help: {
       vi: "Ví dụ: 18 năm làm công tác hợp tác xã; vận động lập 6 hợp tác xã trong huyện.",
-      en: "For example: 18 years of work for cooperatives; brought about six of them in the district.",
+      en: "For example: 18 years of work for cooperatives; helped found six in the district.",
     },
   },
   optionalMethods,
 );
 
-const forPeople: Partial<Record<AwardCode, Outline>> = {
-  FIGHTER_SECTOR: fighter,
-  FIGHTER_BASE: fighter,
-  MEDAL_COOP: veteran,
+const individualOutlines: Partial<Record<AwardCode, ReportOutline>> = {
+  FIGHTER_SECTOR: fighterOutline,
+  FIGHTER_BASE: fighterOutline,
+  MEDAL_COOP: veteranOutline,
 };
 
-const offices: readonly OrganisationKind[] = ["unit", "provincial-alliance", "national-alliance"];
+const officeKinds: readonly OrganisationKind[] = [
+  "unit",
+  "provincial-alliance",
+  "national-alliance",
+];
 
-/** The outline for an award, by who is nominated and what body nominates. */
-export const outlineOf = (
+/**
+ * Returns the achievement report outline for an award, kind of nominee and kind of nominating
+ * organisation.
+ */
+export const getReportOutline = (
   award: AwardCode,
   nominee: NomineeKind,
   owner: OrganisationKind,
-): Outline => {
-  if (nominee === "individual") return forPeople[award] ?? worker;
-  return offices.includes(owner) ? office : business;
+): ReportOutline => {
+  if (nominee === "individual") return individualOutlines[award] ?? workerOutline;
+  return officeKinds.includes(owner) ? officeOutline : businessOutline;
 };

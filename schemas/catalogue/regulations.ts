@@ -1,4 +1,4 @@
-/** A legal text and the days on which it is in force. */
+/** A legal text and its period of validity. */
 export type Regulation = {
   readonly id: string;
   readonly title: string;

@@ -1,12 +1,15 @@
-/** How points are given by the scale of a cluster. */
+/** Rules for scoring units against a cluster's scoring scale. */
 export const scoreRules = {
-  /** What the most points of all criteria come to. */
-  whole: 100,
-  mostCriteria: 40,
-  /** Whoever gives more or less than somebody before, by over so many percent of the most points, says why. */
-  explainedFrom: 20,
-  /** In which another alliance of the cluster may check a unit's own points. */
+  /** The maximum points of all criteria must add up to this. */
+  totalPoints: 100,
+  maxCriteria: 40,
+  /**
+   * A scorer must give a reason for differing from the previous score by more than this percentage
+   * of the maximum points.
+   */
+  explanationThresholdPercent: 20,
+  /** The time that another alliance of the cluster has to check a unit's self-assessment. */
   workingDaysToCheck: 5,
-  /** So many working days before the end of that it is reminded, once. */
-  daysToRemind: 1,
+  /** The checker gets one reminder this many working days before the deadline. */
+  reminderWorkingDays: 1,
 } as const;

@@ -1,13 +1,16 @@
 /**
- * The seats that decide alone, and how they change hands: never by one person's word. Defaults of this
- * product, which an administrator may change here.
+ * Rules for changing seats. A change to a `deciding` seat needs a second person's approval. These
+ * are product defaults that an administrator may change here.
  */
 export const seatRules = {
   deciding: ["chairman", "council-chair", "desk", "administrator"],
-  /** Working days in which a second person may agree; afterwards the proposal has lapsed. */
+  /** The time that the second person has to approve before the proposal lapses. */
   workingDaysToAgree: 5,
-  /** Working days in which a cooperative that asked by itself gets an answer; afterwards the desk is asked too. */
+  /** The time allowed for answering a cooperative's join request before the desk is also asked. */
   workingDaysToConfirm: 3,
-  /** Days during which nobody agrees to what was proposed by whoever brought them into their seat, or by whom they did. */
-  daysOfBeingNew: 30,
+  /**
+   * For this many days after an appointment, the appointee and the person who appointed them cannot
+   * approve each other's proposals.
+   */
+  coolingOffDays: 30,
 } as const;

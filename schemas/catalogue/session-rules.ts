@@ -1,28 +1,40 @@
-/** What holds for every ballot session, whatever it votes on; an administrator may change it here. */
+/** Limits and timings that apply to every ballot session. An administrator may change them here. */
 export const sessionRules = {
-  /** Members who must be left to vote on a nominee, so that no vote can be guessed from the result. */
-  leastSecret: 3,
-  /** Seconds that a session must stay open at least, and may stay open at most. */
-  shortest: 600,
-  longest: 60 * 86_400,
-  /** Longest reason for a return, and what all reasons of one ballot may take, in bytes of UTF-8. */
-  longestReason: 500,
-  reasonBytes: 30_000,
-  /** Days after closing during which a ballot link still says what became of the session. */
+  /**
+   * The minimum number of eligible voters per nominee, so that the result reveals no individual
+   * vote.
+   */
+  minVotersForSecrecy: 3,
+  /** The minimum and maximum time that a session stays open. */
+  minOpenSeconds: 600,
+  maxOpenSeconds: 60 * 86_400,
+  /** The maximum length of one return reason, and the UTF-8 size of all reasons on one ballot. */
+  maxReasonLength: 500,
+  maxTotalReasonBytes: 30_000,
+  /** Days after closing during which a ballot link still shows the session's outcome. */
   linkDaysAfterClosing: 30,
-  /** Seconds before the closing from which on no opinion is typed in for a member, who has to have time to answer it. */
+  /**
+   * No written opinion may be entered this close to closing, so that the member has time to respond
+   * to it.
+   */
   secondsToAnswerOpinion: 2 * 3600,
-  /** How often a round goes on by itself, and for how many working days, while an invitation has not arrived. */
-  timesForUnreached: 2,
-  daysForUnreached: 2,
-  /** An invitation that was held up has to arrive so many seconds before the closing, or in the first half. */
+  /**
+   * How many times, and by how many working days, a round is extended automatically while an
+   * invitation is undelivered.
+   */
+  maxAutoExtensions: 2,
+  autoExtensionWorkingDays: 2,
+  /**
+   * A delayed invitation must arrive this many seconds before closing, or in the first half of the
+   * round.
+   */
   secondsToVote: 86_400,
-  /** Seconds that a chair has to settle a tie, and how often the chair is asked in all. */
+  /** The time that the chair has to break a tie, and how many times the chair is asked in total. */
   secondsForChair: 3 * 86_400,
-  chairAsked: 3,
-  /** Longest reason of a cancellation, or of a chair. */
-  longestWhy: 1000,
-  /** Lines of an agenda, and characters of each. */
-  agendaLines: 20,
-  agendaLine: 200,
+  maxChairRequests: 3,
+  /** The maximum length of the reason for a cancellation or a chair's ruling. */
+  maxExplanationLength: 1000,
+  /** The maximum number of agenda lines and characters per line. */
+  maxAgendaLines: 20,
+  maxAgendaLineLength: 200,
 } as const;

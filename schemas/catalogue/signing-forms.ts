@@ -1,26 +1,26 @@
 /**
- * By what right somebody signs in the chairman's place, as Nghị định 30/2020/NĐ-CP (phụ lục I, phần
- * II, mục I.7.a) has it printed: `line` stands over the title where one acts for another. `said` is
- * how a page puts it after the name.
+ * The capacities in which a decision can be signed, printed as Nghị định 30/2020/NĐ-CP (phụ lục I,
+ * phần II, mục I.7.a) requires. `line` appears above the title when signing on another's behalf.
+ * `label` follows the signer's name on pages.
  */
-export const signingForms = {
-  /** The chairman himself. */
+export const signingCapacities = {
+  /** The chairman in person. */
   own: { line: undefined, title: "CHỦ TỊCH", said: undefined },
-  /** Given the chairman's office until there is one. */
+  /** The acting chairman, while the office is vacant. */
   acting: { line: undefined, title: "Q. CHỦ TỊCH", said: "Quyền Chủ tịch" },
-  /** A deputy who stands in for the chairman, or was put in charge. */
+  /** A vice chairman who signs for the chairman or has been put in charge. */
   deputy: {
     line: "KT. CHỦ TỊCH",
     title: "PHÓ CHỦ TỊCH",
     said: "Phó Chủ tịch, ký thay Chủ tịch",
   },
-  /** The head of a department, by order. */
+  /** A head of department, by the chairman's order. */
   "by-order": {
     line: "TL. CHỦ TỊCH",
     title: "TRƯỞNG BAN TỔ CHỨC CÁN BỘ",
     said: "Trưởng Ban Tổ chức cán bộ, ký thừa lệnh Chủ tịch",
   },
-  /** The head of a department, with a written authority for a time. */
+  /** A head of department with temporary written authorisation. */
   authorised: {
     line: "TUQ. CHỦ TỊCH",
     title: "TRƯỞNG BAN TỔ CHỨC CÁN BỘ",
@@ -28,13 +28,23 @@ export const signingForms = {
   },
 } as const;
 
-/** A right by which somebody signs. */
-export type SigningForm = keyof typeof signingForms;
+/** The capacity in which a person signs, such as chairman or vice chairman. */
+export type SigningCapacity = keyof typeof signingCapacities;
 
-/** Those by which decisions on awards are signed; the others are for lesser papers [A]. */
-export const decisionForms = ["own", "deputy", "acting"] as const satisfies readonly SigningForm[];
+/**
+ * The capacities that may sign award decisions. The others are assumed to be for lesser documents
+ * only.
+ */
+export const decisionSigningCapacities = [
+  "own",
+  "deputy",
+  "acting",
+] as const satisfies readonly SigningCapacity[];
 
-/** In whose name an award is decided: what stands over the text, after `của`, and over the signature. */
+/**
+ * The bodies in whose name awards are decided, with the wording above the text, after `của` and
+ * above the signature.
+ */
 export const signingBodies = {
   "executive-committee": {
     authority: "BAN CHẤP HÀNH LIÊN MINH HỢP TÁC XÃ VIỆT NAM",

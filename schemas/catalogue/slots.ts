@@ -1,6 +1,6 @@
 import type { Bilingual } from "../primitives.ts";
 
-/** A place in a dossier that one kind of paper fills. */
+/** The slots of a dossier, one per kind of document, with their labels. */
 export const slots = {
   "submission-letter": { vi: "Tờ trình", en: "Submission letter" },
   "achievement-report": { vi: "Báo cáo thành tích", en: "Achievement report" },
@@ -14,9 +14,10 @@ export const slots = {
   evidence: { vi: "Tài liệu minh chứng", en: "Evidence" },
 } as const satisfies Readonly<Record<string, Bilingual>>;
 
+/** The position in a dossier for one kind of document, such as the submission letter. */
 export type Slot = keyof typeof slots;
 
-/** The slots in the order in which a dossier is read. */
+/** The slots in the dossier's reading order. */
 export const slotNames: readonly Slot[] = [
   "submission-letter",
   "achievement-report",
@@ -27,12 +28,15 @@ export const slotNames: readonly Slot[] = [
   "evidence",
 ];
 
-/** The papers that the system makes of what was typed; a unit may send in its own instead. */
-export const drawnSlots = ["achievement-report", "submission-letter"] as const;
-export type DrawnSlot = (typeof drawnSlots)[number];
+/**
+ * The slots whose documents the system generates from form input. A unit may upload its own
+ * instead.
+ */
+export const generatedSlots = ["achievement-report", "submission-letter"] as const;
+export type GeneratedSlot = (typeof generatedSlots)[number];
 
-/** Whether the system makes the paper of a slot. */
-export const isDrawn = (slot: Slot): slot is DrawnSlot => drawnSlots.some((one) => one === slot);
+/** Whether the system can generate the document for a slot. */
+export const isGeneratedSlot = (slot: Slot): slot is GeneratedSlot =>
+  generatedSlots.some((candidate) => candidate === slot);
 
-/** Whether a text names a slot. */
 export const isSlot = (text: string): text is Slot => Object.hasOwn(slots, text);

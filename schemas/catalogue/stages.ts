@@ -2,14 +2,17 @@ import type { Bilingual } from "../primitives.ts";
 
 type StageKind = "review" | "vote" | "signature";
 
-/** What a stage is, and how many working days its holder has (defaults; NĐ 98/2023 by analogy). */
+/**
+ * A stage's kind and the working days that its holder has. The deadlines are defaults, by analogy
+ * with NĐ 98/2023.
+ */
 type StageRule = {
   readonly kind: StageKind;
   readonly title: Bilingual;
   readonly workingDays: number;
 };
 
-/** Every stage that a route may name. */
+/** Every stage that a nomination's route may include. */
 export const stages = {
   "province-review": {
     kind: "review",
@@ -40,11 +43,10 @@ export const stages = {
 
 export type StageName = keyof typeof stages;
 
-/** Whether a text names a stage. */
 export const isStage = (text: string): text is StageName => Object.hasOwn(stages, text);
 
-/** The rule of a stage, with the type that hides which stage it is. */
-export const stageOf = (name: StageName): StageRule => stages[name];
+/** Returns a stage's definition, widened from its literal type to `StageRule`. */
+export const getStageRule = (name: StageName): StageRule => stages[name];
 
-/** Working days in which a cooperative may answer a return. */
+/** The time that a cooperative has to resubmit a returned dossier. */
 export const revisionWorkingDays = 10;

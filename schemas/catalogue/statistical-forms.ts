@@ -2,25 +2,28 @@ import type { LocalDate } from "../primitives.ts";
 import type { SeasonKind } from "../registry.ts";
 import type { AwardCode, NomineeKind } from "./awards.ts";
 
-/** What the home-affairs sector counts in each of its yearly forms on emulation. */
-type Counted = "awards" | "campaigns" | "state";
+/** The subjects of the Ministry of Home Affairs' annual statistical forms on emulation. */
+type FormSubject = "awards" | "campaigns" | "state";
 
-/** The forms of the sector as they were in force from a day on. */
+/** One edition of the statistical forms, in force from a date. */
 type StatisticalForms = {
   readonly source: string;
   readonly from: LocalDate;
-  readonly codes: Readonly<Record<Counted, string>>;
+  readonly codes: Readonly<Record<FormSubject, string>>;
   readonly campaigns: readonly CampaignLine[];
 };
 
-/** A line of the form on campaigns: all, those that last from so many months on to fewer than so many, or unknown. */
+/**
+ * A line of the campaign form. It counts all campaigns, those whose duration in months is in a
+ * half-open range, or something that the records do not show.
+ */
 type CampaignLine = {
   readonly code: string;
   readonly title: string;
   readonly counts: "all" | "unknown" | readonly [from: number, before: number];
 };
 
-const inBothCampaignForms: readonly CampaignLine[] = [
+const sharedCampaignLines: readonly CampaignLine[] = [
   { code: "01", title: "Tổng số", counts: "all" },
   { code: "02", title: "1. Theo phạm vi: Toàn quốc", counts: "unknown" },
   { code: "03", title: "Bộ, ban, ngành, đoàn thể, địa phương", counts: "all" },
@@ -32,8 +35,8 @@ const byMethod = "3. Theo phương thức: Chuyên đề";
 const everyYear = "Thường xuyên hằng năm";
 
 /**
- * Their texts were read in copies, not in the official gazette; those that follow the circular 18/2025/TT-BNV of
- * 08/10/2025 were not found.
+ * Newest first. Taken from copies, not the official gazette. The forms under circular
+ * 18/2025/TT-BNV of 08/10/2025 were not found.
  */
 const forms: readonly StatisticalForms[] = [
   {
@@ -45,10 +48,10 @@ const forms: readonly StatisticalForms[] = [
       state: "0602.N/BNV-TĐKT",
     },
     campaigns: [
-      ...inBothCampaignForms.slice(0, 3),
+      ...sharedCampaignLines.slice(0, 3),
       { code: "04", title: "Cụm, khối thi đua", counts: "unknown" },
       { code: "05", title: "Cơ quan, tổ chức, đơn vị", counts: "unknown" },
-      ...inBothCampaignForms.slice(3),
+      ...sharedCampaignLines.slice(3),
       { code: "09", title: "Từ 3 năm đến dưới 5 năm", counts: [36, 60] },
       { code: "10", title: "Từ 5 năm trở lên", counts: [60, Infinity] },
       { code: "11", title: byMethod, counts: "unknown" },
@@ -64,7 +67,7 @@ const forms: readonly StatisticalForms[] = [
       state: "0702.N/BNV-TĐKT",
     },
     campaigns: [
-      ...inBothCampaignForms,
+      ...sharedCampaignLines,
       { code: "09", title: "Từ 3 năm trở lên", counts: [36, Infinity] },
       { code: "10", title: byMethod, counts: "unknown" },
       { code: "11", title: everyYear, counts: "unknown" },
@@ -72,18 +75,24 @@ const forms: readonly StatisticalForms[] = [
   },
 ];
 
-/** The forms of a day; none from before the first. */
-export const statisticalForms = (day: LocalDate): StatisticalForms | undefined =>
+/**
+ * Returns the edition of the Ministry of Home Affairs' statistical forms in force on a date, if
+ * any.
+ */
+export const getStatisticalForms = (day: LocalDate): StatisticalForms | undefined =>
   forms.find(({ from }) => from <= day);
 
-/** By whom a campaign was launched; those of the Alliance stand in the second column. */
+/**
+ * The campaign form's columns, by the level that launched the campaign. The Alliance's campaigns go
+ * in the second.
+ */
 export const campaignColumns = [
   "Cấp Trung ương (Hội đồng Thi đua - Khen thưởng Trung ương)",
   "Cấp bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
 ] as const;
 
-/** Awards of the State, which are proposed upward and not decided here. */
-export const stateColumns = [
+/** The columns of the form on State awards, which the Alliance proposes but does not decide. */
+export const stateAwardColumns = [
   "Huân chương, huy chương (mỗi loại một cột)",
   "Giải thưởng Hồ Chí Minh",
   "Giải thưởng Nhà nước",
@@ -94,10 +103,14 @@ export const stateColumns = [
   "Hình thức khác",
 ] as const;
 
+/** The title of the statistical form on ministry-level awards. */
 export const statisticalTitle =
   "Số lượng khen thưởng cấp bộ, ban, ngành, đoàn thể Trung ương và tỉnh, thành phố trực thuộc Trung ương";
 
-/** The columns behind the total, and which awards of the Alliance count in each; titles below that level in none [A]. */
+/**
+ * The award form's columns after the total, with the awards counted in each. Lower-level titles are
+ * assumed to count in none.
+ */
 export const statisticalColumns: readonly {
   readonly title: string;
   readonly awards: readonly AwardCode[];
@@ -116,10 +129,13 @@ export const statisticalColumns: readonly {
   },
 ];
 
-/** What a line counts; nothing where records do not tell it, and the desk fills it in. */
+/**
+ * What a line of the award form counts. `unknown` lines are not in the records, so the desk fills
+ * them in.
+ */
 export type StatisticalCount = "all" | NomineeKind | SeasonKind | "unknown";
 
-/** The lines of the form on awards of this level with their codes and units. */
+/** The lines of the statistical form on ministry-level awards, with their codes and units. */
 export const statisticalLines: readonly {
   readonly title: string;
   readonly code: string;
@@ -165,8 +181,11 @@ export const statisticalLines: readonly {
   { title: "Kháng chiến", code: "17", unit: "", counts: "unknown" },
 ];
 
-/** The lines of the form on awards of the State: by who proposed them, then the same under codes further on. */
-export const stateLines: readonly Pick<
+/**
+ * The lines of the form on State awards: by proposer, then the award form's lines with shifted
+ * codes.
+ */
+export const stateAwardLines: readonly Pick<
   (typeof statisticalLines)[number],
   "code" | "title" | "unit"
 >[] = [

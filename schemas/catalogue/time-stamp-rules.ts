@@ -1,22 +1,21 @@
 /**
- * How a time stamp is asked for where a time authority is set (this product's rule; no regulation
- * asks for one). A decision that has its number does not wait for a service that others run: when
- * the authority stays silent it is issued without a stamp, and its signature says so. `wait` lets the
- * step fail instead, and the machine try again.
+ * Retry policy for RFC 3161 timestamps, when an authority is configured. No regulation requires
+ * them, so if the authority does not respond, the decision is issued without one and its signature
+ * says so. With `wait`, the step fails instead and the state machine retries.
  */
 export const timeStampRules: TimeStampRules = {
-  tries: 3,
-  secondsForAnswer: 5,
-  secondsBetween: 1,
-  minutesApart: 5,
-  whenSilent: "issue-without",
+  maxAttempts: 3,
+  timeoutSeconds: 5,
+  retryDelaySeconds: 1,
+  maxClockSkewMinutes: 5,
+  onNoResponse: "issue-without",
 };
 
-/** Times in seconds, and how many minutes the authority's clock may differ from ours. */
+/** Retries, timeouts and allowed clock skew for requests to the timestamp authority. */
 export type TimeStampRules = {
-  readonly tries: number;
-  readonly secondsForAnswer: number;
-  readonly secondsBetween: number;
-  readonly minutesApart: number;
-  readonly whenSilent: "issue-without" | "wait";
+  readonly maxAttempts: number;
+  readonly timeoutSeconds: number;
+  readonly retryDelaySeconds: number;
+  readonly maxClockSkewMinutes: number;
+  readonly onNoResponse: "issue-without" | "wait";
 };

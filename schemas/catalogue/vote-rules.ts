@@ -1,29 +1,33 @@
 import type { Share, VoteRule } from "../vote-rule.ts";
-import { awardCodes, awardOf, type AwardCode } from "./awards.ts";
+import { awardCodes, getAward, type AwardCode } from "./awards.ts";
 import { sessionRules } from "./session-rules.ts";
 
-/** A dated rule for one award, or for every award that has no row of its own in that period. */
+/** A vote rule for one award in one period. `other` covers every award without its own rule. */
 export type AwardRule = VoteRule & {
   readonly award: AwardCode | "other";
   readonly passing: Exclude<VoteRule["passing"], Share>;
 };
 
 /**
- * “… lựa chọn cá nhân nữ hoặc tập thể có tỷ lệ nữ từ 70% trở lên để xét khen thưởng”. Whom a collective counts, it does
- * not say; here it is whoever works there.
+ * The legal tie-break in favour of women: “… lựa chọn cá nhân nữ hoặc tập thể có tỷ lệ nữ từ 70%
+ * trở lên để xét khen thưởng”. The decree does not say who counts in a collective; this product
+ * counts its workers.
  */
 export const womenFirst = {
   percent: 70,
   citation: "Điều 4 Nghị định số 152/2025/NĐ-CP",
 } as const;
 
-/** What the decrees leave to each body. A regulation entered by an administrator overrides it. */
+/**
+ * Defaults for what the decrees leave to each body. A regulation entered by an administrator
+ * overrides them.
+ */
 const defaults = {
   quorum: { parts: 2, of: 3 },
   returning: { parts: 1, of: 3 },
   basis: "without-recused",
   absent: "counted",
-  minBallots: sessionRules.leastSecret,
+  minBallots: sessionRules.minVotersForSecrecy,
   rounds: 2,
   ties: "by-score",
 } as const;
@@ -47,7 +51,7 @@ type Decree = Pick<VoteRule, "from" | "until" | "decree" | "womenFirst"> & {
   readonly awards: readonly AwardCode[];
 };
 
-const awardsWithShare = awardCodes.filter((award) => awardOf(award).passingPercent !== undefined);
+const awardsWithShare = awardCodes.filter((award) => getAward(award).passingPercent !== undefined);
 const carriedOver = "its wording; the shares of the decree before are carried on";
 
 /** The decrees on emulation and commendation, oldest first. */
@@ -97,9 +101,9 @@ const decrees: readonly Decree[] = [
   },
 ];
 
-const rulesOf = ({ article, awards, ...period }: Decree): AwardRule[] => [
+const buildAwardRules = ({ article, awards, ...period }: Decree): AwardRule[] => [
   ...awards.flatMap((award): AwardRule[] => {
-    const percent = awardOf(award).passingPercent;
+    const percent = getAward(award).passingPercent;
     if (percent === undefined) return [];
     return [
       {
@@ -124,4 +128,4 @@ const rulesOf = ({ article, awards, ...period }: Decree): AwardRule[] => [
 ];
 
 /** The council's rules by award and date, oldest first. */
-export const voteRules: readonly AwardRule[] = decrees.flatMap(rulesOf);
+export const voteRules: readonly AwardRule[] = decrees.flatMap(buildAwardRules);

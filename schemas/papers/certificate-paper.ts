@@ -4,31 +4,31 @@ import { StoredLine, LocalDate } from "../primitives.ts";
 
 const line = StoredLine.pipe(z.string().min(1).max(400));
 
-/** Whose certificate a page is. */
+/** The recipient named on one certificate page. */
 export const CertificateHolder = z.object({
   name: StoredLine.pipe(z.string().min(1).max(200)),
   /** Position, unit and place, as the decision names them. */
   about: StoredLine.pipe(z.string().min(1).max(700)).optional(),
-  /** `05.02/2023`: the entry in the roll of honour. */
+  /** The entry number in the roll of honour: `05.02/2023`. */
   rollNumber: line,
 });
 export type CertificateHolder = z.infer<typeof CertificateHolder>;
 
-/** Everything that the certificates of one decision are a pure function of: a page for each holder. */
-export const CertificatesPaper = z.object({
-  /** `mock` shows the sample seal; `configured` leaves the room for signature and seal by hand. */
+/** The complete input for rendering a decision's certificates, one page per holder. */
+export const CertificatesDocument = z.object({
+  /** `mock` prints the sample seal. `configured` leaves space to sign and seal by hand. */
   mode: z.enum(["mock", "configured"]),
-  /** The Alliance's name as its seal bears it. */
+  /** The Alliance's name as it appears on its seal. */
   issuer: z.array(line).min(1).max(3),
-  /** Who gives, in capitals: `CHỦ TỊCH LIÊN MINH HỢP TÁC XÃ VIỆT NAM`. */
+  /** The awarding authority, in capitals: `CHỦ TỊCH LIÊN MINH HỢP TÁC XÃ VIỆT NAM`. */
   authority: line,
-  /** `TẶNG`, `TẶNG DANH HIỆU`. */
+  /** The conferring verb: `TẶNG` or `TẶNG DANH HIỆU`. */
   act: line,
-  /** What is given, in large letters: `BẰNG KHEN`. */
+  /** The award, in large letters: `BẰNG KHEN`. */
   award: line,
-  /** What stands under it: `“Vì sự nghiệp phát triển hợp tác xã”`. */
+  /** The line below the award: `“Vì sự nghiệp phát triển hợp tác xã”`. */
   inscription: line.optional(),
-  /** `Đã có thành tích xuất sắc trong phong trào thi đua năm 2022`. */
+  /** The citation: `Đã có thành tích xuất sắc trong phong trào thi đua năm 2022`. */
   merit: line,
   number: z.int().positive(),
   code: line,
@@ -36,7 +36,7 @@ export const CertificatesPaper = z.object({
   place: line,
   signature: SignatureBlock,
   verifyUrl: z.url().max(300),
-  /** What the document is called, and what stands before number, day and entry on each page. */
+  /** The document's title and the fixed labels printed on each page. */
   words: z.object({
     title: line,
     decision: line,
@@ -45,4 +45,4 @@ export const CertificatesPaper = z.object({
   }),
   holders: z.array(CertificateHolder).min(1),
 });
-export type CertificatesPaper = z.infer<typeof CertificatesPaper>;
+export type CertificatesDocument = z.infer<typeof CertificatesDocument>;

@@ -1,50 +1,53 @@
 import * as z from "zod";
-import { PaperMode } from "./paper.ts";
+import { DocumentMode } from "./paper.ts";
 import { StoredLine, LocalDate } from "../primitives.ts";
 
-const long = StoredLine.pipe(z.string().min(1).max(9_000));
-const short = StoredLine.pipe(z.string().min(1).max(400));
+const longLine = StoredLine.pipe(z.string().min(1).max(9_000));
+const shortLine = StoredLine.pipe(z.string().min(1).max(400));
 
-/** A numbered matter of a letter: its heading, its paragraphs, and a table besides whose rows are counted. */
-export const LetterPart = z.object({
-  heading: long.optional(),
-  paragraphs: z.array(long),
+/**
+ * A numbered section of an official letter: a heading, paragraphs and an optional table with
+ * numbered rows.
+ */
+export const LetterSection = z.object({
+  heading: longLine.optional(),
+  paragraphs: z.array(longLine),
   table: z
     .object({
-      columns: z.array(z.object({ title: short, share: z.number().positive() })).min(2),
-      rows: z.array(z.array(long)).min(1),
+      columns: z.array(z.object({ title: shortLine, share: z.number().positive() })).min(2),
+      rows: z.array(z.array(longLine)).min(1),
     })
     .optional(),
 });
-export type LetterPart = z.infer<typeof LetterPart>;
+export type LetterSection = z.infer<typeof LetterSection>;
 
-/** Everything that a letter between bodies is a pure function of: a submission, a notice. */
-export const LetterPaper = z.object({
-  mode: PaperMode,
-  parent: z.array(short).max(2).optional(),
-  issuer: z.array(short).min(1).max(3),
-  /** Given by the issuing body's own clerk when the paper is sent; a gap until then. */
+/** The complete input for rendering an official letter, such as a submission or a notice. */
+export const LetterDocument = z.object({
+  mode: DocumentMode,
+  parent: z.array(shortLine).max(2).optional(),
+  issuer: z.array(shortLine).min(1).max(3),
+  /** Left blank for the issuer's clerk to fill in when the letter is sent. */
   number: z.null(),
-  /** None on a paper that nobody numbers by hand any more. */
-  code: short.optional(),
-  place: short,
-  /** None yet: the gap is filled in by hand with the signature. */
+  /** Absent if the letter will not be numbered by hand. */
+  code: shortLine.optional(),
+  place: shortLine,
+  /** Null leaves a blank to be filled in at signing. */
   date: LocalDate.nullable(),
-  /** `TỜ TRÌNH`, `THÔNG BÁO`. */
-  kind: short,
-  subject: long,
-  /** `Kính gửi: Liên minh HTX tỉnh Kon Tum`. */
-  address: short.optional(),
-  bases: z.array(long),
-  parts: z.array(LetterPart).min(1),
-  recipients: z.array(long).min(1),
+  /** The document type: `TỜ TRÌNH` or `THÔNG BÁO`. */
+  kind: shortLine,
+  subject: longLine,
+  /** The addressee line: `Kính gửi: Liên minh HTX tỉnh Kon Tum`. */
+  address: shortLine.optional(),
+  bases: z.array(longLine),
+  parts: z.array(LetterSection).min(1),
+  recipients: z.array(longLine).min(1),
   signature: z.object({
-    instead: short.optional(),
-    title: short,
-    /** What the signer is to do there, where nobody has signed. */
-    hint: short.optional(),
-    /** Empty where the signer writes it. */
+    instead: shortLine.optional(),
+    title: shortLine,
+    /** An instruction printed in the signature space of an unsigned letter. */
+    hint: shortLine.optional(),
+    /** Empty if the signer writes it by hand. */
     name: StoredLine.pipe(z.string().max(200)),
   }),
 });
-export type LetterPaper = z.infer<typeof LetterPaper>;
+export type LetterDocument = z.infer<typeof LetterDocument>;

@@ -1,13 +1,13 @@
 import type { SheetCell } from "./workbook.ts";
 
-/** A paragraph of a text that somebody goes on writing. */
+/** A paragraph of an editable Word document. */
 export type WordParagraph = {
   readonly text: string;
-  /** `gap` is to be filled in by whoever edits the text, and marked so that it is not forgotten. */
+  /** `gap` is a highlighted placeholder for the editor to fill in. */
   readonly as: "title" | "heading" | "text" | "gap";
 };
 
-/** A table with a name above it, and sums in its last row; figures stand flush right. */
+/** A Word table with a caption and an optional totals row. Numbers are right-aligned. */
 export type WordTable = {
   readonly caption: string;
   readonly columns: readonly string[];
@@ -16,22 +16,22 @@ export type WordTable = {
 };
 
 /**
- * An administrative paper as an editable file, in the layout of Nghị định 30/2020/NĐ-CP, appendix I. Number, day and
- * month stay open: they are given when it is issued.
+ * An administrative document as an editable Word file, laid out per Nghị định 30/2020/NĐ-CP,
+ * appendix I. The number, day and month are left blank until it is issued.
  */
 export type WordDocument = {
-  /** The issuing body, a line each. */
+  /** The issuing body, one entry per line. */
   readonly issuer: readonly string[];
-  /** What follows the number: `BC-LMHTXVN`. */
+  /** The code after the number: `BC-LMHTXVN`. */
   readonly code: string;
   readonly place: string;
   readonly year: number;
-  /** `BÁO CÁO`, and below it what it is about, a line each. */
+  /** The document type, such as `BÁO CÁO`. The lines of `subject` are printed below it. */
   readonly kind: string;
   readonly subject: readonly string[];
   readonly body: readonly WordParagraph[];
   readonly recipients: readonly string[];
   readonly signature: readonly string[];
-  /** On pages of their own behind the signature. */
+  /** Tables on separate pages after the signature. */
   readonly appendix: readonly WordTable[];
 };

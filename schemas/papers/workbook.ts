@@ -1,27 +1,30 @@
 import type { LocalDate } from "../primitives.ts";
 
-/** What one cell of a table holds. A text stays a text, whatever it begins with. */
+/** The value of a spreadsheet cell. A string is always written as text, never as a formula. */
 export type SheetCell = string | number | null;
 
-/** A day by which a spreadsheet can sort. */
+/** A spreadsheet cell that holds a real date, so that it sorts correctly. */
 export type SheetDay = { readonly day: LocalDate };
 
-/** One table of a workbook, its first row being the heads of its columns. */
+/** One worksheet to export, with `columns` as its header row. */
 export type Sheet = {
-  /** At most 31 characters, as spreadsheets allow. */
+  /** At most 31 characters, Excel's limit. */
   readonly name: string;
-  /** What the table says, in sentences, above it. */
+  /** Explanatory sentences above the table. */
   readonly notes: readonly string[];
   readonly columns: readonly string[];
   readonly rows: readonly (readonly (SheetCell | SheetDay)[])[];
-  /** For a sheet that people fill in: what a column, counted from 0, may hold, as cells of another sheet. */
+  /**
+   * Drop-down validation for a template sheet: a zero-based column and the range on another sheet
+   * that lists its values.
+   */
   readonly choices?: readonly { readonly column: number; readonly from: string }[];
 };
 
-/** Tables that are downloaded as one file. */
+/** The worksheets of one downloadable spreadsheet file. */
 export type Workbook = { readonly sheets: readonly Sheet[] };
 
-/** A row of a table that somebody sent, by the number that its program shows; what is empty is undefined. */
+/** A row of an uploaded spreadsheet, with its 1-based row number. Empty cells are undefined. */
 export type TableRow = {
   readonly number: number;
   readonly cells: readonly (string | number | undefined)[];

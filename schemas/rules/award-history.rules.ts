@@ -1,48 +1,52 @@
-import { awardOf, isAwardCode } from "../catalogue/awards.ts";
+import { getAward, isAwardCode } from "../catalogue/awards.ts";
 import { fairnessRules } from "../catalogue/fairness-rules.ts";
 import type { Nomination } from "../nomination.ts";
 import type { Organisation, OrganisationKind, PastAward } from "../registry.ts";
 import type { Candidate } from "../session.ts";
 
 /**
- * The awards that a nominee already has, newest first: a person's by name, a collective's as far as
- * they were not granted to a person in it. `names` are what its organisation was called over time.
- * Those that were taken back are among them, and say so; they count for nothing.
+ * Selects a nominee's awards from those of its organisation, newest first: an individual's by name,
+ * and for a collective all that were not granted to a person in it. `names` are the organisation's
+ * names over time. Revoked awards are included, marked as such, and must not be counted.
  */
-export const awardHistory = (
+export const selectNomineeAwards = (
   { kind, name }: Pick<Candidate, "kind" | "name">,
   awards: readonly PastAward[],
   names: readonly string[],
 ): PastAward[] => {
-  const called = new Set([name, ...names].map(plain));
-  const own = awards.filter(({ award, nominee, correctedTo = nominee }) => {
-    if (kind === "individual") return plain(correctedTo) === plain(name);
-    const forOthers = isAwardCode(award) && awardOf(award).for.includes("individual");
-    return !forOthers || called.has(plain(nominee)) || called.has(plain(correctedTo));
+  const knownNames = new Set([name, ...names].map(normalizeName));
+  const nomineeAwards = awards.filter(({ award, nominee, correctedTo = nominee }) => {
+    if (kind === "individual") return normalizeName(correctedTo) === normalizeName(name);
+    const isForIndividuals = isAwardCode(award) && getAward(award).for.includes("individual");
+    return (
+      !isForIndividuals ||
+      knownNames.has(normalizeName(nominee)) ||
+      knownNames.has(normalizeName(correctedTo))
+    );
   });
-  return own.toSorted((one, two) => two.year - one.year);
+  return nomineeAwards.toSorted((a, b) => b.year - a.year);
 };
 
-const cooperatives: readonly OrganisationKind[] = [
+const cooperativeKinds: readonly OrganisationKind[] = [
   "cooperative",
   "cooperative-union",
   "credit-fund",
 ];
 
 /**
- * What reports tell of a nominee of a year: whether it is nominated for the first time, and whether it is a
- * cooperative or works in one, a union of them and a people's credit fund included.
+ * Classifies a nominee for the fairness reports: whether it is a first-time nominee, and whether it
+ * is or works in a cooperative, cooperative union or people's credit fund.
  */
-export const standing = (
+export const classifyNominee = (
   history: readonly PastAward[],
   year: number,
   organisation: Pick<Organisation, "kind"> | undefined,
 ): NonNullable<Nomination["standing"]> => ({
   firstTime: isFirstTime(history, year),
-  cooperative: organisation !== undefined && cooperatives.includes(organisation.kind),
+  cooperative: organisation !== undefined && cooperativeKinds.includes(organisation.kind),
 });
 
-/** Whether nothing is on record from the years before; what was taken back is not. */
+/** Checks that there is no unrevoked award in the look-back years before `year`. */
 const isFirstTime = (history: readonly PastAward[], year: number): boolean =>
   !history.some(
     (award) =>
@@ -51,24 +55,30 @@ const isFirstTime = (history: readonly PastAward[], year: number): boolean =>
       award.year >= year - fairnessRules.firstTimeYears,
   );
 
-const plain = (text: string): string =>
+const normalizeName = (text: string): string =>
   text.normalize("NFC").toLocaleLowerCase("vi").replaceAll(/\s+/gu, " ").trim();
 
-/** An organisation with all that it was before mergers, as far as they are known. */
-export const lineOf = (
+/** Returns an organisation followed by all its known predecessors from mergers. */
+export const organisationLineage = (
   id: string,
   known: ReadonlyMap<string, Organisation>,
   seen: ReadonlySet<string> = new Set(),
 ): Organisation[] => {
   const organisation = known.get(id);
   if (!organisation || seen.has(id)) return [];
-  const after = new Set([...seen, id]);
+  const visited = new Set([...seen, id]);
   return [
     organisation,
-    ...organisation.predecessors.flatMap((before) => lineOf(before, known, after)),
+    ...organisation.predecessors.flatMap((predecessorId) =>
+      organisationLineage(predecessorId, known, visited),
+    ),
   ];
 };
 
-/** All names of an organisation, and of what it was before, under which it may have been awarded. */
-export const namesOf = (line: readonly Pick<Organisation, "calledBefore" | "name">[]): string[] =>
-  line.flatMap(({ name, calledBefore = [] }) => [name, ...calledBefore]);
+/**
+ * Returns every current and former name in an organisation's lineage, under which it may have been
+ * awarded.
+ */
+export const lineageNames = (
+  lineage: readonly Pick<Organisation, "calledBefore" | "name">[],
+): string[] => lineage.flatMap(({ name, calledBefore = [] }) => [name, ...calledBefore]);

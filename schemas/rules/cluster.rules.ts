@@ -1,11 +1,11 @@
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
-import { stageOf } from "../catalogue/stages.ts";
+import { getStageRule } from "../catalogue/stages.ts";
 import type { Nomination } from "../nomination.ts";
 import type { Cluster, Seat } from "../registry.ts";
 
 /**
- * Who opens the session in which a nomination is voted on: the leader of the cluster that its alliance is
- * in that year. Until there is one the desk has it, which sets clusters up.
+ * Returns the seat that opens a nomination's cluster vote: the leader of the cluster that contains
+ * its alliance. If no cluster does, the seat is the desk, which sets up clusters.
  */
 export const clusterSeat = (
   clusters: readonly Cluster[],
@@ -20,17 +20,23 @@ export const clusterSeat = (
     : { holder: { role: "desk", organisationId: nationalAllianceId } };
 };
 
-/** Whether a nomination waits for a session, or is being voted on. */
+/**
+ * Returns whether a nomination is at a voting stage, either waiting for a session or being voted
+ * on.
+ */
 export const awaitsVote = ({
   state,
   route,
   current,
 }: Pick<Nomination, "current" | "route" | "state">): boolean => {
   const stage = route[current]?.name;
-  return state === "in-stage" && stage !== undefined && stageOf(stage).kind === "vote";
+  return state === "in-stage" && stage !== undefined && getStageRule(stage).kind === "vote";
 };
 
-/** Whether a nomination waits until its alliance is put into a cluster. */
+/**
+ * Returns whether a nomination is blocked at the cluster vote because its alliance is in no
+ * cluster.
+ */
 export const lacksCluster = ({
   state,
   route,

@@ -2,11 +2,16 @@ import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import type { Organisation } from "../registry.ts";
 import type { Candidate, Session, Voter } from "../session.ts";
 
-/** Somebody as the voter of a seat, besides what the seat itself says. */
-export type Holder = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
+/** The fields of a voter that belong to the person rather than the seat. */
+export type VoterIdentity = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
 
-/** A seat with its next voter, who is recused as a person and not as the one before. */
-export const heldBy = (voter: Voter, { personId, name, email, recusedFrom }: Holder): Voter => ({
+/**
+ * Returns a seat's voter entry with a new holder, whose own recusals replace the previous holder's.
+ */
+export const withSeatHolder = (
+  voter: Voter,
+  { personId, name, email, recusedFrom }: VoterIdentity,
+): Voter => ({
   ...voter,
   personId,
   name,
@@ -14,26 +19,29 @@ export const heldBy = (voter: Voter, { personId, name, email, recusedFrom }: Hol
   recusedFrom: [...recusedFrom],
 });
 
-/** The members as their seats are held now, whoever may still vote for them in the open round. */
-export const asHeld = (session: Session): Session => ({
+/**
+ * Returns the session with each seat's current holder in the electorate, even if that holder cannot
+ * vote in the current round.
+ */
+export const withCurrentHolders = (session: Session): Session => ({
   ...session,
-  electorate: session.electorate.map((listed) => {
-    const last = session.passed?.findLast(({ memberId }) => memberId === listed.personId);
-    return last ? heldBy(listed, last) : listed;
+  electorate: session.electorate.map((listedVoter) => {
+    const last = session.passed?.findLast(({ memberId }) => memberId === listedVoter.personId);
+    return last ? withSeatHolder(listedVoter, last) : listedVoter;
   }),
 });
 
 /**
- * The nominees on whom somebody may not vote: those of an own organisation, or of a province where
- * an own organisation is. The seat of the national alliance is no province of its members.
+ * Returns the ids of the nominees on which a person may not vote: those from one of the person's
+ * organisations or their provinces. The national alliance's own province does not count.
  */
-export const recusedFrom = (
-  own: readonly Pick<Organisation, "id" | "province">[],
+export const findRecusals = (
+  ownOrganisations: readonly Pick<Organisation, "id" | "province">[],
   nominees: readonly Pick<Candidate, "nominationId" | "organisationId" | "province">[],
 ): string[] => {
-  const organisations = new Set(own.map(({ id }) => id));
+  const organisations = new Set(ownOrganisations.map(({ id }) => id));
   const provinces = new Set(
-    own.filter(({ id }) => id !== nationalAllianceId).map(({ province }) => province),
+    ownOrganisations.filter(({ id }) => id !== nationalAllianceId).map(({ province }) => province),
   );
   return nominees
     .filter(

@@ -1,9 +1,12 @@
 import type { LocalDate } from "../primitives.ts";
-import { shortDate } from "../values/dates.ts";
-import { decisionNumber } from "./decision-number.rules.ts";
+import { formatShortDate } from "../values/dates.ts";
+import { formatDecisionNumber } from "./decision-number.rules.ts";
 
-export type Numbered = { readonly number: number; readonly date: LocalDate };
+export type NumberAndDate = { readonly number: number; readonly date: LocalDate };
 
-/** `05/QĐ-LMHTXVN, ngày 08/05/2019`, as pages, mails and the registry name it. */
-export const citedShort = ({ number, date }: Numbered): string =>
-  `${decisionNumber(number)}, ngày ${shortDate(date)}`;
+/**
+ * Formats the short citation used in pages, emails and the registry: `05/QĐ-LMHTXVN, ngày
+ * 08/05/2019`.
+ */
+export const formatShortCitation = ({ number, date }: NumberAndDate): string =>
+  `${formatDecisionNumber(number)}, ngày ${formatShortDate(date)}`;

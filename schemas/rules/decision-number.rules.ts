@@ -1,43 +1,46 @@
 import type { LocalDate } from "../primitives.ts";
 
-/** What follows the number of every decision of the Alliance. */
+/** The suffix of every decision number of the Alliance. */
 export const decisionCode = "QĐ-LMHTXVN";
 
-/** A number as it is cited, `05/QĐ-LMHTXVN`: one figure gets a nought before it. */
-export const decisionNumber = (number: number): string =>
+/** Formats a decision number for citation, padded to two digits: `05/QĐ-LMHTXVN`. */
+export const formatDecisionNumber = (number: number): string =>
   `${String(number).padStart(2, "0")}/${decisionCode}`;
 
-/** Where anybody may check a decision. */
+/** Returns the path of a decision's public verification page. */
 export const verifyPath = (number: number, year: number): string => `/verify/${number}/${year}`;
 
-/** The year in whose series a decision of this day is numbered. */
+/** Returns the year of a date. Decisions are numbered per year. */
 export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));
 
-/** Where anybody may check a decision that is known as it is cited, `178/QĐ-LMHTXVN`, and by its day. */
-export const citedPath = (cited: string, day: LocalDate): string =>
+/**
+ * Returns the public verification path for a decision given its cited number, such as
+ * `178/QĐ-LMHTXVN`, and its date.
+ */
+export const verifyPathForCitation = (cited: string, day: LocalDate): string =>
   verifyPath(Number.parseInt(cited, 10), yearOf(day));
 
-/** What a visitor typed, as far as it can be read. */
-type TypedNumber = { readonly number?: number; readonly year?: number };
+/** The parts of a decision number that could be parsed from user input. */
+type ParsedDecisionNumber = { readonly number?: number; readonly year?: number };
 
 const numberAtStart = /^(?:số\s*:?\s*)?0*(\d{1,6})(?:\s*\/\s*(?:qđ|qd)\s*[-–—]\s*lmhtxvn)?\s*,?/iu;
 const dateAfter =
   /^\s*(?:ngày\s*)?(?:\d{1,2}\s*\/\s*\d{1,2}\s*\/\s*(\d{4})|\d{1,2} tháng \d{1,2} năm (\d{4}))?\.?$/iu;
 
 /**
- * Reads `178`, `Số: 05/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`, which names its year too.
- * Nothing is guessed: a text that says something else besides has no number.
+ * Parses `178`, `Số: 05/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`, which also gives the
+ * year. Input with any other text yields no number.
  */
-export const readDecisionNumber = (typed: string): TypedNumber => {
-  const text = typed.normalize("NFC").trim();
-  const found = numberAtStart.exec(text);
-  const date = found && dateAfter.exec(text.slice(found[0].length));
-  const number = Number(found?.[1] ?? 0);
+export const parseDecisionNumber = (input: string): ParsedDecisionNumber => {
+  const text = input.normalize("NFC").trim();
+  const match = numberAtStart.exec(text);
+  const date = match && dateAfter.exec(text.slice(match[0].length));
+  const number = Number(match?.[1] ?? 0);
   if (!date || number === 0) return {};
   const year = date[1] ?? date[2];
   return year === undefined ? { number } : { number, year: Number(year) };
 };
 
-/** A year of four figures, or nothing. */
-export const readYear = (typed: string): number | undefined =>
-  /^\s*[12]\d{3}\s*$/.test(typed) ? Number(typed) : undefined;
+/** Parses a four-digit year; undefined for any other input. */
+export const parseYear = (input: string): number | undefined =>
+  /^\s*[12]\d{3}\s*$/.test(input) ? Number(input) : undefined;

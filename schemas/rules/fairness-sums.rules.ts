@@ -1,8 +1,8 @@
-import type { Nominated } from "../nomination.ts";
+import type { ReportedNomination } from "../nomination.ts";
 import type { Organisation, PastAward } from "../registry.ts";
 import type { AwardSum, NominationSum } from "../report-sums.ts";
 
-const counts = [
+const countFields = [
   "nominated",
   "ended",
   "firstTime",
@@ -15,17 +15,24 @@ const counts = [
   "appraisedPoints",
 ] as const;
 
-/** What changes in the sums when a nomination counts otherwise than before, or for the first time. */
-export const sumsChanged = (before: Nominated | undefined, after: Nominated): NominationSum[] =>
-  addedUp([sumOf(after), ...(before ? [taken(sumOf(before))] : [])]).filter((sum) =>
-    counts.some((name) => sum[name] !== 0),
-  );
+/**
+ * Returns the non-zero increments to the report totals when a nomination changes, or is first
+ * counted (`before` is undefined).
+ */
+export const nominationSumDeltas = (
+  before: ReportedNomination | undefined,
+  after: ReportedNomination,
+): NominationSum[] =>
+  mergeSums([
+    toNominationSum(after),
+    ...(before ? [negateSum(toNominationSum(before))] : []),
+  ]).filter((sum) => countFields.some((name) => sum[name] !== 0));
 
-/** The sums of nominations. */
-export const sumsOf = (nominated: readonly Nominated[]): NominationSum[] =>
-  addedUp(nominated.map(sumOf));
+/** Aggregates nominations into report totals per season, award and alliance. */
+export const aggregateNominations = (nominated: readonly ReportedNomination[]): NominationSum[] =>
+  mergeSums(nominated.map(toNominationSum));
 
-const sumOf = (nominated: Nominated): NominationSum => {
+const toNominationSum = (nominated: ReportedNomination): NominationSum => {
   const { seasonId, award, allianceId, ending, standing, ownScore, appraisedScore } = nominated;
   const scored = ownScore !== undefined && appraisedScore !== undefined;
   const firstTime = Number(standing?.firstTime === true);
@@ -48,31 +55,34 @@ const sumOf = (nominated: Nominated): NominationSum => {
   };
 };
 
-const taken = (sum: NominationSum): NominationSum => ({
+const negateSum = (sum: NominationSum): NominationSum => ({
   ...sum,
-  ...Object.fromEntries(counts.map((name) => [name, -sum[name]])),
+  ...Object.fromEntries(countFields.map((name) => [name, -sum[name]])),
 });
 
-/** A sum of nothing, in the place of another. */
-export const emptied = (sum: NominationSum): NominationSum => ({
+/** Returns a nomination total with the same key and all counts set to zero. */
+export const zeroNominationSum = (sum: NominationSum): NominationSum => ({
   ...sum,
-  ...Object.fromEntries(counts.map((name) => [name, 0])),
+  ...Object.fromEntries(countFields.map((name) => [name, 0])),
 });
 
-const addedUp = (sums: readonly NominationSum[]): NominationSum[] => {
-  const all = new Map<string, NominationSum>();
+const mergeSums = (sums: readonly NominationSum[]): NominationSum[] => {
+  const byKey = new Map<string, NominationSum>();
   for (const sum of sums) {
     const key = `${sum.seasonId} ${sum.award} ${sum.allianceId}`;
-    const known = all.get(key);
+    const existing = byKey.get(key);
     const added =
-      known && Object.fromEntries(counts.map((name) => [name, known[name] + sum[name]]));
-    all.set(key, { ...sum, ...added });
+      existing && Object.fromEntries(countFields.map((name) => [name, existing[name] + sum[name]]));
+    byKey.set(key, { ...sum, ...added });
   }
-  return [...all.values()];
+  return [...byKey.values()];
 };
 
-/** Whose award it is: the seat of the national alliance and of its units is no province of theirs. */
-const awardSumOf = (
+/**
+ * Attributes an award to an alliance or province. The national alliance and its units count for no
+ * province, wherever they are based.
+ */
+const toAwardSum = (
   { year, award }: Pick<PastAward, "award" | "year">,
   organisation: Pick<Organisation, "id" | "kind" | "province"> | undefined,
 ): AwardSum => {
@@ -83,23 +93,23 @@ const awardSumOf = (
   return kind === "provincial-alliance" ? { ...sum, allianceId: id } : { ...sum, province };
 };
 
-/** The sums of awards. */
-export const awardSumsOf = (
+/** Aggregates awards into report totals per year, award, and alliance or province. */
+export const aggregateAwards = (
   awards: readonly PastAward[],
   organisations: readonly Pick<Organisation, "id" | "kind" | "province">[],
 ): AwardSum[] => {
-  const byId = new Map(organisations.map((one) => [one.id, one]));
-  const all = new Map<string, AwardSum>();
+  const byId = new Map(organisations.map((organisation) => [organisation.id, organisation]));
+  const byKey = new Map<string, AwardSum>();
   for (const award of awards) {
-    const sum = awardSumOf(award, byId.get(award.organisationId));
-    const key = placeOfSum(sum);
-    all.set(key, { ...sum, awarded: (all.get(key)?.awarded ?? 0) + 1 });
+    const sum = toAwardSum(award, byId.get(award.organisationId));
+    const key = awardSumKey(sum);
+    byKey.set(key, { ...sum, awarded: (byKey.get(key)?.awarded ?? 0) + 1 });
   }
-  return [...all.values()];
+  return [...byKey.values()];
 };
 
-/** Names a sum of awards among all others. */
-export const placeOfSum = ({
+/** Returns the unique key of an award total. */
+export const awardSumKey = ({
   year,
   award,
   province,

@@ -1,19 +1,22 @@
 import type { Awardee, Decision } from "../decision.ts";
 import type { PastAward } from "../registry.ts";
-import { decisionNumber } from "./decision-number.rules.ts";
-import { citedShort } from "./decision-citation.rules.ts";
+import { formatDecisionNumber } from "./decision-number.rules.ts";
+import { formatShortCitation } from "./decision-citation.rules.ts";
 
-/** A decision whose number and date were given. */
+/** A decision that has been assigned its number and date. */
 export type NumberedDecision = Decision & { readonly number: number; readonly date: string };
 
-/** An award as the registry remembers it: under the name of its day, with what became of it since. */
-export const pastAwardOf = (
+/**
+ * Builds the registry's record of an award: the name at the time of the award, plus any later
+ * correction or revocation.
+ */
+export const buildPastAward = (
   { number, date, award, year, amendedBy = [] }: NumberedDecision,
   { nominationId, nominee }: Awardee,
 ): PastAward => {
-  const own = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
-  const revoked = own.find(({ act }) => act === "revoke");
-  const renamed = own
+  const amendments = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
+  const revoked = amendments.find(({ act }) => act === "revoke");
+  const renamed = amendments
     .flatMap(({ changes }) => changes)
     .findLast((change) => change.nominationId === nominationId && change.part === "name");
   return {
@@ -21,8 +24,8 @@ export const pastAwardOf = (
     award,
     nominee: nominee.name,
     year,
-    citation: `${decisionNumber(number)}, ${date}`,
+    citation: `${formatDecisionNumber(number)}, ${date}`,
     ...(renamed && { correctedTo: renamed.to }),
-    ...(revoked && { revokedBy: citedShort(revoked) }),
+    ...(revoked && { revokedBy: formatShortCitation(revoked) }),
   };
 };

@@ -1,28 +1,32 @@
 import type { LocalDate } from "../primitives.ts";
 import type { PastAward, Person, PersonRole } from "../registry.ts";
 import type { SeatEvent } from "../seat-change.ts";
-import { dayBefore, dayOf } from "../values/dates.ts";
+import { dayBefore, toLocalDate } from "../values/dates.ts";
 import { seatsInLog } from "./seat-log.rules.ts";
 
 /**
- * A role as a data file says it, except that one which its holder passed on since has ended, whatever the
- * file says. `log` is that of seats; what is older than the log is known from the role as it was `before`.
+ * Merges a role from a data file with the stored one (`before`). If the seat log shows that the
+ * holder has since handed it over or left, it stays ended whatever the file says. `before` supplies
+ * what predates the log.
  */
-export const roleSince = (
+export const mergeLoadedRole = (
   row: PersonRole,
   before: PersonRole | undefined,
   log: readonly Pick<SeatEvent, "kind" | "at" | "facts">[],
 ): PersonRole => {
   const role = { ...before, ...row };
-  const ended = log
-    .filter(({ kind, facts }) => (kind === "passed" || kind === "ended") && isOf(row, facts))
-    .map(({ at, facts }) => facts["until"] ?? dayBefore(dayOf(at)))
+  const endedOn = log
+    .filter(({ kind, facts }) => (kind === "passed" || kind === "ended") && isAboutRole(row, facts))
+    .map(({ at, facts }) => facts["until"] ?? dayBefore(toLocalDate(at)))
     .find((day) => row.from <= day || before?.until === day);
-  return ended === undefined ? role : { ...role, until: earlier(role.until, ended) };
+  return endedOn === undefined ? role : { ...role, until: earlier(role.until, endedOn) };
 };
 
-/** A person as a data file says it, except what was corrected since: a file that still says it as before changes nothing. */
-export const personSince = (
+/**
+ * Applies the seat log's corrections to a person from a data file, so that loading an outdated file
+ * does not undo them.
+ */
+export const mergeLoadedPerson = (
   row: Person,
   log: readonly Pick<SeatEvent, "kind" | "facts">[],
 ): Person =>
@@ -37,29 +41,33 @@ export const personSince = (
     );
 
 /**
- * Like `personSince`, for a person to whom the file gives a deciding seat. An address that was corrected before the
- * person held such a seat was never approved for one, so the file's address applies.
+ * Like `mergeLoadedPerson`, for a person to whom the file gives a decision-making seat. An address
+ * that was corrected before the person held such a seat was never approved for one, so the file's
+ * address applies.
  */
-export const decidingPersonSince = (
+export const mergeLoadedDecisionMaker = (
   row: Person,
   log: readonly Pick<SeatEvent, "kind" | "facts">[],
 ): Person => {
-  const corrected = personSince(row, log);
-  const heldSeatThere = seatsInLog(log).some(
+  const corrected = mergeLoadedPerson(row, log);
+  const heldSeatAtAddress = seatsInLog(log).some(
     ({ personId, email }) => personId === row.id && email === corrected.email,
   );
-  return heldSeatThere ? corrected : { ...corrected, email: row.email };
+  return heldSeatAtAddress ? corrected : { ...corrected, email: row.email };
 };
 
-/** An award as a data file says it, unless a decision that was issued here has said it since. */
-export const awardSince = (row: PastAward, before: PastAward | undefined): PastAward =>
+/**
+ * Merges a past award from a data file with the stored one. An award recorded by a decision issued
+ * in this system is never overwritten.
+ */
+export const mergeLoadedAward = (row: PastAward, before: PastAward | undefined): PastAward =>
   before?.decidedHere ? before : { ...before, ...row };
 
-const isOf = (
+const isAboutRole = (
   { role, organisationId, personId }: PersonRole,
   facts: Readonly<Record<string, string>>,
 ) =>
   facts["role"] === role && facts["organisation"] === organisationId && facts["from"] === personId;
 
-const earlier = (one: LocalDate | undefined, other: LocalDate): LocalDate =>
-  one !== undefined && one < other ? one : other;
+const earlier = (a: LocalDate | undefined, b: LocalDate): LocalDate =>
+  a !== undefined && a < b ? a : b;

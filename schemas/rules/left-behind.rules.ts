@@ -4,7 +4,7 @@ import type { Digest } from "../primitives.ts";
 import { StageRecord } from "../stage.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 
-/** A nomination, and those of its other records that are asked about. */
+/** A nomination with the related records to hash. */
 type Records = {
   readonly nomination: Nomination;
   readonly stages: readonly StageRecord[];
@@ -12,30 +12,52 @@ type Records = {
   readonly dossiers: readonly DossierVersion[];
 };
 
-/** Counted by the store, or moved by every event; never what the record tells. */
-const counted = ["version", "eventCount", "chainHead", "updatedAt", "runs"] as const;
-/** Where an open nomination stands: its workflow moves it on between two events. */
-const moving = ["state", "current", "visit", "holder", "due", "since", "decisionId"] as const;
+/**
+ * Bookkeeping fields that the store maintains or that every event changes. Left out of the hash.
+ */
+const bookkeepingFields = ["version", "eventCount", "chainHead", "updatedAt", "runs"] as const;
+/**
+ * An open nomination's position, which the workflow changes between events. Left out of the hash.
+ */
+const positionFields = [
+  "state",
+  "current",
+  "visit",
+  "holder",
+  "due",
+  "since",
+  "decisionId",
+] as const;
 
-/** Changes with many events while its nomination goes on. */
-export const openRecord = "nomination";
-/** Changes with each decision that amends the one before. */
-export const amendment = "amendment";
+/** Key of an open nomination's hash among the record hashes. Its value changes with many events. */
+export const openNominationHashKey = "nomination";
+/**
+ * Key of the amendment's hash among the record hashes. Its value changes with each amending
+ * decision.
+ */
+export const amendmentHashKey = "amendment";
 
 /**
- * What records say, by their names, each as one digest. An event carries those that its change has
- * written, so that a record which says something else later differs from its own history.
+ * Hashes a nomination's records, keyed by record name. Each event stores the hashes of the records
+ * that it wrote, so a record altered later no longer matches its history.
  */
-export const leftBehind = (
+export const hashNominationRecords = (
   { nomination, stages, files, dossiers }: Records,
   sha256: (text: string) => string,
 ): Readonly<Record<string, Digest>> => {
-  const plain = Nomination.parse(nomination);
+  const parsed = Nomination.parse(nomination);
   const digests = new Map<string, Digest>();
-  if (plain.amended) digests.set(amendment, digestWithout(plain.amended, [], sha256));
-  if (plain.state === "closed")
-    digests.set("nomination as it ended", digestWithout(plain, [...counted, "amended"], sha256));
-  else digests.set(openRecord, digestWithout(plain, [...counted, ...moving], sha256));
+  if (parsed.amended) digests.set(amendmentHashKey, digestWithout(parsed.amended, [], sha256));
+  if (parsed.state === "closed")
+    digests.set(
+      "nomination as it ended",
+      digestWithout(parsed, [...bookkeepingFields, "amended"], sha256),
+    );
+  else
+    digests.set(
+      openNominationHashKey,
+      digestWithout(parsed, [...bookkeepingFields, ...positionFields], sha256),
+    );
   for (const stage of stages) {
     if (stage.answer === undefined) continue;
     const answered = StageRecord.parse(stage);

@@ -1,25 +1,36 @@
 import type { LocalDate } from "../primitives.ts";
 import type { Organisation } from "../registry.ts";
 import type { SeatProposal } from "../seat-change.ts";
-import { shortDate } from "../values/dates.ts";
+import { formatShortDate } from "../values/dates.ts";
 
-/** The alliance that shall come, and what those are called whose place it takes. */
+/**
+ * A merger of alliances: the successor (`heir`) and the names of the alliances it replaces
+ * (`before`).
+ */
 export type Merger = NonNullable<SeatProposal["merges"]>;
 
-/** `Liên minh A; Liên minh B → Liên minh C, 01/07/2025`. */
-export const mergerLine = ({ heir, before }: Merger): string =>
-  `${before.join("; ")} → ${heir.name}, ${shortDate(heir.from)}`;
+/**
+ * Formats a merger as one line, for example `Liên minh A; Liên minh B → Liên minh C, 01/07/2025`.
+ */
+export const formatMerger = ({ heir: successor, before: predecessorNames }: Merger): string =>
+  `${predecessorNames.join("; ")} → ${successor.name}, ${formatShortDate(successor.from)}`;
 
-/** How the log names a merger. */
-export const mergerFacts = (merger: Merger, reason: string): Readonly<Record<string, string>> => ({
+/** Returns the fields that describe a merger in the seat log. */
+export const mergerLogFacts = (
+  merger: Merger,
+  reason: string,
+): Readonly<Record<string, string>> => ({
   organisation: merger.heir.id,
-  merges: mergerLine(merger),
+  merges: formatMerger(merger),
   reason,
   ...(merger.undone && { undone: "yes" }),
 });
 
-/** Whether an alliance takes the place of others on a later day, so that their merger can be taken back. */
-export const isToCome = (
+/**
+ * Returns whether an alliance is the successor in a merger that has not taken effect yet and can
+ * therefore be cancelled.
+ */
+export const isPendingMerger = (
   { predecessors, from }: Pick<Organisation, "from" | "predecessors">,
   today: LocalDate,
 ): boolean => predecessors.length > 0 && today < from;

@@ -1,27 +1,32 @@
 import type { VoteRegulation } from "../vote-regulation.ts";
-import { canonical } from "../values/audit-chain.ts";
-import { appliesTo } from "./regulation-scope.rules.ts";
+import { canonicalJson } from "../values/audit-chain.ts";
+import { regulationAppliesTo } from "./regulation-scope.rules.ts";
 
-/** Why a regulation cannot count beside others: its number exists, or one of the same day says something else. */
-export const standsAgainst = (
+/**
+ * Finds a regulation that conflicts with the given one: `taken` if it has the same number,
+ * `contradicts` if it sets a different rule from the same day.
+ */
+export const findRegulationConflict = (
   regulation: VoteRegulation,
   others: readonly VoteRegulation[],
 ): { readonly problem: "taken" | "contradicts"; readonly other: VoteRegulation } | undefined => {
   const same = others.find(({ id }) => id === regulation.id);
   if (same) return { problem: "taken", other: same };
-  const other = others.find((one) => contradicts(regulation, one));
+  const other = others.find((candidate) => contradicts(regulation, candidate));
   return other && { problem: "contradicts", other };
 };
 
-const contradicts = (one: VoteRegulation, other: VoteRegulation): boolean => {
+const contradicts = (regulation: VoteRegulation, other: VoteRegulation): boolean => {
   const theirs = settingsOf(other);
   return (
-    one.from === other.from &&
-    shareABody(one, other) &&
-    one.awards.some((award) => other.awards.includes(award)) &&
-    settingsOf(one).some(
-      (ours, at) =>
-        ours !== undefined && theirs[at] !== undefined && canonical(ours) !== canonical(theirs[at]),
+    regulation.from === other.from &&
+    coverSameBody(regulation, other) &&
+    regulation.awards.some((award) => other.awards.includes(award)) &&
+    settingsOf(regulation).some(
+      (ours, index) =>
+        ours !== undefined &&
+        theirs[index] !== undefined &&
+        canonicalJson(ours) !== canonicalJson(theirs[index]),
     )
   );
 };
@@ -36,9 +41,9 @@ const settingsOf = ({ changes }: VoteRegulation): unknown[] => [
   changes.placesByKind,
 ];
 
-const shareABody = (one: VoteRegulation, other: VoteRegulation): boolean =>
-  one.bodies.some((body) =>
-    body === "cluster" && one.clusters
-      ? one.clusters.some(({ id }) => appliesTo(other, { body, clusterId: id }))
+const coverSameBody = (regulation: VoteRegulation, other: VoteRegulation): boolean =>
+  regulation.bodies.some((body) =>
+    body === "cluster" && regulation.clusters
+      ? regulation.clusters.some(({ id }) => regulationAppliesTo(other, { body, clusterId: id }))
       : other.bodies.includes(body),
   );

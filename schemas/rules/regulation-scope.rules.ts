@@ -4,8 +4,11 @@ import type { VoteRegulation } from "../vote-regulation.ts";
 /** A voting body: the council, or one cluster. */
 export type VotingBody = Pick<Session, "body" | "clusterId">;
 
-/** A regulation for clusters that names none applies to all of them. */
-export const appliesTo = (
+/**
+ * Whether a voting regulation applies to a body. A cluster regulation that names no clusters
+ * applies to all of them.
+ */
+export const regulationAppliesTo = (
   { bodies, clusters }: Pick<VoteRegulation, "bodies" | "clusters">,
   { body, clusterId }: VotingBody,
 ): boolean =>

@@ -4,42 +4,43 @@ import type { LocalDate } from "../primitives.ts";
 import type { Organisation } from "../registry.ts";
 import { GrantSum, StageSum } from "../report-sums.ts";
 import type { StageRecord } from "../stage.ts";
-import { dayOf } from "../values/dates.ts";
+import { toLocalDate } from "../values/dates.ts";
 import { workingDaysBetween } from "../values/working-days.ts";
 
-/** The half of its year in which a day lies: `2021-H1`. */
-const halfOf = (day: LocalDate): string =>
+/** Returns the half-year that contains a day, such as `2021-H1`. */
+const halfYearOf = (day: LocalDate): string =>
   `${day.slice(0, 4)}-H${Number(day.slice(5, 7)) <= 6 ? 1 : 2}`;
 
 /**
- * What a decision adds to the sums of its half year, on the day that it gets its number. One that takes awards back
- * takes them off the half year in which they were granted; one that mends or changes words alters no count.
+ * Returns the increments that a decision makes to the half-year totals when it is numbered. A
+ * revocation subtracts from the half-year of the original grant; a correction or change affects no
+ * count.
  */
-export const grantSumsOf = (
+export const grantSumDeltas = (
   { award, seasonId, awardees, date, amends }: Decision,
   organisations: readonly Pick<Organisation, "id" | "kind">[],
 ): GrantSum[] => {
-  const granted = amends ? amends.date : date;
-  if (granted === undefined || (amends && amends.act !== "revoke")) return [];
-  const byId = new Map(organisations.map((one) => [one.id, one]));
-  const one = amends ? -1 : 1;
-  return addedTogether(
+  const grantDate = amends ? amends.date : date;
+  if (grantDate === undefined || (amends && amends.act !== "revoke")) return [];
+  const byId = new Map(organisations.map((organisation) => [organisation.id, organisation]));
+  const delta = amends ? -1 : 1;
+  return mergeGrantSums(
     awardees.map(({ nominee, province }) => {
       const kind = byId.get(nominee.organisationId)?.kind;
       const national = kind === "unit" || kind === "national-alliance";
       return GrantSum.parse({
-        half: halfOf(granted),
+        half: halfYearOf(grantDate),
         seasonId,
         award,
-        [nominee.kind]: one,
+        [nominee.kind]: delta,
         ...(!national && { province }),
-        ...(kind && { [kind]: one }),
+        ...(kind && { [kind]: delta }),
       });
     }),
   );
 };
 
-const counts = [
+const countFields = [
   "collective",
   "individual",
   "cooperative",
@@ -50,49 +51,57 @@ const counts = [
   "national-alliance",
 ] as const;
 
-/** Sums of the same half year, season, award and place as one. */
-export const addedTogether = (sums: readonly GrantSum[]): GrantSum[] => {
-  const all = new Map<string, GrantSum>();
+/** Merges grant totals that have the same half-year, season, award and province. */
+export const mergeGrantSums = (sums: readonly GrantSum[]): GrantSum[] => {
+  const byKey = new Map<string, GrantSum>();
   for (const sum of sums) {
-    const known = all.get(placeOfGrant(sum));
-    all.set(placeOfGrant(sum), known ? withCounts(sum, (name) => known[name] + sum[name]) : sum);
+    const existing = byKey.get(grantSumKey(sum));
+    byKey.set(
+      grantSumKey(sum),
+      existing ? mapGrantCounts(sum, (name) => existing[name] + sum[name]) : sum,
+    );
   }
-  return [...all.values()];
+  return [...byKey.values()];
 };
 
-/** A sum with other counts. */
-export const withCounts = (
+/** Returns a copy of a grant total with each count replaced by the result of `countOf`. */
+export const mapGrantCounts = (
   sum: GrantSum,
-  countOf: (name: (typeof counts)[number]) => number,
+  countOf: (name: (typeof countFields)[number]) => number,
 ): GrantSum => ({
   ...sum,
-  ...Object.fromEntries(counts.map((name) => [name, countOf(name)])),
+  ...Object.fromEntries(countFields.map((name) => [name, countOf(name)])),
 });
 
 /**
- * Names a sum of granted awards among all others, those of a year and of half a year together. A decision is numbered
- * in one transaction with its sums, which takes a hundred rows: more than there are provinces.
+ * Returns the unique key of a grant total. It starts with the half-year, so that a prefix selects a
+ * year or a half. A decision is numbered in the same transaction as its totals; the limit of 100
+ * rows exceeds the number of provinces.
  */
-export const placeOfGrant = ({ half, seasonId, award, province }: GrantSum): string =>
+export const grantSumKey = ({ half, seasonId, award, province }: GrantSum): string =>
   `${half}#${seasonId}#${award}#${province ?? ""}`;
 
-/** What the first answer to a stage adds to the sums of its half year; who withdrew or fell silent tells nothing. */
-export const stageSumOf = (
+/**
+ * Returns the increment that a stage's first answer makes to the half-year totals; undefined if it
+ * is unanswered, withdrawn or lapsed.
+ */
+export const stageSumDelta = (
   { allianceId }: Pick<Nomination, "allianceId">,
   { answer, answeredAt, due, escalations, kind, openedAt, stage }: StageRecord,
 ): StageSum | undefined => {
   if (!answer || answeredAt === undefined) return undefined;
   const { outcome } = answer;
   if (outcome === "withdrawn" || outcome === "lapsed") return undefined;
-  const lacking = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
+  const missingSlots =
+    outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
   return StageSum.parse({
-    half: halfOf(dayOf(answeredAt)),
+    half: halfYearOf(toLocalDate(answeredAt)),
     allianceId,
     stage: kind === "revision" ? "revision" : stage,
     [outcome]: 1,
     days: workingDaysBetween(openedAt, answeredAt),
-    // Its workflow prolongs what is overdue, and counts how often.
+    // The workflow extends overdue stages, so any escalation also means late.
     late: Number(escalations > 0 || answeredAt > due),
-    ...Object.fromEntries(lacking.map((slot) => [slot, 1])),
+    ...Object.fromEntries(missingSlots.map((slot) => [slot, 1])),
   });
 };

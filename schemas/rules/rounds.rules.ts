@@ -1,13 +1,16 @@
-import { awardOf } from "../catalogue/awards.ts";
+import { getAward } from "../catalogue/awards.ts";
 import type { Instant } from "../primitives.ts";
-import type { Candidate, Session, SessionHead, Voter } from "../session.ts";
+import type { Candidate, Session, SessionSummary, Voter } from "../session.ts";
 
-/** A flag, or another award with a limited number of places. */
-export const hasPlaces = ({ award }: Pick<Candidate, "award">): boolean =>
-  awardOf(award).perCluster;
+/** Whether an award has a limited number of places per cluster, as emulation flags do. */
+export const hasLimitedPlaces = ({ award }: Pick<Candidate, "award">): boolean =>
+  getAward(award).perCluster;
 
-/** The nominees of a round: all of the list, then only those who tied for the last place. */
-export const candidatesOf = (
+/**
+ * Returns the nominees of a round: the whole list in round 1, and afterwards only those tied for
+ * the last place.
+ */
+export const roundCandidates = (
   { candidates, results }: Pick<Session, "candidates" | "results">,
   round: number,
 ): Candidate[] => {
@@ -20,17 +23,20 @@ export const candidatesOf = (
   );
 };
 
-/** What a session stores about its places. */
+/** The session fields needed to compute its free places. */
 export type SessionPlaces = Pick<Session, "candidates" | "flagPlaces" | "placesByKind" | "results">;
 
-/** Nominees who compete for the same places, and how many of those are still free. */
+/** Nominees who compete for the same places, and how many of those places are still free. */
 export type PlacePool = {
   readonly nominationIds: readonly string[];
   readonly places: number;
 };
 
-/** The pools of a round: none without a quota, one for each kind where places are divided, otherwise one. */
-export const poolsOf = (
+/**
+ * Returns the pools of a round: none without a quota, one per kind if places are split by kind, and
+ * otherwise one.
+ */
+export const roundPlacePools = (
   { candidates, flagPlaces, placesByKind, results }: SessionPlaces,
   round: number,
 ): PlacePool[] => {
@@ -39,43 +45,48 @@ export const poolsOf = (
     .filter((result) => result.round < round)
     .flatMap((result) => result.candidates)
     .filter(({ outcome }) => outcome === "chosen");
-  const poolOf = (members: readonly Candidate[], places: number): PlacePool => {
-    const nominationIds = members.filter(hasPlaces).map(({ nominationId }) => nominationId);
+  const buildPool = (members: readonly Candidate[], places: number): PlacePool => {
+    const nominationIds = members.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId);
     const taken = chosen.filter(({ nominationId }) => nominationIds.includes(nominationId));
     return {
       nominationIds,
       places: places - taken.length,
     };
   };
-  if (!placesByKind) return [poolOf(candidates, flagPlaces)];
+  if (!placesByKind) return [buildPool(candidates, flagPlaces)];
   return Object.entries(placesByKind).map(([kind, places]) =>
-    poolOf(
+    buildPool(
       candidates.filter(({ placeKind }) => placeKind === kind),
       places,
     ),
   );
 };
 
-/** Places for flags that are still free in a round; undefined when the session has no quota. */
-export const placesOf = (session: SessionPlaces, round: number): number | undefined => {
+/**
+ * Returns how many flag places are still free in a round, or undefined if the session has no quota.
+ */
+export const freePlacesInRound = (session: SessionPlaces, round: number): number | undefined => {
   if (session.flagPlaces === undefined) return undefined;
   const previous = session.results.find((result) => result.round === round - 1);
   const tied = previous?.candidates.filter(({ why }) => why === "tie-at-last-place");
-  // After a count, a kind without a tie has nobody left to take its free places.
+  // After a count, a kind without a tie has no nominees left to take its free places.
   const isContested = ({ nominationIds }: PlacePool): boolean =>
     tied?.some(({ nominationId }) => nominationIds.includes(nominationId)) ?? true;
-  return poolsOf(session, round)
+  return roundPlacePools(session, round)
     .filter((pool) => !session.placesByKind || isContested(pool))
     .reduce((sum, { places }) => sum + places, 0);
 };
 
-/** Marks each nominee for a flag as one of the given alliances, or as a cooperative. */
+/**
+ * Sets `placeKind` on each flag nominee: `alliance` if it is one of the given alliances, otherwise
+ * `cooperative`.
+ */
 export const withPlaceKinds = (
   candidates: readonly Candidate[],
   allianceIds: readonly string[],
 ): Candidate[] =>
   candidates.map((candidate) =>
-    hasPlaces(candidate)
+    hasLimitedPlaces(candidate)
       ? {
           ...candidate,
           placeKind: allianceIds.includes(candidate.organisationId) ? "alliance" : "cooperative",
@@ -83,26 +94,35 @@ export const withPlaceKinds = (
       : candidate,
   );
 
-/** Members who may vote on at least one nominee of a round; the others are not asked. */
-export const votersOf = (
+/**
+ * Returns the members who may vote on at least one nominee of a round. Other members are not
+ * invited.
+ */
+export const roundVoters = (
   session: Pick<Session, "candidates" | "results" | "electorate">,
   round: number,
 ): Voter[] => {
-  const candidates = candidatesOf(session, round);
+  const candidates = roundCandidates(session, round);
   return session.electorate.filter((voter) =>
     candidates.some(({ nominationId }) => !voter.recusedFrom.includes(nominationId)),
   );
 };
 
-/** Whether the nominees of a session still wait for what it decides. */
-export const isUnderWay = ({ state }: Pick<SessionHead, "state">): boolean =>
+/** Whether a session is unfinished, that is, neither announced nor cancelled. */
+export const isSessionUnfinished = ({ state }: Pick<SessionSummary, "state">): boolean =>
   state === "open" || state === "tied" || state === "counted";
 
-/** How a session stands for whoever looks at it; `called`: the mails are out, no ballot is taken yet. */
-export type ShownState = SessionHead["state"] | "called";
+/**
+ * A session's state as displayed. `called`: invitations have been sent but voting has not opened
+ * yet.
+ */
+export type SessionDisplayState = SessionSummary["state"] | "called";
 
-/** How a session stands at a moment. */
-export const shownState = (
-  { state, opensAt, round }: Pick<SessionHead, "state" | "opensAt" | "round">,
+/**
+ * Returns a session's displayed state at a given time: its stored state, or `called` before voting
+ * opens.
+ */
+export const sessionDisplayState = (
+  { state, opensAt, round }: Pick<SessionSummary, "state" | "opensAt" | "round">,
   now: Instant,
-): ShownState => (state === "open" && round === 1 && opensAt > now ? "called" : state);
+): SessionDisplayState => (state === "open" && round === 1 && opensAt > now ? "called" : state);

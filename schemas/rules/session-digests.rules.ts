@@ -1,8 +1,14 @@
 import { Session } from "../session.ts";
-import { canonical, digestWithout } from "../values/audit-chain.ts";
+import { canonicalJson, digestWithout } from "../values/audit-chain.ts";
 
-/** One digest over what a session was opened with; sealed at once, so that nothing of it changes before the count. */
-export const openingDigest = (session: Session, sha256: (text: string) => string): string => {
+/**
+ * Hashes the settings that a session was opened with. Checkpointed immediately, so that changes
+ * before the count are detectable.
+ */
+export const sessionOpeningDigest = (
+  session: Session,
+  sha256: (text: string) => string,
+): string => {
   const {
     electorate,
     candidates,
@@ -22,7 +28,7 @@ export const openingDigest = (session: Session, sha256: (text: string) => string
     regulations,
   } = session;
   return sha256(
-    canonical({
+    canonicalJson({
       electorate,
       candidates,
       opensAt,
@@ -45,8 +51,11 @@ export const openingDigest = (session: Session, sha256: (text: string) => string
   );
 };
 
-/** One digest over all that a session says, once it was announced or cancelled; nothing before. */
-export const endedDigest = (
+/**
+ * Hashes the whole record of an announced or cancelled session, except its workflow bookkeeping.
+ * Returns undefined in any other state.
+ */
+export const endedSessionDigest = (
   session: Session,
   sha256: (text: string) => string,
 ): string | undefined =>

@@ -1,24 +1,31 @@
 import type { LocalDate } from "../primitives.ts";
 import type { Organisation } from "../registry.ts";
-import { inForce } from "../values/dates.ts";
+import { isInForce } from "../values/dates.ts";
 
-/** For each alliance that is no more on a day, the one that stands in its place, also after several mergers. */
-export const heirsOn = (
+/**
+ * Maps the id of each alliance that was merged away by `day` to its successor in force on that day,
+ * following chains of mergers.
+ */
+export const successorsOn = (
   alliances: readonly Organisation[],
   day: LocalDate,
 ): ReadonlyMap<string, Organisation> => {
-  const next = new Map(
-    alliances.flatMap((heir) => heir.predecessors.map((before) => [before, heir] as const)),
+  const directSuccessors = new Map(
+    alliances.flatMap((successor) =>
+      successor.predecessors.map((predecessor) => [predecessor, successor] as const),
+    ),
   );
   return new Map(
-    alliances.flatMap((before) => {
+    alliances.flatMap((predecessor) => {
       const seen = new Set<string>();
-      let stands: Organisation | undefined = before;
-      while (stands && !inForce(stands, day) && !seen.has(stands.id)) {
-        seen.add(stands.id);
-        stands = next.get(stands.id);
+      let current: Organisation | undefined = predecessor;
+      while (current && !isInForce(current, day) && !seen.has(current.id)) {
+        seen.add(current.id);
+        current = directSuccessors.get(current.id);
       }
-      return stands && stands !== before && inForce(stands, day) ? [[before.id, stands]] : [];
+      return current && current !== predecessor && isInForce(current, day)
+        ? [[predecessor.id, current]]
+        : [];
     }),
   );
 };

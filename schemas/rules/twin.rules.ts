@@ -1,25 +1,29 @@
 import type { Organisation } from "../registry.ts";
-import { bareName } from "../values/plain-text.ts";
+import { normaliseUnitName } from "../values/plain-text.ts";
 
-type Named = Pick<Organisation, "name" | "registrationNumber">;
+type UnitIdentity = Pick<Organisation, "name" | "registrationNumber">;
 
-/** The unit that is meant: of the same registration number, or of the same name, marks aside. */
-export const twinOf = <Unit extends Named & Pick<Organisation, "id">>(
+/** Finds another unit with the same registration number or the same name, ignoring accents. */
+export const findDuplicateUnit = <Unit extends UnitIdentity & Pick<Organisation, "id">>(
   units: readonly Unit[],
-  one: Named & Partial<Pick<Organisation, "id">>,
+  candidate: UnitIdentity & Partial<Pick<Organisation, "id">>,
 ): Unit | undefined =>
   units.find(
     (unit) =>
-      unit.id !== one.id &&
-      (bareName(unit.name) === bareName(one.name) ||
-        (one.registrationNumber !== undefined &&
-          bareNumber(one.registrationNumber) === bareNumber(unit.registrationNumber ?? ""))),
+      unit.id !== candidate.id &&
+      (normaliseUnitName(unit.name) === normaliseUnitName(candidate.name) ||
+        (candidate.registrationNumber !== undefined &&
+          normaliseRegistrationNumber(candidate.registrationNumber) ===
+            normaliseRegistrationNumber(unit.registrationNumber ?? ""))),
   );
 
-/** A registration number without what stands between its digits. */
-export const bareNumber = (number: string): string =>
+/** Normalises a registration number by removing separators and converting it to lower case. */
+export const normaliseRegistrationNumber = (number: string): string =>
   number.replaceAll(/[^\da-z]/giu, "").toLowerCase();
 
-/** A registration number as certificates have it: letters, digits, and what stands between them. */
+/**
+ * Returns whether a text looks like a registration number: letters, digits and separators, with at
+ * least three consecutive digits.
+ */
 export const isRegistrationNumber = (text: string): boolean =>
-  /^[\p{L}\d][\p{L}\d ./-]{2,29}$/u.test(text) && /\d{3}/.test(bareNumber(text));
+  /^[\p{L}\d][\p{L}\d ./-]{2,29}$/u.test(text) && /\d{3}/.test(normaliseRegistrationNumber(text));

@@ -1,6 +1,6 @@
 import { sessionRules } from "../catalogue/session-rules.ts";
 import type { Id } from "../primitives.ts";
-import type { Comparison, RankedNominee } from "../report-sums.ts";
+import type { RankComparison, RankedNominee } from "../report-sums.ts";
 import type { Candidate, CandidateResult, Session } from "../session.ts";
 
 type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> & {
@@ -9,15 +9,16 @@ type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> &
 };
 
 /**
- * Lays the votes of an announced session beside the scores that its members saw; one comparison for
- * each award with two scored nominees or more. It takes the first round, in which everyone stood, and
- * tells places and never numbers of votes; a nominee on whom fewer voted than secrecy asks is left out.
+ * Compares an announced session's ranking by votes with its ranking by appraised score, once for
+ * each award with at least two scored nominees. It uses the first round, which included every
+ * candidate. To keep ballots secret, it reports ranks rather than vote counts and omits nominees
+ * with too few votes.
  */
-export const votesAndScores = (session: Session): Comparison[] => {
+export const compareVotesWithScores = (session: Session): RankComparison[] => {
   if (session.state !== "announced") return [];
-  const first = session.results.find(({ round }) => round === 1);
-  if (first?.quorate !== true) return [];
-  const last = new Map(
+  const firstRound = session.results.find(({ round }) => round === 1);
+  if (firstRound?.quorate !== true) return [];
+  const finalOutcomes = new Map(
     session.results.flatMap(({ candidates }) =>
       candidates.map((result) => [result.nominationId, result.outcome] as const),
     ),
@@ -26,15 +27,18 @@ export const votesAndScores = (session: Session): Comparison[] => {
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
   return awards.flatMap((award) => {
     const entries = session.candidates.flatMap((candidate) => {
-      const result = first.candidates.find((one) => one.nominationId === candidate.nominationId);
-      const entry = candidate.award === award && result && entryOf(candidate, result);
+      const result = firstRound.candidates.find(
+        (entryResult) => entryResult.nominationId === candidate.nominationId,
+      );
+      const entry = candidate.award === award && result && toEntry(candidate, result);
       const { nominationId: id } = candidate;
-      const chosen = last.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
+      const chosen =
+        finalOutcomes.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
       return entry ? [{ ...entry, chosen }] : [];
     });
     if (entries.length < 2) return [];
     const { id, title, bodyName, closesAt } = session;
-    const nominees = ranked(entries);
+    const nominees = rankEntries(entries);
     return [
       {
         sessionId: id,
@@ -43,56 +47,62 @@ export const votesAndScores = (session: Session): Comparison[] => {
         closedAt: closesAt,
         award,
         nominees,
-        pairs: pairsOf(entries),
+        pairs: countPairs(entries),
       },
     ];
   });
 };
 
-/** The comparison with the largest part of opposite pairs first; of equal ones the later. */
-export const mostOppositeFirst = (comparisons: readonly Comparison[]): Comparison[] =>
+/**
+ * Sorts comparisons by their share of pairs that votes and scores rank in opposite order, highest
+ * first; ties go to the later session.
+ */
+export const sortByDisagreement = (comparisons: readonly RankComparison[]): RankComparison[] =>
   comparisons.toSorted(
-    (one, two) =>
-      two.pairs.opposite * Math.max(1, one.pairs.all) -
-        one.pairs.opposite * Math.max(1, two.pairs.all) ||
-      (one.closedAt < two.closedAt ? 1 : one.closedAt > two.closedAt ? -1 : 0),
+    (a, b) =>
+      b.pairs.opposite * Math.max(1, a.pairs.all) - a.pairs.opposite * Math.max(1, b.pairs.all) ||
+      (a.closedAt < b.closedAt ? 1 : a.closedAt > b.closedAt ? -1 : 0),
   );
 
-const entryOf = (
+const toEntry = (
   { nominationId, name, appraisedScore }: Candidate,
   { agree, disagree, returned, abstain, basis, why }: CandidateResult,
 ): Omit<Entry, "chosen"> | undefined => {
   const answered = agree + disagree + returned + abstain;
   if (appraisedScore === undefined || basis === 0) return undefined;
   if (why === "withdrawn" || why === "frozen") return undefined;
-  if (answered < sessionRules.leastSecret) return undefined;
+  if (answered < sessionRules.minVotersForSecrecy) return undefined;
   return { nominationId, name, score: appraisedScore, agree, basis };
 };
 
-/** More of the basis agreed; in integers, because members recused from one nominee leave its basis. */
-const moreVotes = (one: Entry, two: Entry): number => one.agree * two.basis - two.agree * one.basis;
+/**
+ * Compares shares of votes in favour by cross-multiplying. The bases differ, because recused
+ * members do not count for a nominee.
+ */
+const compareVoteShares = (a: Entry, b: Entry): number => a.agree * b.basis - b.agree * a.basis;
 
-const ranked = (entries: readonly Entry[]): RankedNominee[] =>
+const rankEntries = (entries: readonly Entry[]): RankedNominee[] =>
   entries
     .map(({ agree, basis, ...entry }) => ({
       ...entry,
       byScore: 1 + entries.filter((other) => other.score > entry.score).length,
       byVotes:
-        1 + entries.filter((other) => moreVotes(other, { ...entry, agree, basis }) > 0).length,
+        1 +
+        entries.filter((other) => compareVoteShares(other, { ...entry, agree, basis }) > 0).length,
     }))
-    .toSorted((one, two) => gap(two) - gap(one) || one.byScore - two.byScore || order(one, two));
+    .toSorted((a, b) => rankGap(b) - rankGap(a) || a.byScore - b.byScore || compareIds(a, b));
 
-const gap = ({ byScore, byVotes }: Pick<RankedNominee, "byScore" | "byVotes">) =>
+const rankGap = ({ byScore, byVotes }: Pick<RankedNominee, "byScore" | "byVotes">) =>
   Math.abs(byScore - byVotes);
 
-const order = (one: { readonly nominationId: Id }, two: { readonly nominationId: Id }) =>
-  one.nominationId < two.nominationId ? -1 : 1;
+const compareIds = (a: { readonly nominationId: Id }, b: { readonly nominationId: Id }) =>
+  a.nominationId < b.nominationId ? -1 : 1;
 
-const pairsOf = (entries: readonly Entry[]): Comparison["pairs"] => {
-  const pairs = entries.flatMap((one, at) =>
-    entries.slice(at + 1).flatMap((two) => {
-      const scores = one.score - two.score;
-      return scores === 0 ? [] : [scores * moreVotes(one, two)];
+const countPairs = (entries: readonly Entry[]): RankComparison["pairs"] => {
+  const pairs = entries.flatMap((a, index) =>
+    entries.slice(index + 1).flatMap((b) => {
+      const scoreDifference = a.score - b.score;
+      return scoreDifference === 0 ? [] : [scoreDifference * compareVoteShares(a, b)];
     }),
   );
   return {

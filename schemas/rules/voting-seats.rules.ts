@@ -1,3 +1,3 @@
-/** Whether whoever holds a role is a member of bodies that vote. */
-export const votes = (role: string): boolean =>
+/** Returns whether the role's holder votes in a cluster or in the council. */
+export const isVotingRole = (role: string): boolean =>
   role === "cluster-voter" || role === "council-member" || role === "council-chair";

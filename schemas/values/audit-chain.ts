@@ -1,63 +1,66 @@
 import type { NewEvent, NominationEvent } from "../event.ts";
 import type { Nomination } from "../nomination.ts";
 
-/** What every chain begins with. */
-export const chainStart = "0".repeat(64);
+/** The `previous` hash of the first entry of every audit chain. */
+export const genesisHash = "0".repeat(64);
 
-/** A value as one line of JSON whose keys are in order: the same facts, the same bytes. */
-export const canonical = (value: unknown): string => {
-  if (Array.isArray(value)) return `[${value.map(canonical).join(",")}]`;
+/** Serialises a value as JSON with sorted keys, so that equal values give equal bytes. */
+export const canonicalJson = (value: unknown): string => {
+  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(",")}]`;
   if (typeof value === "object" && value !== null) {
     const entries = Object.entries(value)
-      .filter(([, part]) => part !== undefined)
-      .sort(([one], [two]) => (one < two ? -1 : 1))
-      .map(([name, part]) => `${JSON.stringify(name)}:${canonical(part)}`);
+      .filter(([, fieldValue]) => fieldValue !== undefined)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([name, fieldValue]) => `${JSON.stringify(name)}:${canonicalJson(fieldValue)}`);
     return `{${entries.join(",")}}`;
   }
   return JSON.stringify(value ?? null);
 };
 
-/** One digest over everything that a thing says, but for some of its parts. */
-export const digestWithout = <Thing extends object>(
-  thing: Thing,
-  parts: readonly (keyof Thing)[],
+/** Hashes the canonical JSON of an object without the given keys. */
+export const digestWithout = <Value extends object>(
+  value: Value,
+  omittedKeys: readonly (keyof Value)[],
   sha256: (text: string) => string,
 ): string => {
-  const left = new Set<PropertyKey>(parts);
-  const said = Object.entries(thing).filter(([name]) => !left.has(name));
-  return sha256(canonical(Object.fromEntries(said)));
+  const omitted = new Set<PropertyKey>(omittedKeys);
+  const entries = Object.entries(value).filter(([name]) => !omitted.has(name));
+  return sha256(canonicalJson(Object.fromEntries(entries)));
 };
 
-/** The end of a chain: how many entries it has, and the hash of the last. */
+/** The head of a hash chain: its number of entries and the hash of the last one. */
 type ChainEnd = { readonly eventCount: number; readonly chainHead: string };
 
-/** Links entries onto the end of a chain: `SHA-256(previous hash, canonical entry)`. */
-export const chained = <Entry extends object>(
+/**
+ * Numbers and hashes entries so that they extend a hash chain: `SHA-256(previous hash, canonical
+ * entry)`.
+ */
+export const chainEntries = <Entry extends object>(
   end: ChainEnd,
   entries: readonly Entry[],
   sha256: (text: string) => string,
 ) => {
   let previous = end.chainHead;
-  return entries.map((entry, at) => {
-    const body = { ...entry, number: end.eventCount + at + 1, previous };
-    const hash = sha256(previous + canonical(body));
+  return entries.map((entry, index) => {
+    const body = { ...entry, number: end.eventCount + index + 1, previous };
+    const hash = sha256(previous + canonicalJson(body));
     previous = hash;
     return { ...body, hash };
   });
 };
 
-/** Links events onto the end of a nomination's chain. */
-export const linked = (
+/** Numbers and hashes new events so that they extend a nomination's audit chain. */
+export const chainEvents = (
   nomination: Pick<Nomination, "id" | "eventCount" | "chainHead">,
   events: readonly NewEvent[],
   sha256: (text: string) => string,
 ): NominationEvent[] =>
-  chained(
+  chainEntries(
     nomination,
-    events.map(({ kind, at, actor, facts, left }) => ({
+    events.map(({ kind, at: index, actor, facts, left }) => ({
       nominationId: nomination.id,
       kind,
-      at,
+      at: index,
       actor,
       facts,
       ...(left && { left }),
@@ -65,20 +68,23 @@ export const linked = (
     sha256,
   );
 
-type Chained = Pick<NominationEvent, "number" | "previous" | "hash">;
+type ChainLink = Pick<NominationEvent, "number" | "previous" | "hash">;
 
-/** The number of the first event that does not fit its chain; undefined when all fit. */
-export const brokenAt = (
-  events: readonly Chained[],
+/**
+ * Verifies a hash chain. Returns the number of the first invalid event, or undefined if the chain
+ * is intact.
+ */
+export const findChainBreak = (
+  events: readonly ChainLink[],
   sha256: (text: string) => string,
 ): number | undefined => {
-  let previous = chainStart;
-  for (const [at, { hash, ...body }] of events.entries()) {
-    const fits =
-      body.number === at + 1 &&
+  let previous = genesisHash;
+  for (const [index, { hash, ...body }] of events.entries()) {
+    const isValid =
+      body.number === index + 1 &&
       body.previous === previous &&
-      sha256(previous + canonical(body)) === hash;
-    if (!fits) return at + 1;
+      sha256(previous + canonicalJson(body)) === hash;
+    if (!isValid) return index + 1;
     previous = hash;
   }
   return undefined;

@@ -1,5 +1,7 @@
-/** A text as people search for it: small letters without marks, so that "dak lak" finds "Đắk Lắk". */
-export const plainText = (text: string): string =>
+/**
+ * Normalises text for search: lower case without diacritics, so that "dak lak" matches "Đắk Lắk".
+ */
+export const normaliseForSearch = (text: string): string =>
   text
     .normalize("NFD")
     .replaceAll(/\p{M}/gu, "")
@@ -8,13 +10,19 @@ export const plainText = (text: string): string =>
     .replaceAll(/\s+/gu, " ")
     .trim();
 
-/** What a unit is called, whether or not “hợp tác xã” is written out: by this it is found, and two are one. */
-export const bareName = (name: string): string =>
-  plainText(name).replaceAll(/\bhop tac xa\b/gu, "htx");
+/**
+ * Normalises an organisation's name for search and duplicate detection. "Hợp tác xã" and "HTX" are
+ * equivalent.
+ */
+export const normaliseUnitName = (name: string): string =>
+  normaliseForSearch(name).replaceAll(/\bhop tac xa\b/gu, "htx");
 
-/** A readable identifier out of a name: `Cờ thi đua năm 2027` is `co-thi-dua-nam-2027`; empty without letters. */
-export const slugOf = (name: string): string =>
-  plainText(name)
+/**
+ * Converts a name to a slug: `Cờ thi đua năm 2027` becomes `co-thi-dua-nam-2027`. Empty if the name
+ * has no letters or digits.
+ */
+export const slugify = (name: string): string =>
+  normaliseForSearch(name)
     .replaceAll(/[^a-z0-9]+/gu, "-")
     .slice(0, 80)
     .replaceAll(/^-+|-+$/gu, "");

@@ -1,65 +1,65 @@
 import { holidays } from "../catalogue/holidays.ts";
-import { stageOf } from "../catalogue/stages.ts";
+import { getStageRule } from "../catalogue/stages.ts";
 import type { Instant, LocalDate } from "../primitives.ts";
 import type { StageRecord } from "../stage.ts";
-import { dayBefore, dayOf, endOfDay } from "./dates.ts";
+import { dayBefore, toLocalDate, endOfDay } from "./dates.ts";
 
-const dayLength = 86_400_000;
+const msPerDay = 86_400_000;
 
-const next = (day: LocalDate): LocalDate =>
-  new Date(Date.parse(`${day}T00:00:00Z`) + dayLength).toISOString().slice(0, 10);
+const nextDay = (day: LocalDate): LocalDate =>
+  new Date(Date.parse(`${day}T00:00:00Z`) + msPerDay).toISOString().slice(0, 10);
 
 const isWeekend = (day: LocalDate): boolean =>
   [0, 6].includes(new Date(`${day}T00:00:00Z`).getUTCDay());
 
-/** Made when somebody first counts days: most of what knows due dates never does. */
-let known: ReadonlySet<LocalDate> | undefined;
-const daysOff = (): ReadonlySet<LocalDate> => (known ??= allDaysOff());
+/** Computed lazily, because most functions that import this module never count days. */
+let cachedDaysOff: ReadonlySet<LocalDate> | undefined;
+const daysOff = (): ReadonlySet<LocalDate> => (cachedDaysOff ??= computeDaysOff());
 
-const allDaysOff = (): ReadonlySet<LocalDate> => {
+const computeDaysOff = (): ReadonlySet<LocalDate> => {
   const publicHolidays = Object.entries(holidays).flatMap(([year, days]) =>
     days.map((day) => `${year}-${day}`),
   );
   const all = new Set(publicHolidays);
-  // One of a weekend is made up for on the next working day (Labour Code, Art. 111(3)).
+  // A holiday on a weekend moves to the next working day (Labour Code, Art. 111(3)).
   for (const holiday of publicHolidays.filter(isWeekend)) {
-    let instead = next(holiday);
-    while (isWeekend(instead) || all.has(instead)) instead = next(instead);
-    all.add(instead);
+    let dayInLieu = nextDay(holiday);
+    while (isWeekend(dayInLieu) || all.has(dayInLieu)) dayInLieu = nextDay(dayInLieu);
+    all.add(dayInLieu);
   }
   return all;
 };
 
-/** Whether offices work on a day: Monday to Friday, no public holiday, nor a day off in its place. */
+/** Whether a date is Monday to Friday and neither a public holiday nor a day off in lieu of one. */
 export const isWorkingDay = (day: LocalDate): boolean => !isWeekend(day) && !daysOff().has(day);
 
-/** Whether people are at work: on working days from seven to six. Whatever can wait is not asked at night. */
+/** Whether a timestamp is between 07:00 and 18:00 Vietnam time on a working day. */
 export const isWorkingHour = (now: Instant): boolean => {
   const hour = (new Date(now).getUTCHours() + 7) % 24;
-  return isWorkingDay(dayOf(now)) && hour >= 7 && hour < 18;
+  return isWorkingDay(toLocalDate(now)) && hour >= 7 && hour < 18;
 };
 
-/** When people are at work next: now, or at seven in the morning of the next working day. */
-export const atWork = (now: Instant): Instant => {
+/** Returns `now` during working hours, otherwise 07:00 Vietnam time on the next working day. */
+export const nextWorkingTime = (now: Instant): Instant => {
   if (isWorkingHour(now)) return now;
-  let day = next(now.slice(0, 10)); // Midnight in UTC is seven in the morning here.
-  while (!isWorkingDay(day)) day = next(day);
+  let day = nextDay(now.slice(0, 10)); // Midnight UTC is 07:00 in Vietnam.
+  while (!isWorkingDay(day)) day = nextDay(day);
   return `${day}T00:00:00.000Z`;
 };
 
-/** The end of the last of so many working days after the day of a moment. */
-export const dueAfter = (from: Instant, workingDays: number): Instant => {
-  let day = dayOf(from);
+/** Returns the end of the day that is `workingDays` working days after `from`. */
+export const dueAfterWorkingDays = (from: Instant, workingDays: number): Instant => {
+  let day = toLocalDate(from);
   for (let left = workingDays; left > 0;) {
-    day = next(day);
+    day = nextDay(day);
     if (isWorkingDay(day)) left -= 1;
   }
   return endOfDay(day);
 };
 
-/** Eight in the morning in Vietnam, so many working days before the day of a moment. */
-export const morningBefore = (due: Instant, workingDays: number): Instant => {
-  let day = dayOf(due);
+/** Returns 08:00 Vietnam time on the day that is `workingDays` working days before `due`. */
+export const morningBeforeDue = (due: Instant, workingDays: number): Instant => {
+  let day = toLocalDate(due);
   for (let left = workingDays; left > 0;) {
     day = dayBefore(day);
     if (isWorkingDay(day)) left -= 1;
@@ -67,35 +67,38 @@ export const morningBefore = (due: Instant, workingDays: number): Instant => {
   return `${day}T01:00:00.000Z`;
 };
 
-/** Working days from the day of one moment to that of another; negative when it has passed. */
+/** Counts the working days between the dates of two timestamps. Negative if `to` is earlier. */
 export const workingDaysBetween = (from: Instant, to: Instant): number => {
-  const [start, end] = [dayOf(from), dayOf(to)];
+  const [start, end] = [toLocalDate(from), toLocalDate(to)];
   const [early, late, sign] = start <= end ? [start, end, 1] : [end, start, -1];
   let count = 0;
   for (let day = early; day < late;) {
-    day = next(day);
+    day = nextDay(day);
     if (isWorkingDay(day)) count += 1;
   }
   return count * sign;
 };
 
 /**
- * Seconds that a workflow waits for so many working days: weekends and a long Tết included, so that
- * it never wakes before the due date by more than an escalation can mend.
+ * Converts working days to a workflow timeout in seconds, adding weekends and three days for
+ * holidays. If it still fires before the due date, the escalation step corrects for that.
  */
-export const secondsFor = (workingDays: number): number =>
-  (Math.ceil((workingDays * 7) / 5) + 3) * (dayLength / 1000);
+export const workingDaysToTimeoutSeconds = (workingDays: number): number =>
+  (Math.ceil((workingDays * 7) / 5) + 3) * (msPerDay / 1000);
 
-const leastWorkingDays = 5;
+const minWorkingDays = 5;
 
 /**
- * Until when a stage waits for whoever gets it late, or gets it back: until its due day, and for five
- * working days at least, but never longer than the stage itself gives.
+ * Returns the due date for a holder who receives a stage late or gets it back: the original one,
+ * extended to leave five working days, or the stage's full allowance if that is shorter.
  */
-export const lateDue = (
+export const extendedDueDate = (
   { stage, due }: Pick<StageRecord, "stage" | "due">,
   at: Instant,
 ): Instant => {
-  const least = dueAfter(at, Math.min(leastWorkingDays, stageOf(stage).workingDays));
-  return due > least ? due : least;
+  const earliestDue = dueAfterWorkingDays(
+    at,
+    Math.min(minWorkingDays, getStageRule(stage).workingDays),
+  );
+  return due > earliestDue ? due : earliestDue;
 };

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { machines } from "../../workflows/definitions.ts";
+import { stateMachines } from "../../workflows/definitions.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -22,13 +22,13 @@ const specs = Object.entries<FunctionSpec>(manifest);
 const handlers = new Set<string>(
   specs.flatMap(([, { entry, routes = {} }]) => entry ?? Object.values(routes)),
 );
-const kebab = (name: string) => name.replaceAll(/(?<!^)([A-Z])/gu, "-$1").toLowerCase();
+const toKebabCase = (name: string) => name.replaceAll(/(?<!^)([A-Z])/gu, "-$1").toLowerCase();
 
-describe("the house", () => {
-  it("has its rooms at the top and nothing else", () => {
+describe("project structure", () => {
+  it("has only the expected top-level files and folders", () => {
     const top = new Set(files.map((path) => path.split("/")[0] ?? ""));
-    const plain = [...top].filter((name) => !name.startsWith("."));
-    expect(plain.sort()).toEqual(
+    const visible = [...top].filter((name) => !name.startsWith("."));
+    expect(visible.sort()).toEqual(
       [
         "LICENSE",
         "README.md",
@@ -45,31 +45,31 @@ describe("the house", () => {
     );
   });
 
-  it("names files in kebab case, by what they hold", () => {
-    const odd = sources.filter((path) => {
+  it("names source files in kebab case", () => {
+    const misnamed = sources.filter((path) => {
       const name = basename(path).replace(/(\.(rules|page|messages|mails))?\.tsx?$/u, "");
       return !/^[a-z0-9]+(-[a-z0-9]+)*$/u.test(name);
     });
-    expect(odd).toEqual([]);
+    expect(misnamed).toEqual([]);
   });
 
-  it("has rules without a clock, also where one is hidden in a date of nothing", () => {
+  it("never reads the clock in a rules file, not even through `new Date()`", () => {
     const rules = sources.filter((path) => path.endsWith(".rules.ts"));
-    const clocks = rules.filter((path) =>
+    const offenders = rules.filter((path) =>
       /\bDate\(\s*\)|\bnew Date\b(?!\()|\bglobalThis\b/u.test(
         readFileSync(join(root, path), "utf8"),
       ),
     );
-    expect(clocks).toEqual([]);
+    expect(offenders).toEqual([]);
   });
 
-  it("has no drawer for odds and ends", () => {
-    const drawers =
+  it("has no catch-all modules such as utils or helpers", () => {
+    const catchAllPattern =
       /(^|\/)(utils?|helpers?|common|shared|lib|misc|manager|service|index)(\.tsx?$|\/)/u;
-    expect(files.filter((path) => drawers.test(path) && !path.startsWith("."))).toEqual([]);
+    expect(files.filter((path) => catchAllPattern.test(path) && !path.startsWith("."))).toEqual([]);
   });
 
-  it("keeps source files short enough to read", () => {
+  it("limits source files to 260 lines", () => {
     const generated = /\/assets\/|\/fonts\/|manifest\.ts$|\.messages\.ts$/u;
     const long = sources.filter((path) => {
       if (generated.test(path)) return false;
@@ -78,7 +78,7 @@ describe("the house", () => {
     expect(long).toEqual([]);
   });
 
-  it("exports by name only", () => {
+  it("has no default exports", () => {
     const anonymous = sources.filter((path) =>
       /^export default /mu.test(readFileSync(join(root, path), "utf8")),
     );
@@ -86,13 +86,13 @@ describe("the house", () => {
   });
 
   it.each(specs.flatMap(([name, { entry }]) => (entry ? [{ name, entry }] : [])))(
-    "gives the step $name the name of its file",
+    "names the step $name after its file",
     ({ name, entry }) => {
-      expect(basename(entry, ".ts")).toBe(kebab(name));
+      expect(basename(entry, ".ts")).toBe(toKebabCase(name));
     },
   );
 
-  it.each([...handlers])("gives the handler of %s the name of its file", (path) => {
+  it.each([...handlers])("names the handler of %s after its file", (path) => {
     const source = readFileSync(join(root, path), "utf8");
     expect(source).toMatch(/export const handler\b/u);
     if (source.includes("name: ")) expect(source).toContain(`name: "${basename(path, ".ts")}"`);
@@ -107,27 +107,27 @@ describe("the house", () => {
     expect(unlisted).toEqual([]);
   });
 
-  it("lets the machines call only what the manifest names as tasks", () => {
+  it("lets the state machines call exactly the manifest's tasks", () => {
     const tasks = specs.filter(([, { on }]) => on === "task").map(([name]) => name);
-    const called = Object.values(machines).flatMap((machine) => [...machine.tasks]);
+    const called = Object.values(stateMachines).flatMap((machine) => [...machine.tasks]);
     expect([...called].sort()).toEqual([...tasks].sort());
   });
 
-  it("starts a program when all it uses is there", () => {
-    const early = sources.filter((path) =>
+  it("starts a script's main function only after all its constants are declared", () => {
+    const offenders = sources.filter((path) =>
       /^\s*process\.exitCode = await [^]*^const /mu.test(readFileSync(join(root, path), "utf8")),
     );
-    expect(early).toEqual([]);
+    expect(offenders).toEqual([]);
   });
 
-  it("says nothing of where it was written", () => {
-    const own = /\.\.\/shared\/|\/work\/(main|shared)|helper-\d/u;
-    const telling = files.filter(
+  it("contains no paths or names from the development machine", () => {
+    const localPathPattern = /\.\.\/shared\/|\/work\/(main|shared)|helper-\d/u;
+    const offenders = files.filter(
       (path) =>
         !path.startsWith("test/architecture/") &&
         /\.(tsx?|mjs|cjs|json|md|css|js|yml)$/u.test(path) &&
-        own.test(readFileSync(join(root, path), "utf8")),
+        localPathPattern.test(readFileSync(join(root, path), "utf8")),
     );
-    expect(telling).toEqual([]);
+    expect(offenders).toEqual([]);
   });
 });

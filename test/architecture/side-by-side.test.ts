@@ -22,7 +22,7 @@ it("runs the last stage after an earlier one failed, and fails at the end", () =
   expect(status).toBe(1);
 });
 
-it("fails when only the last stage does", () => {
+it("fails when only the last stage fails", () => {
   expect(run("good", "bad").status).toBe(1);
 });
 

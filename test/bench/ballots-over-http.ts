@@ -2,11 +2,11 @@ import { SFNClient, StartExecutionCommand } from "@aws-sdk/client-sfn";
 import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
-import { nonceFor } from "../../functions/platform/visitor.ts";
-import { until } from "../../infra/local/demo/visitor.ts";
-import { machineArn, product } from "../../infra/local/product.ts";
-import { newNomination } from "../functions/audit/new-nomination.ts";
-import { asOperator, aSeason, type Season } from "../journeys/a-season.ts";
+import { createCsrfToken } from "../../functions/platform/visitor.ts";
+import { pollUntil } from "../../infra/local/demo/visitor.ts";
+import { machineArn, localConfig } from "../../infra/local/product.ts";
+import { seedNominationAtCouncil } from "../functions/audit/new-nomination.ts";
+import { operatorClientConfig, startSeasonHost, type SeasonHost } from "../journeys/a-season.ts";
 import { aCandidate, anId, aSession, aVoter } from "../support/a-session.ts";
 import type { Figure } from "./figure.ts";
 import { median, percentile } from "./percentile.ts";
@@ -16,33 +16,35 @@ const voters = 30;
 const nominees = 60;
 const sessionId = anId("s", 1);
 
-/** Thirty members send their ballots over sixty nominees at the same moment, each by a mailed link. */
-export const ballotsOverHttp = async (): Promise<Figure[]> => {
-  await using host = await aSeason();
+/** Measures 30 voters casting ballots on 60 nominees concurrently, each through an emailed link. */
+export const measureBallotsOverHttp = async (): Promise<Figure[]> => {
+  await using host = await startSeasonHost();
   await openVote(host);
-  const links = await until("thirty links", async () => {
+  const links = await pollUntil("thirty links", async () => {
     const found = (await host.mailbox?.list())?.flatMap(({ text }) => {
       const [, path, token = ""] = /(\/ballot\/([\w-]{43}))/.exec(text) ?? [];
-      return path === undefined ? [] : [{ url: host.url + path, nonce: nonceFor(token) }];
+      return path === undefined ? [] : [{ url: host.url + path, nonce: createCsrfToken(token) }];
     });
     return found?.length === voters ? found : undefined;
   });
-  // The first of all pages loads the function; what is measured is a house that is awake.
+  // Opens every ballot page first, so that the casts hit warm functions.
   const pages: number[] = [];
   for (const { url } of links) pages.push(await timedFetch(url));
 
   const begun = performance.now();
   const casts = await Promise.all(
-    links.map(({ url, nonce }, at) => timedFetch(url, { method: "POST", body: ballot(at, nonce) })),
+    links.map(({ url, nonce }, at) =>
+      timedFetch(url, { method: "POST", body: ballotForm(at, nonce) }),
+    ),
   );
   const cast = performance.now() - begun;
-  await until("the count", async () => {
+  await pollUntil("the count", async () => {
     const head = (await host.items("work")).find(
       ({ PK, SK }) => PK === `SESSION#${sessionId}` && SK === "SESSION",
     );
     return head?.["state"] !== "open" ? true : undefined;
   });
-  const told = performance.now() - begun - cast;
+  const tallyMs = performance.now() - begun - cast;
   const figure = (name: string, value: number, unit: Figure["unit"]): Figure => ({
     subject,
     figure: name,
@@ -54,11 +56,11 @@ export const ballotsOverHttp = async (): Promise<Figure[]> => {
     figure("a cast, 30 at once, p50", median(casts), "ms"),
     figure("a cast, 30 at once, p95", percentile(casts, 0.95), "ms"),
     figure("all 30 cast, from the first byte", cast / 1000, "s"),
-    figure("from the last ballot to the saved count", told / 1000, "s"),
+    figure("from the last ballot to the saved count", tallyMs / 1000, "s"),
   ];
 };
 
-const ballot = (voter: number, nonce: string) =>
+const ballotForm = (voter: number, nonce: string) =>
   new URLSearchParams([
     ["nonce", nonce],
     ["step", "cast"],
@@ -81,8 +83,11 @@ const members = Array.from({ length: voters }, (_, at) => {
   return { voter: { ...voter, role: "council-member" as const }, id: voter.personId };
 });
 
-/** Puts the list straight into the table: writing sixty dossiers is no part of what is measured. */
-const openVote = async (host: Season): Promise<void> => {
+/**
+ * Opens a voting session by writing straight to the table, since creating 60 dossiers is not being
+ * measured.
+ */
+const openVote = async (host: SeasonHost): Promise<void> => {
   await host.invoke("LoadRegistry", {
     people: members.map(({ id, voter: { name, email } }) => ({ id, name, email })),
     roles: members.map(({ id, voter: { role, organisationId } }) => ({
@@ -93,7 +98,7 @@ const openVote = async (host: Season): Promise<void> => {
     })),
   });
   const before = { ...process.env };
-  const { endpoint, region, credentials } = asOperator(host, "dynamodb");
+  const { endpoint, region, credentials } = operatorClientConfig(host, "dynamodb");
   Object.assign(process.env, {
     AWS_REGION: region,
     AWS_ACCESS_KEY_ID: credentials.accessKeyId,
@@ -101,10 +106,10 @@ const openVote = async (host: Season): Promise<void> => {
     AWS_ENDPOINT_URL_DYNAMODB: endpoint,
   });
   try {
-    const table = dynamoWorkTable(product.tables.work);
+    const table = dynamoWorkTable(localConfig.tables.work);
     const nominations = dynamoNominations(table);
     for (let number = 1; number <= nominees; number += 1) {
-      await newNomination({ nominations }, number);
+      await seedNominationAtCouncil({ nominations }, number);
     }
     const candidates = Array.from({ length: nominees }, (_, at) =>
       aCandidate(at + 1, { visit: 1 }),
@@ -123,7 +128,7 @@ const openVote = async (host: Season): Promise<void> => {
   } finally {
     process.env = before;
   }
-  const client = new SFNClient(asOperator(host, "states"));
+  const client = new SFNClient(operatorClientConfig(host, "states"));
   await client.send(
     new StartExecutionCommand({
       stateMachineArn: machineArn("session"),

@@ -1,31 +1,31 @@
 import { availableParallelism, loadavg } from "node:os";
-import { ballots } from "./ballots.ts";
-import { ballotsOverHttp } from "./ballots-over-http.ts";
-import { bundles } from "./bundles.ts";
-import { isWithin, type Figure } from "./figure.ts";
-import { hostStart } from "./host-start.ts";
-import { lists } from "./lists.ts";
-import { pagesAtAnySize } from "./pages-at-any-size.ts";
-import { papers } from "./papers.ts";
-import { season } from "./season.ts";
-import { statesEngine } from "./states-engine.ts";
-import { table } from "./table.ts";
-import { uploads } from "./uploads.ts";
+import { measureBallots } from "./ballots.ts";
+import { measureBallotsOverHttp } from "./ballots-over-http.ts";
+import { measureBundles } from "./bundles.ts";
+import { isWithinTarget, type Figure } from "./figure.ts";
+import { measureHostStart } from "./host-start.ts";
+import { measureRegistryImport } from "./lists.ts";
+import { measurePageReads } from "./pages-at-any-size.ts";
+import { measurePdfs } from "./papers.ts";
+import { measureSeason } from "./season.ts";
+import { measureStatesEngine } from "./states-engine.ts";
+import { formatTable } from "./table.ts";
+import { measureUploadInspection } from "./uploads.ts";
 
 const subjects = {
-  hostStart,
-  season,
-  ballots,
-  ballotsOverHttp,
-  papers,
-  uploads,
-  lists,
-  pagesAtAnySize,
-  statesEngine,
-  bundles,
+  hostStart: measureHostStart,
+  season: measureSeason,
+  ballots: measureBallots,
+  ballotsOverHttp: measureBallotsOverHttp,
+  papers: measurePdfs,
+  uploads: measureUploadInspection,
+  lists: measureRegistryImport,
+  pagesAtAnySize: measurePageReads,
+  statesEngine: measureStatesEngine,
+  bundles: measureBundles,
 } as const;
 
-/** Measures every subject, one after the other; a figure out of its aim is no failure. */
+/** Runs the benchmarks in sequence. A figure that misses its target does not fail the run. */
 const bench = async (): Promise<void> => {
   const begun = performance.now();
   const load = [loadNow()];
@@ -45,11 +45,11 @@ const bench = async (): Promise<void> => {
   const machine = { node: process.version, platform: process.platform, cores, load };
 
   if (process.argv.includes("--json")) {
-    const judged = figures.map((figure) => ({ ...figure, within: isWithin(figure) }));
+    const judged = figures.map((figure) => ({ ...figure, within: isWithinTarget(figure) }));
     console.log(JSON.stringify({ machine, seconds, figures: judged }, null, 2));
     return;
   }
-  console.log(`${table(figures)}\n`);
+  console.log(`${formatTable(figures)}\n`);
   console.log(
     `Node ${process.version}, ${cores} cores, load ${load.join(" at the start, ")} at the end, ${seconds} s.`,
   );

@@ -5,7 +5,7 @@ import { manifest } from "../../functions/manifest.ts";
 import { buildLambdaBundles } from "../../infra/aws/lambda-bundles.ts";
 
 /** Bundles each function as it is deployed. Disposing of the result deletes the files. */
-export const bundledFunctions = async () => {
+export const bundleFunctions = async () => {
   const folder = mkdtempSync(join(tmpdir(), "bundles-"));
   await buildLambdaBundles(folder);
   return {

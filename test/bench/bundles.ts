@@ -4,20 +4,20 @@ import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { manifest } from "../../functions/manifest.ts";
-import { bundling } from "../../schemas/bundling.ts";
-import { bundledFunctions } from "./bundled-functions.ts";
+import { bundlingOptions } from "../../schemas/bundling.ts";
+import { bundleFunctions } from "./bundled-functions.ts";
 import type { Figure } from "./figure.ts";
 import { median } from "./percentile.ts";
 
 const subject = "bundles";
 const root = join(import.meta.dirname, "../..");
 const loads = 9;
-/** The most that a function of pages may take to load, measured in the database's client alone. */
-const clientsAim = 1.25;
+/** Maximum load time of a page function, as a multiple of the DynamoDB client's load time. */
+const maxLoadRatio = 1.25;
 
-/** How many bundles there are, how large, and how long a fresh process takes to load a usual one. */
-export const bundles = async (): Promise<Figure[]> => {
-  using bundled = await bundledFunctions();
+/** Measures the number and size of the Lambda bundles, and the cold load time of the median one. */
+export const measureBundles = async (): Promise<Figure[]> => {
+  using bundled = await bundleFunctions();
   const files = bundled.files
     .map((file) => ({ ...file, kilobytes: statSync(file.path).size / 1000 }))
     .sort((one, other) => one.kilobytes - other.kilobytes);
@@ -31,17 +31,17 @@ export const bundles = async (): Promise<Figure[]> => {
     { subject, figure: "all together", value: total / 1000, unit: "MB" },
     { subject, figure: `largest (${largest.name})`, value: largest.kilobytes, unit: "KB" },
     { subject, figure: `median (${usual.name})`, value: usual.kilobytes, unit: "KB" },
-    { subject, figure: "loading the median, fresh process", ...loading(usual.path) },
-    ...(await besideClient(files)),
+    { subject, figure: "loading the median, fresh process", ...medianLoadTime(usual.path) },
+    ...(await compareWithClient(files)),
   ];
 };
 
 /**
- * What somebody's first click waits for: each function of pages, in turn with the client that all of them need, as it
- * comes. Time of the processor, since others may be at work here, too. The page that only says that there is nothing
- * stands for what no page can do without: frame, schemas and keys.
+ * Measures each page function's cold load time relative to the DynamoDB client alone, in CPU time
+ * so that other processes do not skew it. The not-found page is the baseline: it loads only the
+ * platform code, schemas and keys.
  */
-const besideClient = async (
+const compareWithClient = async (
   files: readonly { readonly name: string; readonly path: string }[],
 ): Promise<Figure[]> => {
   const folder = mkdtempSync(join(tmpdir(), "client-"));
@@ -53,11 +53,14 @@ const besideClient = async (
     const stdin = { contents, resolveDir: import.meta.dirname };
     const smallest = manifest.ReadPages.routes["GET /{path+}"];
     await Promise.all([
-      build({ ...bundling, stdin, outfile: client }),
-      build({ ...bundling, entryPoints: [smallest], absWorkingDir: root, outfile: least }),
+      build({ ...bundlingOptions, stdin, outfile: client }),
+      build({ ...bundlingOptions, entryPoints: [smallest], absWorkingDir: root, outfile: least }),
     ]);
     const beside = (path: string) => {
-      const turns = Array.from({ length: loads }, () => [load(path), load(client)] as const);
+      const turns = Array.from(
+        { length: loads },
+        () => [measureLoadMs(path), measureLoadMs(client)] as const,
+      );
       return median(turns.map(([own]) => own)) / median(turns.map(([, alone]) => alone));
     };
     const figure = (what: string) => `loading ${what}, beside the database's client alone`;
@@ -71,7 +74,7 @@ const besideClient = async (
           figure: figure(name),
           value: beside(path),
           unit: "×",
-          aim: clientsAim,
+          aim: maxLoadRatio,
         })),
     ];
   } finally {
@@ -85,8 +88,11 @@ const { user, system } = process.cpuUsage(begun);
 process.stdout.write(String((user + system) / 1000));
 process.exit();`;
 
-const load = (path: string): number =>
+const measureLoadMs = (path: string): number =>
   Number(execFileSync(process.execPath, ["-e", program, path], { encoding: "utf8", env: {} }));
 
-const loading = (path: string) =>
-  ({ value: median(Array.from({ length: loads }, () => load(path))), unit: "ms" }) as const;
+const medianLoadTime = (path: string) =>
+  ({
+    value: median(Array.from({ length: loads }, () => measureLoadMs(path))),
+    unit: "ms",
+  }) as const;

@@ -1,13 +1,13 @@
-/** One measured number, and what the design wants of it. */
+/** One benchmark measurement and its optional target. */
 export type Figure = {
   readonly subject: string;
   readonly figure: string;
   readonly value: number;
   readonly unit: "s" | "ms" | "MB" | "KB" | "×" | "per second" | "count";
-  /** The most that the design allows. */
+  /** The target: the highest acceptable value. */
   readonly aim?: number;
 };
 
-/** Whether a figure is what the design wants; undefined where it wants nothing. */
-export const isWithin = ({ value, aim }: Figure): boolean | undefined =>
+/** Returns whether a figure meets its target, or undefined if it has none. */
+export const isWithinTarget = ({ value, aim }: Figure): boolean | undefined =>
   aim === undefined ? undefined : value <= aim;

@@ -9,30 +9,33 @@ import {
   signPdf,
   type SigningRequest,
 } from "../../functions/adapters/signature/kms-decision-signer.ts";
-import type { DecisionPaper } from "../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../schemas/papers/paper.ts";
 import type { Figure } from "./figure.ts";
-import { pdfkitDecision } from "./pdfkit-decision.ts";
+import { renderDecisionWithPdfkit } from "./pdfkit-decision.ts";
 import { median } from "./percentile.ts";
-import { timed, timedInTurn } from "./timed.ts";
+import { timeRuns, timeInterleaved } from "./timed.ts";
 
 const subject = "decisions on paper";
 
-type Aims = { readonly ms: number; readonly kilobytes?: number };
+type Targets = { readonly ms: number; readonly kilobytes?: number };
 
-/** A decision drawn and signed, beside pdfkit drawing the same letters and nothing else in the same run, turn by turn so that a busy machine is busy for both. */
-export const measuredPaper = async (
+/**
+ * Measures rendering and signing a decision against pdfkit rendering only its text. The two
+ * alternate so that machine load affects them equally.
+ */
+export const measureDecisionPdf = async (
   what: string,
-  paper: DecisionPaper,
+  paper: DecisionDocument,
   times: number,
   signing: Omit<SigningRequest, "pdf">,
-  { ms, kilobytes }: Aims,
+  { ms, kilobytes }: Targets,
 ): Promise<Figure[]> => {
   const pdf = await drawDecision(paper);
   const signed = await signPdf({ pdf, ...signing });
-  const drawing = await timed(times, () => drawDecision(paper));
-  const [whole = [], other = []] = await timedInTurn(times, [
+  const drawing = await timeRuns(times, () => drawDecision(paper));
+  const [whole = [], other = []] = await timeInterleaved(times, [
     async () => signPdf({ pdf: await drawDecision(paper), ...signing }),
-    () => pdfkitDecision(paper),
+    () => renderDecisionWithPdfkit(paper),
   ]);
   const of = (figure: string) => ({ subject, figure: `${what}: ${figure}` });
   return [
@@ -50,11 +53,10 @@ export const measuredPaper = async (
 };
 
 /**
- * The most memory that a process of its own, bundled as a function is, takes to draw and sign the
- * longest decision: what it can do with, its heap held to 96 MB, and what it takes where nothing
- * holds it and rubbish may lie.
+ * Measures the peak memory of a bundled process that renders and signs the longest decision, with
+ * the heap limited to 96 MB and unlimited.
  */
-export const mostMemory = async (): Promise<Figure[]> => {
+export const measurePeakMemory = async (): Promise<Figure[]> => {
   const folder = await mkdtemp(join(tmpdir(), "bench-paper-"));
   const program = join(folder, "papers-memory.mjs");
   await build({

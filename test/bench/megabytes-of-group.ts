@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 
-/** The memory that all processes of a group hold; what they share is counted for each. */
-export const megabytesOfGroup = (group: number): number => {
+/** Returns the total resident memory of a process group. Shared pages count once per process. */
+export const processGroupMegabytes = (group: number): number => {
   const listed = execFileSync("ps", ["-A", "-o", "pgid=", "-o", "rss="], { encoding: "utf8" });
   const kilobytes = listed
     .split("\n")

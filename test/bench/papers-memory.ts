@@ -1,10 +1,12 @@
 import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.ts";
-import { keyInMemory } from "../functions/adapters/pdf/key-in-memory.ts";
+import { createInMemorySigner } from "../functions/adapters/pdf/key-in-memory.ts";
 import { medalDecision } from "../functions/adapters/pdf/sample-papers.ts";
 
-/** Run as a program of its own: draws and signs the longest decision twice and prints the most memory that took, in MB. */
-const signer = keyInMemory();
+/**
+ * Standalone script: renders and signs the longest decision twice and prints its peak memory in MB.
+ */
+const signer = createInMemorySigner();
 for (const at of ["2023-01-08T03:04:05.000Z", "2023-01-08T03:04:06.000Z"]) {
   const pdf = await drawDecision(medalDecision(419));
   await signPdf({ pdf, signer, at, reason: "Ban hành Quyết định", name: "Liên minh" });

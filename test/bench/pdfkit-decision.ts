@@ -1,23 +1,23 @@
 import PDFKit from "pdfkit";
 import {
-  dateInWords,
-  endedWith,
-  nation,
-  numberLine,
+  formatOfficialDate,
+  withEndPunctuation,
+  nationalHeading,
+  formatNumberLine,
 } from "../../functions/adapters/pdf/decree-parts.ts";
-import type { DecisionPaper } from "../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../schemas/papers/paper.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
-import { pdfkitList } from "./pdfkit-list.ts";
+import { renderAppendixWithPdfkit } from "./pdfkit-list.ts";
 
 const mm = 72 / 25.4;
 const margins = { top: 20 * mm, bottom: 20 * mm, left: 30 * mm, right: 18 * mm };
 const [left, right] = [182, 277];
 
 /**
- * A decision as a widely used engine draws it: every letter of ours in the same faces and sizes, on
- * pages alike; no tags, archive entries, data, pictures or signature.
+ * Renders a decision with pdfkit as a baseline: the same text, fonts and page layout, but no tags,
+ * archival metadata, embedded data, images or signature.
  */
-export const pdfkitDecision = async (paper: DecisionPaper): Promise<Uint8Array> => {
+export const renderDecisionWithPdfkit = async (paper: DecisionDocument): Promise<Uint8Array> => {
   const document = new PDFKit({ size: "A4", margins });
   const chunks: Uint8Array[] = [];
   document.on("data", (chunk: Uint8Array) => chunks.push(chunk));
@@ -26,29 +26,29 @@ export const pdfkitDecision = async (paper: DecisionPaper): Promise<Uint8Array> 
   drawHead(document, paper);
   drawBody(document, paper);
   drawClosing(document, paper);
-  if (paper.appendix) pdfkitList(document, paper, paper.appendix, margins);
+  if (paper.appendix) renderAppendixWithPdfkit(document, paper, paper.appendix, margins);
   document.end();
   await done;
   return Buffer.concat(chunks);
 };
 
-const drawHead = (document: PDFKit.PDFDocument, paper: DecisionPaper) => {
+const drawHead = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
   const top = document.y;
   const column = (x: number, width: number) => (text: string, font: string, size: number) => {
     document.font(font).fontSize(size).text(text, x, document.y, { width, align: "center" });
   };
   const one = column(margins.left, left);
   for (const text of paper.issuer) one(text, face.bold, 13);
-  one(numberLine(paper.number, paper.code), face.regular, 13);
+  one(formatNumberLine(paper.number, paper.code), face.regular, 13);
   document.y = top;
   const two = column(margins.left + left, right);
-  two(nation.name, face.bold, 13);
-  two(nation.motto, face.bold, 14);
-  two(`${paper.place}, ${dateInWords(paper.date)}`, face.italic, 14);
+  two(nationalHeading.name, face.bold, 13);
+  two(nationalHeading.motto, face.bold, 14);
+  two(`${paper.place}, ${formatOfficialDate(paper.date)}`, face.italic, 14);
   document.x = margins.left;
 };
 
-const drawBody = (document: PDFKit.PDFDocument, paper: DecisionPaper) => {
+const drawBody = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
   const centred = (text: string) =>
     document.font(face.bold).fontSize(14).text(text, { align: "center" });
   const set = { align: "justify", indent: 12.7 * mm } as const;
@@ -56,31 +56,33 @@ const drawBody = (document: PDFKit.PDFDocument, paper: DecisionPaper) => {
   ["QUYẾT ĐỊNH", paper.subject, paper.authority].forEach(centred);
   for (const [index, basis] of paper.bases.entries()) {
     const mark = index === paper.bases.length - 1 ? "." : ";";
-    document.font(face.italic).text(endedWith(basis, mark), set);
+    document.font(face.italic).text(withEndPunctuation(basis, mark), set);
   }
   centred("QUYẾT ĐỊNH:");
   for (const [index, { paragraphs, awardees = [] }] of paper.articles.entries()) {
     const listed = awardees.map(({ name, kind, place, note }, at) => {
       const text = [name, kind, place, note].filter((part) => part !== undefined).join(", ");
-      return endedWith(`${at + 1}. ${text}`, at === awardees.length - 1 ? "." : ";");
+      return withEndPunctuation(`${at + 1}. ${text}`, at === awardees.length - 1 ? "." : ";");
     });
     const texts = [...paragraphs, ...listed];
     const last = index === paper.articles.length - 1;
     document.font(face.bold).text(`Điều ${index + 1}. `, { ...set, continued: true });
     for (const [at, text] of texts.entries()) {
-      const ended = last && at === texts.length - 1 ? endedWith(text, "./.") : text;
+      const ended = last && at === texts.length - 1 ? withEndPunctuation(text, "./.") : text;
       document.font(face.regular).text(ended, set);
     }
   }
 };
 
-const drawClosing = (document: PDFKit.PDFDocument, paper: DecisionPaper) => {
+const drawClosing = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
   const { above, instead, title, name } = paper.signature;
   const top = document.y + 14;
   document.font(face.boldItalic).fontSize(12).text("Nơi nhận:", margins.left, top, { width: 210 });
   document.font(face.regular).fontSize(11);
   for (const [index, text] of paper.recipients.entries()) {
-    document.text(`- ${endedWith(text, index === paper.recipients.length - 1 ? "." : ";")}`);
+    document.text(
+      `- ${withEndPunctuation(text, index === paper.recipients.length - 1 ? "." : ";")}`,
+    );
   }
   document.fontSize(7);
   const { verifyUrl, audit } = paper;

@@ -1,6 +1,6 @@
 const file = (name: string) => `node_modules/@expo-google-fonts/tinos/${name}.ttf`;
 
-/** The files of the papers' faces, as they were before the papers' own were cut from them. */
+/** Paths of the full Tinos fonts from which the product's PDF fonts are subset. */
 export const pdfkitFace = {
   regular: file("400Regular/Tinos_400Regular"),
   bold: file("700Bold/Tinos_700Bold"),

@@ -1,13 +1,16 @@
-import { appendixTable, belongsTo } from "../../functions/adapters/pdf/draw-decision.ts";
-import type { Appendix, DecisionPaper } from "../../schemas/papers/paper.ts";
+import {
+  buildAppendixTable,
+  formatAppendixReference,
+} from "../../functions/adapters/pdf/draw-decision.ts";
+import type { Appendix, DecisionDocument } from "../../schemas/papers/paper.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 
 type Margins = Readonly<Record<"top" | "bottom" | "left" | "right", number>>;
 
-/** The appendix of a decision by the other engine: heading, and rows with their head on every page. */
-export const pdfkitList = (
+/** Renders a decision's appendix with pdfkit, repeating the table header on every page. */
+export const renderAppendixWithPdfkit = (
   document: PDFKit.PDFDocument,
-  paper: DecisionPaper,
+  paper: DecisionDocument,
   appendix: Appendix,
   margins: Margins,
 ): void => {
@@ -15,9 +18,9 @@ export const pdfkitList = (
   const centred = { align: "center" } as const;
   document.font(face.bold).fontSize(14).text("Phụ lục", centred);
   document.text(appendix.title.toLocaleUpperCase("vi"), centred);
-  document.font(face.italic).text(`(${belongsTo(paper, appendix)})`, centred);
+  document.font(face.italic).text(`(${formatAppendixReference(paper, appendix)})`, centred);
 
-  const { columns, rows } = appendixTable(appendix);
+  const { columns, rows } = buildAppendixTable(appendix);
   const parts = columns.map(({ share }) => share);
   const whole = document.page.width - margins.left - margins.right;
   const unit = whole / parts.reduce((sum, part) => sum + part, 0);

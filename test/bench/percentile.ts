@@ -1,4 +1,4 @@
-/** The value that a share of the values, 0 to 1, does not exceed. */
+/** Returns the nearest-rank percentile. `share` is between 0 and 1. */
 export const percentile = (values: readonly number[], share: number): number => {
   const sorted = values.toSorted((one, other) => one - other);
   const found = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
@@ -6,5 +6,4 @@ export const percentile = (values: readonly number[], share: number): number => 
   return found;
 };
 
-/** The value in the middle. */
 export const median = (values: readonly number[]): number => percentile(values, 0.5);

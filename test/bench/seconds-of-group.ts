@@ -1,14 +1,17 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 
-const ticksOfASecond = 100;
+const ticksPerSecond = 100;
 
-/** Counts the processor time that the processes of a group take from now on; those that end meanwhile are left out. */
-export const secondsOfGroup = (group: number): (() => number) => {
+/**
+ * Starts a CPU timer for a process group and returns a function that reads it in seconds. Processes
+ * that exit meanwhile are not counted.
+ */
+export const startGroupCpuTimer = (group: number): (() => number) => {
   const before = ticksIn(group);
   return () => {
     const taken = [...ticksIn(group)].map(([pid, ticks]) => ticks - (before.get(pid) ?? 0));
-    return taken.reduce((sum, one) => sum + one, 0) / ticksOfASecond;
+    return taken.reduce((sum, one) => sum + one, 0) / ticksPerSecond;
   };
 };
 
@@ -20,7 +23,7 @@ const ticksIn = (group: number): ReadonlyMap<number, number> => {
   );
 };
 
-/** In user mode and in the kernel. The program's name, in brackets, may hold spaces. */
+/** Returns user plus kernel ticks. The command name, in parentheses, may contain spaces. */
 const ticksOf = (pid: number): number => {
   const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");

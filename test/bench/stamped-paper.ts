@@ -1,15 +1,25 @@
 import { generateKeyPairSync } from "node:crypto";
 import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.ts";
-import { timeAuthority } from "../../functions/adapters/signature/time-authority.ts";
-import type { DecisionPaper } from "../../schemas/papers/paper.ts";
+import { createTimeAuthorityClient } from "../../functions/adapters/signature/time-authority.ts";
+import type { DecisionDocument } from "../../schemas/papers/paper.ts";
 import { aCertificate, anRsaKey } from "../support/a-certificate.ts";
-import { ownResponder, serveTime, timeCertificates } from "../support/a-time-authority.ts";
-import { signerOver } from "../support/signer-over.ts";
+import {
+  fakeTimestampResponder,
+  startTimestampServer,
+  timestampCertificates,
+} from "../support/a-time-authority.ts";
+import { keyPairSigner } from "../support/signer-over.ts";
 import type { Figure } from "./figure.ts";
 
-/** The size of a decision signed as in earnest: three certificates up to the state's root, and a time stamp. */
-export const stampedPaper = async (what: string, paper: DecisionPaper): Promise<Figure> => {
+/**
+ * Measures the size of a decision signed as in production: a chain of three certificates and a
+ * timestamp.
+ */
+export const measureTimestampedPdf = async (
+  what: string,
+  paper: DecisionDocument,
+): Promise<Figure> => {
   const largeKey = () => generateKeyPairSync("rsa", { modulusLength: 4096 });
   const authority = { authority: true, key: largeKey() };
   const root = aCertificate({ name: "Cơ quan chứng thực số quốc gia (thử)", ...authority });
@@ -21,13 +31,13 @@ export const stampedPaper = async (what: string, paper: DecisionPaper): Promise<
   });
   const own = aCertificate({ name: "Liên minh (thử)", by: middle, key: anRsaKey() });
 
-  const time = timeCertificates();
-  const served = await serveTime(ownResponder(time));
+  const time = timestampCertificates();
+  const served = await startTimestampServer(fakeTimestampResponder(time));
   try {
     const signed = await signPdf({
       pdf: await drawDecision(paper),
-      signer: signerOver(own, [own, middle, root]),
-      time: timeAuthority({ url: served.url, roots: [time.root.der] }),
+      signer: keyPairSigner(own, [own, middle, root]),
+      time: createTimeAuthorityClient({ url: served.url, roots: [time.root.der] }),
       whenSilent: "wait",
       at: new Date().toISOString(),
       reason: "Ban hành Quyết định",

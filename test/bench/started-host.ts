@@ -4,13 +4,16 @@ import { readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline/promises";
 import * as z from "zod";
-import { megabytesOfGroup } from "./megabytes-of-group.ts";
+import { processGroupMegabytes } from "./megabytes-of-group.ts";
 
 const root = join(import.meta.dirname, "../..");
 const Package = z.object({ scripts: z.object({ start: z.string() }) });
 
-/** A host as `npm start` starts it, in a process group of its own, and the time and memory that this took. */
-export const startedHost = async (dataDir: string, env: Readonly<Record<string, string>>) => {
+/**
+ * Runs `npm start`'s command in its own process group. Returns the host's URL, startup time and
+ * peak memory.
+ */
+export const spawnHost = async (dataDir: string, env: Readonly<Record<string, string>>) => {
   const { scripts } = Package.parse(JSON.parse(readFileSync(join(root, "package.json"), "utf8")));
   const path = [join(root, "node_modules/.bin"), process.env["PATH"] ?? ""].join(delimiter);
   const begun = performance.now();
@@ -22,15 +25,15 @@ export const startedHost = async (dataDir: string, env: Readonly<Record<string, 
   });
   const exited = once(child, "close");
   const group = child.pid ?? 0;
-  let most = 0;
+  let peakMegabytes = 0;
   const watching = setInterval(() => {
-    most = Math.max(most, megabytesOfGroup(group));
+    peakMegabytes = Math.max(peakMegabytes, processGroupMegabytes(group));
   }, 250);
   const stop = async () => {
     try {
       process.kill(-group, "SIGKILL");
     } catch {
-      // All of it is gone already.
+      // The group has already exited.
     }
     await exited;
   };
@@ -43,7 +46,7 @@ export const startedHost = async (dataDir: string, env: Readonly<Record<string, 
     return {
       url,
       seconds,
-      megabytes: Math.max(most, megabytesOfGroup(group)),
+      megabytes: Math.max(peakMegabytes, processGroupMegabytes(group)),
       group,
       [Symbol.asyncDispose]: stop,
     };

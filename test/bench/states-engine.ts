@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { CreateStateMachineCommand, StartExecutionCommand } from "@aws-sdk/client-sfn";
-import { aFolder } from "../local/host/a-host.ts";
-import { embeddedStates } from "../support/embedded-states.ts";
+import { createTempFolder } from "../local/host/a-host.ts";
+import { startEmbeddedStates } from "../support/embedded-states.ts";
 import type { Figure } from "./figure.ts";
 import { median } from "./percentile.ts";
 
@@ -17,9 +17,12 @@ const task = {
   Arguments: { FunctionName: "arn:aws:lambda:local:000000000000:function:F", Payload: {} },
 };
 
-/** Transitions in a second, each kept in a file before it is acted on, with many executions at once. */
-export const statesEngine = async (): Promise<Figure[]> => {
-  const [passing, calling] = [await perSecond(pass), await perSecond(task)];
+/**
+ * Measures the Step Functions emulator's persisted transitions per second across concurrent
+ * executions.
+ */
+export const measureStatesEngine = async (): Promise<Figure[]> => {
+  const [passing, calling] = [await transitionsPerSecond(pass), await transitionsPerSecond(task)];
   const figure = { subject, unit: "per second" } as const;
   return [
     { ...figure, figure: "transitions, states that pass", value: passing },
@@ -27,9 +30,9 @@ export const statesEngine = async (): Promise<Figure[]> => {
   ];
 };
 
-const perSecond = async (state: object): Promise<number> => {
-  await using folder = await aFolder();
-  const states = await embeddedStates({ file: join(folder.path, "states.sqlite") });
+const transitionsPerSecond = async (state: object): Promise<number> => {
+  await using folder = await createTempFolder();
+  const states = await startEmbeddedStates({ file: join(folder.path, "states.sqlite") });
   try {
     const sfn = states.clientOf();
     const definition = chainOf(state);

@@ -1,33 +1,33 @@
-import { isWithin, type Figure } from "./figure.ts";
+import { isWithinTarget, type Figure } from "./figure.ts";
 
-const heads = ["subject", "figure", "value", "unit", "aim", "within"] as const;
+const headers = ["subject", "figure", "value", "unit", "aim", "within"] as const;
 
-/** The figures as lines of text, each subject named once. */
-export const table = (figures: readonly Figure[]): string => {
+/** Formats the figures as a text table, naming each subject once. */
+export const formatTable = (figures: readonly Figure[]): string => {
   const rows = figures.map((figure, at) => [
     figures[at - 1]?.subject === figure.subject ? "" : figure.subject,
     figure.figure,
-    shown(figure.value),
+    formatValue(figure.value),
     figure.unit,
     figure.aim === undefined ? "" : `≤ ${figure.aim}`,
-    words[String(isWithin(figure))] ?? "",
+    messages[String(isWithinTarget(figure))] ?? "",
   ]);
-  const all = [[...heads], ...rows];
-  const widths = heads.map((_, at) => Math.max(...all.map((row) => (row[at] ?? "").length)));
+  const all = [[...headers], ...rows];
+  const widths = headers.map((_, at) => Math.max(...all.map((row) => (row[at] ?? "").length)));
   const line = (row: readonly string[]) =>
     row
       .map((cell, at) => {
         const width = widths[at] ?? 0;
-        return heads[at] === "value" ? cell.padStart(width) : cell.padEnd(width);
+        return headers[at] === "value" ? cell.padStart(width) : cell.padEnd(width);
       })
       .join("  ")
       .trimEnd();
   const rule = widths.map((width) => "─".repeat(width)).join("  ");
-  return [line(heads), rule, ...rows.map(line)].join("\n");
+  return [line(headers), rule, ...rows.map(line)].join("\n");
 };
 
-const words: Readonly<Record<string, string>> = { true: "yes", false: "no" };
+const messages: Readonly<Record<string, string>> = { true: "yes", false: "no" };
 
-/** Three digits that mean something; whole numbers from a hundred on. */
-const shown = (value: number): string =>
+/** Three significant digits, or a whole number from 100 up. */
+const formatValue = (value: number): string =>
   Number.isInteger(value) || value >= 100 ? value.toFixed(0) : value.toPrecision(3);

@@ -1,18 +1,18 @@
 import { paginateGetExecutionHistory, SFNClient } from "@aws-sdk/client-sfn";
-import { readNominees } from "../../infra/local/demo/nominees.ts";
+import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
 import type { Host } from "../../infra/local/host.ts";
 import { machineArn } from "../../infra/local/product.ts";
-import { asOperator } from "../journeys/a-season.ts";
+import { operatorClientConfig } from "../journeys/a-season.ts";
 import type { Figure } from "./figure.ts";
 
-const returned = "htx-dan-len-quy-anh";
+const returnedNomineeId = "htx-dan-len-quy-anh";
 
-/** State transitions of the nominations that were chosen, read from the history of each. */
-export const transitions = async (
+/** Counts the state transitions of the selected nominations from their execution histories. */
+export const measureTransitions = async (
   host: Host,
   nominations: readonly string[],
 ): Promise<Figure[]> => {
-  const client = new SFNClient(asOperator(host, "states"));
+  const client = new SFNClient(operatorClientConfig(host, "states"));
   const countOf = async (id: string) => {
     const executionArn = `${machineArn("nomination").replace(":stateMachine:", ":execution:")}:${id}`;
     let entered = 0;
@@ -21,13 +21,13 @@ export const transitions = async (
     }
     return entered;
   };
-  const chosen = readNominees().flatMap(({ id, standing }, at) =>
+  const chosen = readDemoNominees().flatMap(({ id, standing }, at) =>
     standing === "put-forward" ? [{ id, nomination: nominations[at] ?? "" }] : [],
   );
   const straight: number[] = [];
   const back: number[] = [];
   for (const { id, nomination } of chosen) {
-    (id === returned ? back : straight).push(await countOf(nomination));
+    (id === returnedNomineeId ? back : straight).push(await countOf(nomination));
   }
   client.destroy();
   const figure = { subject: "a flag season", unit: "count" } as const;

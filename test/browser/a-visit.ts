@@ -3,8 +3,11 @@ import { signInAs } from "./sign-in-as.ts";
 
 type Options = BrowserContextOptions & { readonly as?: string | undefined };
 
-/** A window of somebody's own on a phone, closed at the end. */
-export const aVisit = async (
+/**
+ * Opens a phone-sized page in a new browser context, signed in if `as` is set. Disposing closes the
+ * context.
+ */
+export const openBrowserPage = async (
   browser: Browser,
   home: string,
   { as, ...options }: Options = {},

@@ -1,21 +1,26 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { linkMailedTo } from "../../infra/local/demo/mailbox.ts";
-import { aVisit } from "./a-visit.ts";
-import { aBrowser } from "./browser.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
+import { openBrowserPage } from "./a-visit.ts";
+import { launchBrowser } from "./browser.ts";
 
 const stage = inject("stage");
 let browser: Browser;
 beforeAll(async () => {
-  browser = await aBrowser();
+  browser = await launchBrowser();
 });
 afterAll(() => browser.close());
 
-it("shows by “Back” that a ballot was cast, never how, and asks to send nothing again", async () => {
-  await using visit = await aVisit(browser, stage.url);
+it("shows on Back that a ballot was cast, without its choices or a resubmit prompt", async () => {
+  await using visit = await openBrowserPage(browser, stage.url);
   const { page } = visit;
-  const ballot = await linkMailedTo(stage.url, cast.voters["Đắk Lắk"], "ballot", "Tây Nguyên");
+  const ballot = await waitForEmailedLink(
+    stage.url,
+    demoUsers.voters["Đắk Lắk"],
+    "ballot",
+    "Tây Nguyên",
+  );
   await page.goto(ballot);
   // The first attempt lacks an answer.
   await page.locator("button[value=review]").click();
@@ -23,18 +28,18 @@ it("shows by “Back” that a ballot was cast, never how, and asks to send noth
   for (const choice of await page.locator("input[value=agree]").all()) await choice.check();
   await page.locator("button[value=review]").click();
   await page.locator("button[value=cast]").click();
-  const told = page.locator(".notice.done");
-  expect(await told.textContent()).toContain("Đã nhận phiếu");
-  expect(await page.locator("main").textContent()).toContain(cast.voters["Đắk Lắk"]);
+  const notice = page.locator(".notice.done");
+  expect(await notice.textContent()).toContain("Đã nhận phiếu");
+  expect(await page.locator("main").textContent()).toContain(demoUsers.voters["Đắk Lắk"]);
   for (let times = 1; times <= 3; times += 1) {
     await page.goBack();
-    expect(await told.textContent()).toContain("Ông/bà đã bỏ phiếu trong phiên này");
+    expect(await notice.textContent()).toContain("Ông/bà đã bỏ phiếu trong phiên này");
     expect(await page.locator("main").textContent()).not.toContain("Đồng ý");
   }
 });
 
-it("leads back from a nomination to the form as it stands after a mistake in it", async () => {
-  await using visit = await aVisit(browser, stage.url, { as: cast.desk });
+it("returns to a clean form on Back after a validation error", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as: demoUsers.desk });
   const { page } = visit;
   const form = `/desk/nominations/${stage.nominations.inStage}/freeze`;
   await page.goto(form);

@@ -6,10 +6,10 @@ import { findChromium } from "./find-chromium.ts";
 const home = join(import.meta.dirname, "../../node_modules/.cache/chromium");
 
 /**
- * Starts this machine's Chromium. It inherits nothing but the path, so that a page looks the same to
- * it whoever asks.
+ * Launches the local Chromium with only PATH inherited, so that pages render the same for every
+ * user.
  */
-export const aBrowser = async (): Promise<Browser> => {
+export const launchBrowser = async (): Promise<Browser> => {
   const executablePath = findChromium();
   if (!executablePath)
     throw new Error("there is no Chromium on this machine; CHROMIUM can name one");

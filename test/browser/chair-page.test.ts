@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { decideTie } from "../../functions/votes/tie/decide-tie.ts";
-import { sessionMachine } from "../functions/votes/session-machine.ts";
-import { agreeTo, voteWorld } from "../functions/votes/vote-fixture.ts";
-import { linkVisit } from "../support/a-request.ts";
+import { startSessionWorkflow } from "../functions/votes/session-machine.ts";
+import { agreeTo, voteFixture } from "../functions/votes/vote-fixture.ts";
+import { aBallotRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
-import { aBrowser } from "./browser.ts";
-import { faultsOf } from "./faults-of.ts";
+import { launchBrowser } from "./browser.ts";
+import { findPageFaults } from "./faults-of.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const stylesheet = readFileSync(
@@ -16,34 +16,37 @@ const stylesheet = readFileSync(
 const states: Record<string, string> = {};
 let browser: Browser;
 
-/** The season in flight has no tie: five nominees equal at four places twice, as the route shows them. */
+/**
+ * The demo season has no tie, so this creates one (five nominees for four places, twice) and
+ * captures the chair's pages.
+ */
 beforeAll(async () => {
-  browser = await aBrowser();
-  const world = await voteWorld({ flagsPerCluster: 4 });
-  for (const [at, province] of provinces.entries()) await world.nominate(at + 1, province);
-  await world.open(1);
-  const run = await sessionMachine(world, 1);
+  browser = await launchBrowser();
+  const deps = await voteFixture({ flagsPerCluster: 4 });
+  for (const [at, province] of provinces.entries()) await deps.nominate(at + 1, province);
+  await deps.open(1);
+  const run = await startSessionWorkflow(deps, 1);
   for (let round = 1; round <= 2; round += 1) {
     for (const [at, province] of provinces.entries()) {
       const others = [1, 2, 3, 4, 5].filter((number) => number !== at + 1);
-      await world.cast(`an-${province}`, agreeTo(...others));
+      await deps.cast(`an-${province}`, agreeTo(...others));
     }
     await run.resume();
   }
   const chair = async (fields?: [string, string][]) =>
-    String((await decideTie(world)(linkVisit(world.chairToken(), fields))).body);
+    String((await decideTie(deps)(aBallotRequest(deps.chairToken(), fields))).body);
   const chosen = [1, 2, 3, 4].map((number): [string, string] => ["chosen", anId("n", number)]);
   states["asked"] = await chair();
   states["mistaken"] = await chair([["reason", " "]]);
   await chair([...chosen, ["reason", "Phong trào bền hơn"]]);
   states["decided"] = await chair();
   await run.close();
-  await world.close();
+  await deps.close();
 });
 afterAll(() => browser.close());
 
 it.each(["asked", "mistaken", "decided"])(
-  "the chair's page, %s, has nothing for an inspector to say",
+  "the chair's page (%s) has no accessibility or layout faults",
   async (state) => {
     const page = await browser.newPage();
     await page.route("**/*", (route) =>
@@ -55,7 +58,7 @@ it.each(["asked", "mistaken", "decided"])(
     );
     await page.goto("http://localhost/chair");
     expect(await page.locator("h1").count()).toBe(1);
-    expect(await faultsOf(page)).toEqual([]);
+    expect(await findPageFaults(page)).toEqual([]);
     await page.close();
   },
 );

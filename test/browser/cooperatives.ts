@@ -1,14 +1,14 @@
-import { readNominees } from "../../infra/local/demo/nominees.ts";
+import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
 
-/** Who nominates for a cooperative of the demonstration. */
+/** Returns the email address of a demo cooperative's officer. */
 export const officerOf = (nominee: string): string => {
-  const found = readNominees().find(({ id }) => id === nominee);
+  const found = readDemoNominees().find(({ id }) => id === nominee);
   if (!found) throw new Error(`no nominee ${nominee}`);
   return found.contact.email;
 };
 
-/** A cooperative that is not on record, and who asks for it. */
-export const asking = {
+/** Form input of an unregistered cooperative that applies for registration. */
+export const registrationApplicant = {
   unit: "Hợp tác xã Cà phê Ia Dêr",
   registrationNumber: "5901 234 567",
   province: "Gia Lai",

@@ -1,27 +1,29 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import * as z from "zod";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { signedIn } from "../../infra/local/demo/visitor.ts";
-import { aVisit } from "./a-visit.ts";
-import { aBrowser } from "./browser.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
+import { openBrowserPage } from "./a-visit.ts";
+import { launchBrowser } from "./browser.ts";
 
 const stage = inject("stage");
 const { review, appraisal, ballot, sign } = stage.links;
 
 let browser: Browser;
 beforeAll(async () => {
-  browser = await aBrowser();
+  browser = await launchBrowser();
 });
 afterAll(() => browser.close());
 
-/** Strangers prove their addresses on other pages meanwhile, and members vote; a robot's own ballot stays open. */
-const ofOthers = /^(Mã xác nhận địa chỉ thư|Đã nhận phiếu của ông\/bà)/u;
+/**
+ * Subjects of emails that concurrent tests cause: address confirmation codes and ballot receipts.
+ */
+const unrelatedSubjects = /^(Mã xác nhận địa chỉ thư|Đã nhận phiếu của ông\/bà)/u;
 
-/** What the desk and the opener of the vote see, and every execution. */
-const everything = async () => {
-  const desk = await signedIn(stage.url, cast.desk);
-  const opener = await signedIn(stage.url, cast.voters["Gia Lai"]);
+/** Captures the pages of the desk and of the session's opener, all executions and the emails. */
+const snapshotState = async () => {
+  const desk = await signedInBrowser(stage.url, demoUsers.desk);
+  const opener = await signedInBrowser(stage.url, demoUsers.voters["Gia Lai"]);
   const executions = await fetch(`${stage.url}/_local/executions`, {
     headers: { accept: "application/json" },
   });
@@ -37,15 +39,15 @@ const everything = async () => {
       (await opener.open(`/sessions/${stage.sessions.open}`)).text.replace(/\d+ trên \d+/u, ""),
     ],
     executions: await executions.text(),
-    mails: all.filter(({ subject }) => !ofOthers.test(subject)),
+    mails: all.filter(({ subject }) => !unrelatedSubjects.test(subject)),
   };
 };
 
 it.each([review, appraisal, ballot, sign])(
-  "records nothing for a robot that opens a mailed link, runs its scripts and follows every link",
+  "changes nothing when a link scanner opens an emailed link, runs its scripts and follows every link",
   async (link) => {
-    const before = await everything();
-    await using visit = await aVisit(browser, stage.url);
+    const before = await snapshotState();
+    await using visit = await openBrowserPage(browser, stage.url);
     const { page } = visit;
     const { request } = page.context();
     expect((await request.head(link)).status()).toBe(200);
@@ -61,7 +63,7 @@ it.each([review, appraisal, ballot, sign])(
       const isPage = answer.headers()["content-type"]?.includes("text/html") === true;
       if (isPage) await page.goto(url.href, { waitUntil: "networkidle" });
     }
-    expect(await everything()).toEqual(before);
+    expect(await snapshotState()).toEqual(before);
     await page.goto(link);
     expect(await page.locator("main form").count()).toBe(forms);
     expect(forms).toBeGreaterThan(0);

@@ -1,59 +1,64 @@
 import { expect, inject, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { signedIn, visitor, type SeenPage, type Visitor } from "../../infra/local/demo/visitor.ts";
-import { routeTable, segmentsOf } from "../../infra/local/gateway/route-table.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import {
+  signedInBrowser,
+  createBrowser,
+  type BrowserPage,
+  type SimulatedBrowser,
+} from "../../infra/local/demo/visitor.ts";
+import { createRouter, parsePathSegments } from "../../infra/local/gateway/route-table.ts";
 import { officerOf } from "./cooperatives.ts";
 
 const { url, links } = inject("stage");
-const routes = routeTable(manifest);
+const routes = createRouter(manifest);
 
-/** So many pages of a kind are looked at: the others differ in what they tell, not in where they lead. */
-const mostOfKind = 5;
+/** Pages crawled per kind. Further pages differ in content, not in their links. */
+const maxPagesPerKind = 5;
 
 it.each([
   ["an officer with a draft", officerOf("htx-van-tai-dien-hong")],
   ["an officer whose dossier came back", officerOf("htx-dan-len-quy-anh")],
   ["an officer with nominations at every stage", officerOf("htx-nam-yang")],
-  ["a provincial reviewer", cast.reviewerIn["Gia Lai"]],
-  ["the leader of a cluster", cast.voters["Gia Lai"]],
-  ["a member of a cluster", cast.voters["Kon Tum"]],
-  ["the desk", cast.desk],
+  ["a provincial reviewer", demoUsers.reviewerIn["Gia Lai"]],
+  ["the leader of a cluster", demoUsers.voters["Gia Lai"]],
+  ["a member of a cluster", demoUsers.voters["Kon Tum"]],
+  ["the desk", demoUsers.desk],
   ["an administrator", "quantri@lmhtxvn.example"],
-  ["the chairman", cast.chairman],
-  ["the council’s chair", cast.council[0] ?? ""],
-  ["a member of the council", cast.council[1] ?? ""],
-])("shows %s no way to what is not there or not allowed", async (_who, email) => {
-  expect(await deadEnds(await signedIn(url, email), "/")).toEqual([]);
+  ["the chairman", demoUsers.chairman],
+  ["the council’s chair", demoUsers.council[0] ?? ""],
+  ["a member of the council", demoUsers.council[1] ?? ""],
+])("shows %s no link to a missing or forbidden page", async (_who, email) => {
+  expect(await findDeadLinks(await signedInBrowser(url, email), "/")).toEqual([]);
 });
 
-it("shows none by mailed links", async () => {
-  expect(await deadEnds(visitor(url), ...Object.values(links))).toEqual([]);
+it("shows no dead link on pages reached from emailed links", async () => {
+  expect(await findDeadLinks(createBrowser(url), ...Object.values(links))).toEqual([]);
 });
 
-/** Follows every link and opens the address of every form, from page to page; answers what led nowhere. */
-const deadEnds = async (somebody: Visitor, ...starts: string[]): Promise<string[]> => {
+/** Crawls every link and form action. Returns those that respond with 403 or 404. */
+const findDeadLinks = async (client: SimulatedBrowser, ...starts: string[]): Promise<string[]> => {
   const found: string[] = [];
-  const ways = new Map(starts.map((start) => [start, start]));
+  const referrers = new Map(starts.map((start) => [start, start]));
   const looked = new Map<string, number>();
-  // It grows by what the pages lead to.
-  for (const [path, from] of ways) {
+  // The map grows during the loop as links are discovered.
+  for (const [path, from] of referrers) {
     const kind = kindOf(path);
     const before = looked.get(kind) ?? 0;
-    if (before === mostOfKind) continue;
+    if (before === maxPagesPerKind) continue;
     looked.set(kind, before + 1);
-    const page = await somebody.open(path);
+    const page = await client.open(path);
     const isDead = page.status === 403 || page.status === 404;
-    // Others use the same season: what a page has ceased to show may be gone.
-    if (isDead && waysOn(await somebody.open(from)).includes(path))
+    // Other tests share this season, so a link only counts as dead if its page still shows it.
+    if (isDead && internalLinks(await client.open(from)).includes(path))
       found.push(`${path}, on ${from}: ${page.status}`);
-    for (const way of waysOn(page)) if (!ways.has(way)) ways.set(way, path);
+    for (const link of internalLinks(page)) if (!referrers.has(link)) referrers.set(link, path);
   }
   return found;
 };
 
-/** Where a page leads within the product. A form that only acts has no page of its own. */
-const waysOn = ({ html, links: shown, forms }: SeenPage): string[] => {
+/** Returns a page's internal links and form actions, except actions with no GET route. */
+const internalLinks = ({ html, links: shown, forms }: BrowserPage): string[] => {
   if (!html.startsWith("<!")) return [];
   const targets = forms.map(({ action, method, fields }) =>
     method === "GET" ? `${action.split("?")[0]}?${fields.toString()}` : action,
@@ -61,18 +66,18 @@ const waysOn = ({ html, links: shown, forms }: SeenPage): string[] => {
   return [...shown.map(({ href }) => href), ...targets].flatMap((href) => {
     const { origin, pathname, search } = new URL(href);
     const isOurs = origin === url && !pathname.startsWith("/_local");
-    const isPage = shown.some((one) => one.href === href) || routeOf(pathname) !== nowhere;
+    const isPage = shown.some((one) => one.href === href) || routeOf(pathname) !== notFoundRoute;
     return isOurs && isPage ? [pathname + search] : [];
   });
 };
 
-/** Its route, and what it is asked by. */
+/** Identifies a kind of page by its route and query parameter names. */
 const kindOf = (path: string): string =>
   [routeOf(path), ...new URL(path, url).searchParams.keys()].join(" ");
 
-const nowhere = "GET /{path+}";
+const notFoundRoute = "GET /{path+}";
 
 const routeOf = (path: string): string | undefined => {
-  const match = routes("GET", segmentsOf(path.split("?")[0] ?? "") ?? []);
+  const match = routes("GET", parsePathSegments(path.split("?")[0] ?? "") ?? []);
   return match.found === "route" ? match.routeKey : undefined;
 };

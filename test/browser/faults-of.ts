@@ -6,25 +6,28 @@ import * as z from "zod";
 
 const read = (path: string) => readFileSync(path, "utf8");
 const axe = read(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
-const look = read(join(import.meta.dirname, "look-inside.js"));
+const checksScript = read(join(import.meta.dirname, "look-inside.js"));
 const Faults = z.array(z.string());
 
-/** Colours do not depend on the width, so the dark ones are looked at once, and for contrast alone. */
-const looks = [
+/** Colours do not depend on width, so dark mode is checked at one width and for contrast only. */
+const viewports = [
   { width: 320, rules: {} },
   { width: 360, rules: { light: "", dark: "'color-contrast'" } },
   { width: 1280, rules: { light: "" } },
 ] as const;
 const schemes = ["light", "dark"] as const;
 
-/** What is wrong with a page that is open, at each width and in both schemes; nothing, if all is well. */
-export const faultsOf = async (page: Page): Promise<readonly string[]> => {
-  // A content security policy does not bind what a debugger evaluates.
-  await page.evaluate(axe + look);
+/**
+ * Returns the accessibility, layout and `<head>` faults of an open page, at each width and colour
+ * scheme.
+ */
+export const findPageFaults = async (page: Page): Promise<readonly string[]> => {
+  // The content security policy does not apply to scripts evaluated through the debugger.
+  await page.evaluate(axe + checksScript);
   const found = async (by: string, given = "") =>
     Faults.parse(await page.evaluate(`${by}(${given})`));
   const faults = await found("headFaults");
-  for (const { width, rules } of looks) {
+  for (const { width, rules } of viewports) {
     const of: Partial<Record<(typeof schemes)[number], string>> = rules;
     await page.setViewportSize({ width, height: 800 });
     faults.push(...(await found("layoutFaults")).map((fault) => `${width} px: ${fault}`));

@@ -4,8 +4,8 @@ import { delimiter, join } from "node:path";
 const names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
 
 /**
- * The browser that `CHROMIUM` names, or else the first one on the path. `CHROMIUM=none` leaves the
- * browser tests out. A named browser that does not exist fails those tests instead.
+ * Returns the browser that `CHROMIUM` names, or else the first on PATH. `CHROMIUM=none` skips the
+ * browser tests. A named browser that does not exist fails them.
  */
 export const findChromium = (): string | undefined => {
   const named = process.env["CHROMIUM"] ?? "";

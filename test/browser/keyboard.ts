@@ -1,27 +1,27 @@
 import { expect } from "vitest";
 import type { Locator, Page } from "playwright-core";
 
-const farthest = 150;
+const maxTabPresses = 150;
 
-/** Presses Tab until a thing has the focus; the pointer is never used. */
-export const tabTo = async (page: Page, wanted: Locator): Promise<void> => {
-  const focused = wanted.and(page.locator(":focus"));
-  for (let step = 0; step < farthest; step += 1) {
+/** Presses Tab until the element has focus. */
+export const tabTo = async (page: Page, target: Locator): Promise<void> => {
+  const focused = target.and(page.locator(":focus"));
+  for (let step = 0; step < maxTabPresses; step += 1) {
     if ((await focused.count()) > 0) return;
     await page.keyboard.press("Tab");
   }
-  expect.fail(`${String(wanted)} cannot be reached by the keyboard`);
+  expect.fail(`${String(target)} cannot be reached by the keyboard`);
 };
 
-/** Goes to a link or button by the keyboard and presses it; waits for the page it leads to. */
-export const press = async (page: Page, wanted: Locator): Promise<void> => {
-  await tabTo(page, wanted);
+/** Tabs to a link or button, presses Enter and waits for the next page to load. */
+export const press = async (page: Page, target: Locator): Promise<void> => {
+  await tabTo(page, target);
   await Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
 };
 
-/** Goes to a field by the keyboard and types over what it holds. */
-export const type = async (page: Page, wanted: Locator, text: string): Promise<void> => {
-  await tabTo(page, wanted);
+/** Tabs to a field and replaces its text. */
+export const type = async (page: Page, target: Locator, text: string): Promise<void> => {
+  await tabTo(page, target);
   await page.keyboard.press("ControlOrMeta+A");
   await page.keyboard.insertText(text);
 };

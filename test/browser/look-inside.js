@@ -1,4 +1,4 @@
-/* Read as text and run inside a page that is tested; see faults-of.ts. */
+/* Evaluated inside the page under test; see find-page-faults.ts. */
 globalThis.headFaults = () => {
   const { documentElement, title } = document;
   const headings = document.querySelectorAll("h1").length;
@@ -9,7 +9,7 @@ globalThis.headFaults = () => {
   ];
 };
 
-/** Things that reach over the edge, and targets that a thumb of 44 pixels misses. */
+/** Reports horizontal overflow, and touch targets less than 44 pixels high. */
 globalThis.layoutFaults = () => {
   const tall = 43;
   const root = document.documentElement;
@@ -20,7 +20,7 @@ globalThis.layoutFaults = () => {
       .map((one) => `${one.tagName.toLowerCase()}.${one.className}`);
     faults.push(`wider than the window: ${over.slice(0, 3).join(", ")}`);
   }
-  /** A link inside a sentence is as high as its line. */
+  /** Inline links in running text are exempt from the target size. */
   const isInText = (one) =>
     one.tagName === "A" &&
     getComputedStyle(one).display === "inline" &&

@@ -1,15 +1,17 @@
 import * as mupdf from "mupdf";
 import { parse } from "node-html-parser";
 import { expect, inject, it } from "vitest";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { cookieOf } from "../journeys/by-hand.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { fetchSessionCookie } from "../journeys/by-hand.ts";
 import { officerOf } from "./cooperatives.ts";
 
 const { url, nominations } = inject("stage");
 
-/** A paper as somebody downloads it from the running host, read by an engine that did not draw it. */
+/** Downloads a PDF from the running host and parses it with MuPDF, an independent reader. */
 const download = async (path: string, email: string) => {
-  const reply = await fetch(url + path, { headers: { cookie: await cookieOf(url, email) } });
+  const reply = await fetch(url + path, {
+    headers: { cookie: await fetchSessionCookie(url, email) },
+  });
   expect([reply.status, reply.headers.get("content-type")]).toEqual([200, "application/pdf"]);
   const bytes = Buffer.from(await reply.arrayBuffer());
   const document = mupdf.Document.openDocument(bytes, "application/pdf");
@@ -21,42 +23,42 @@ const download = async (path: string, email: string) => {
   };
 };
 
-const upright = [595, 842];
-const onItsSide = [842, 595];
+const portrait = [595, 842];
+const landscape = [842, 595];
 
 it("lets an officer print the certificate of a decided nomination, and the desk all of them", async () => {
   const path = `/nominations/${nominations.closed}/certificate.pdf`;
   const own = await download(path, officerOf("htx-nam-yang"));
-  expect(own.sizes).toEqual([onItsSide]);
+  expect(own.sizes).toEqual([landscape]);
   expect(own.text).toContain("BẰNG KHEN");
   expect(own.text).toContain("Số vào sổ vàng: 01.01/2022");
   expect(own.bytes.length).toBeLessThan(80_000);
   const again = await download(path, officerOf("htx-nam-yang"));
   expect(Buffer.compare(own.bytes, again.bytes)).toBe(0);
 
-  const cookie = await cookieOf(url, cast.desk);
+  const cookie = await fetchSessionCookie(url, demoUsers.desk);
   const list = await fetch(`${url}/decisions?season=dot-xuat-2022`, { headers: { cookie } });
   const link = parse(await list.text()).querySelector("a[href$='/certificates.pdf']");
-  const all = await download(link?.getAttribute("href") ?? "", cast.desk);
-  expect(all.sizes).toEqual([onItsSide]);
+  const all = await download(link?.getAttribute("href") ?? "", demoUsers.desk);
+  expect(all.sizes).toEqual([landscape]);
   expect(all.text).toContain("BẰNG KHEN");
 });
 
-it("gives the cooperative its submission letter, and the notice why a dossier came back", async () => {
+it("lets a cooperative download its submission letter and the notice of a returned dossier", async () => {
   const letter = await download(
     `/nominations/${nominations.draft}/report?print=submission-letter`,
     officerOf("htx-van-tai-dien-hong"),
   );
-  expect(letter.sizes[0]).toEqual(upright);
+  expect(letter.sizes[0]).toEqual(portrait);
   expect(letter.text).toContain("TỜ TRÌNH");
   expect(letter.text).toContain("Kính gửi: Liên minh HTX");
 
   const officer = officerOf("htx-dan-len-quy-anh");
-  const cookie = await cookieOf(url, officer);
+  const cookie = await fetchSessionCookie(url, officer);
   const page = await fetch(`${url}/nominations/${nominations.returned}`, { headers: { cookie } });
   const link = parse(await page.text()).querySelector("a[href$='/notice.pdf']");
   const notice = await download(link?.getAttribute("href") ?? "", officer);
-  expect(notice.sizes).toEqual([upright]);
+  expect(notice.sizes).toEqual([portrait]);
   expect(notice.text).toContain("THÔNG BÁO");
   expect(notice.text).toContain("chậm nhất là hết ngày");
   expect(notice.text).toContain("TL. CHỦ TỊCH");

@@ -1,29 +1,29 @@
 import type { Page } from "playwright-core";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { readDossier } from "../../infra/local/demo/papers.ts";
-import { asking, officerOf } from "./cooperatives.ts";
-import type { Stage } from "./set-the-stage.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { registrationApplicant, officerOf } from "./cooperatives.ts";
+import type { BrowserSeason } from "./set-the-stage.ts";
 
-/** A page of the product as somebody comes to it. */
+/** A page of the product, and how to reach it in a given state. */
 export type ProductPage = {
   readonly name: string;
   readonly path: string;
-  /** The address of whoever is signed in; nobody, if left out. */
+  /** Email address of the user to sign in as. Anonymous if omitted. */
   readonly as?: string;
-  /** What is done there before it is looked at. */
+  /** Interaction to run before the page is checked. */
   readonly act?: (page: Page) => Promise<void>;
 };
 
-/** Every page of the product, each in the states that look different. */
-export const productPages = (stage: Stage): readonly ProductPage[] => {
+/** Lists every page of the product in each visually distinct state. */
+export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   const { nominations, links, sessions, decision } = stage;
-  const at = (state: keyof typeof nominations, more = "") =>
-    `/nominations/${nominations[state]}${more}`;
-  const { desk } = cast;
-  const objecting = `/nominees/${nominations.published}`;
-  const answering = `/desk/nominations/${nominations.objected}/objections`;
+  const nominationPath = (state: keyof typeof nominations, suffix = "") =>
+    `/nominations/${nominations[state]}${suffix}`;
+  const { desk } = demoUsers;
+  const objectionPath = `/nominees/${nominations.published}`;
+  const objectionAnswerPath = `/desk/nominations/${nominations.objected}/objections`;
   const administrator = "quantri@lmhtxvn.example";
-  const opener = cast.voters["Gia Lai"];
+  const opener = demoUsers.voters["Gia Lai"];
   const draft = officerOf("htx-van-tai-dien-hong");
   return [
     { name: "home", path: "/" },
@@ -32,45 +32,58 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
     { name: "decision-verified", path: decision },
     { name: "not-found", path: "/no-such-page" },
     { name: "nominees", path: "/nominees" },
-    { name: "object", path: objecting },
-    { name: "object-mistaken", path: objecting, act: (page) => sendUnfilled(page) },
-    { name: "object-code", path: objecting, act: (page) => fillInToObject(page) },
-    { name: "objected", path: `${objecting}?said=sent` },
+    { name: "object", path: objectionPath },
+    { name: "object-mistaken", path: objectionPath, act: (page) => submitEmptyForm(page) },
+    { name: "object-code", path: objectionPath, act: (page) => fillObjectionForm(page) },
+    { name: "objected", path: `${objectionPath}?said=sent` },
     { name: "object-too-late", path: `/nominees/${nominations.closed}` },
     { name: "nominations", path: "/nominations", as: draft },
     { name: "choose-award", path: "/nominations/new", as: draft },
     { name: "nominee", path: "/nominations/new?season=bang-khen-2022&award=MERIT_BCH", as: draft },
-    { name: "many", path: medals, as: draft },
+    { name: "many", path: medalListPath, as: draft },
     {
       name: "many-mistaken",
-      path: medals,
+      path: medalListPath,
       as: draft,
       act: (page) => sendList(page, wrongPeople),
     },
-    { name: "many-preview", path: medals, as: draft, act: (page) => sendList(page, twoPeople) },
-    { name: "many-nominated", path: medals, as: draft, act: nominateTwo },
-    { name: "many-papers", path: medals, as: draft, act: openListPapers },
-    { name: "details", path: at("draft", "/details"), as: draft },
-    { name: "files", path: at("draft", "/files"), as: draft },
-    { name: "details-figures", path: at("draft", "/details?part=figures"), as: draft },
-    { name: "details-awards", path: at("draft", "/details?part=awards"), as: draft },
-    { name: "report", path: at("draft", "/report"), as: draft },
-    { name: "report-to-confirm", path: links.report },
-    { name: "scores", path: at("draft", "/scores"), as: draft },
-    { name: "scores-to-check", path: links.scores },
-    { name: "scores-mistaken", path: links.scores, act: (page) => sendUnfilled(page) },
-    { name: "submit", path: at("draft", "/submit"), as: draft },
-    { name: "show-draft", path: at("draft"), as: draft },
-    { name: "show-in-stage", path: at("inStage"), as: officerOf("htx-nam-yang") },
-    { name: "show-returned", path: at("returned"), as: officerOf("htx-dan-len-quy-anh") },
     {
-      name: "files-returned",
-      path: at("returned", "/files"),
+      name: "many-preview",
+      path: medalListPath,
+      as: draft,
+      act: (page) => sendList(page, twoPeople),
+    },
+    { name: "many-nominated", path: medalListPath, as: draft, act: nominateTwo },
+    { name: "many-papers", path: medalListPath, as: draft, act: openListAttachments },
+    { name: "details", path: nominationPath("draft", "/details"), as: draft },
+    { name: "files", path: nominationPath("draft", "/files"), as: draft },
+    { name: "details-figures", path: nominationPath("draft", "/details?part=figures"), as: draft },
+    { name: "details-awards", path: nominationPath("draft", "/details?part=awards"), as: draft },
+    { name: "report", path: nominationPath("draft", "/report"), as: draft },
+    { name: "report-to-confirm", path: links.report },
+    { name: "scores", path: nominationPath("draft", "/scores"), as: draft },
+    { name: "scores-to-check", path: links.scores },
+    { name: "scores-mistaken", path: links.scores, act: (page) => submitEmptyForm(page) },
+    { name: "submit", path: nominationPath("draft", "/submit"), as: draft },
+    { name: "show-draft", path: nominationPath("draft"), as: draft },
+    { name: "show-in-stage", path: nominationPath("inStage"), as: officerOf("htx-nam-yang") },
+    {
+      name: "show-returned",
+      path: nominationPath("returned"),
       as: officerOf("htx-dan-len-quy-anh"),
     },
-    { name: "show-closed", path: at("closed"), as: officerOf("htx-nam-yang") },
-    { name: "withdraw", path: at("inStage", "/withdraw"), as: officerOf("htx-nam-yang") },
-    { name: "alliance", path: "/nominations", as: cast.reviewerIn["Gia Lai"] },
+    {
+      name: "files-returned",
+      path: nominationPath("returned", "/files"),
+      as: officerOf("htx-dan-len-quy-anh"),
+    },
+    { name: "show-closed", path: nominationPath("closed"), as: officerOf("htx-nam-yang") },
+    {
+      name: "withdraw",
+      path: nominationPath("inStage", "/withdraw"),
+      as: officerOf("htx-nam-yang"),
+    },
+    { name: "alliance", path: "/nominations", as: demoUsers.reviewerIn["Gia Lai"] },
     { name: "reviews", path: links.reviews },
     { name: "reviews-recorded", path: links.recorded },
     { name: "review", path: links.review },
@@ -78,30 +91,38 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
     {
       name: "ask-unit-mistaken",
       path: `${links.review}/questions`,
-      act: (page) => sendUnfilled(page),
+      act: (page) => submitEmptyForm(page),
     },
     { name: "ask-office", path: `${links.review}/questions?whom=office` },
     {
       name: "ask-office-mistaken",
       path: `${links.review}/questions?whom=office`,
-      act: (page) => sendUnfilled(page),
+      act: (page) => submitEmptyForm(page),
     },
     { name: "answer-for-office", path: links.office },
-    { name: "answer-for-office-mistaken", path: links.office, act: (page) => sendUnfilled(page) },
+    {
+      name: "answer-for-office-mistaken",
+      path: links.office,
+      act: (page) => submitEmptyForm(page),
+    },
     { name: "answer-question", path: links.question },
-    { name: "answer-question-mistaken", path: links.question, act: (page) => sendUnfilled(page) },
+    {
+      name: "answer-question-mistaken",
+      path: links.question,
+      act: (page) => submitEmptyForm(page),
+    },
     { name: "review-list", path: links.reviewList },
     {
       name: "review-list-nobody",
       path: `${links.reviewList}?ticked=all`,
-      act: (page) => approveNobody(page),
+      act: (page) => approveEmptySelection(page),
     },
-    { name: "review-mistaken", path: links.review, act: (page) => returnNothing(page) },
+    { name: "review-mistaken", path: links.review, act: (page) => returnWithoutReason(page) },
     { name: "review-appraisal", path: links.appraisal },
     { name: "review-answered", path: links.answered },
     { name: "link-unknown", path: `/review/${"a".repeat(43)}` },
     { name: "ballot", path: links.ballot },
-    { name: "ballot-mistaken", path: links.ballot, act: (page) => goOn(page) },
+    { name: "ballot-mistaken", path: links.ballot, act: (page) => continueToReview(page) },
     { name: "candidate", path: links.ballot, act: (page) => openDossier(page) },
     { name: "ballot-review", path: links.longBallot, act: (page) => agreeToAll(page) },
     { name: "ballot-receipt", path: links.longBallot, act: (page) => castAll(page) },
@@ -130,7 +151,7 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
       name: "session-preview",
       path: "/sessions/new?season=co-thi-dua-2022&body=cluster",
       as: opener,
-      act: (page) => lookOver(page),
+      act: (page) => openPreview(page),
     },
     ...(["extend", "remind", "cancel", "close"] as const).map((act) => ({
       name: `session-${act}`,
@@ -141,13 +162,17 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
       name: "session-cancel-mistaken",
       path: `/sessions/${sessions.open}/cancel`,
       as: desk,
-      act: (page) => sendAsItIs(page),
+      act: (page) => submitConfirmForm(page),
     },
     { name: "session-open", path: `/sessions/${sessions.open}`, as: opener },
     { name: "deputy", path: `${links.ballot}/deputy` },
-    { name: "deputy-mistaken", path: `${links.ballot}/deputy`, act: (page) => goOn(page) },
+    {
+      name: "deputy-mistaken",
+      path: `${links.ballot}/deputy`,
+      act: (page) => continueToReview(page),
+    },
     { name: "deputy-review", path: `${links.ballot}/deputy`, act: (page) => reviewDeputy(page) },
-    // Whoever has a paper typed in gets a new link for it, and the one before is void then.
+    // Recording a member's written opinion issues that member a new link and revokes the old one.
     { name: "opinions", path: `/sessions/${sessions.open}/opinions`, as: opener },
     { name: "opinion", path: `/sessions/${sessions.open}/opinions`, as: opener, act: openOpinion },
     {
@@ -169,28 +194,47 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
     { name: "desk", path: "/desk", as: desk },
     { name: "desk-season", path: "/desk/season", as: desk },
     { name: "desk-several", path: `/desk/several?n=${nominations.inStage}`, as: desk },
-    { name: "show-to-desk", path: at("inStage"), as: desk },
+    { name: "show-to-desk", path: nominationPath("inStage"), as: desk },
     { name: "reassign", path: `/desk/nominations/${nominations.inStage}/reassign`, as: desk },
-    { name: "freeze", path: freezing(nominations.inStage), as: desk },
-    { name: "freeze-mistaken", path: freezing(nominations.inStage), as: desk, act: sendAsItIs },
-    { name: "lift", path: freezing(nominations.frozen), as: desk },
-    { name: "lift-mistaken", path: freezing(nominations.frozen), as: desk, act: sendAsItIs },
-    { name: "answer", path: answering, as: desk },
-    { name: "answer-mistaken", path: answering, as: desk, act: sendAsItIs },
-    { name: "show-objected-to-desk", path: at("objected"), as: desk },
+    { name: "freeze", path: freezePath(nominations.inStage), as: desk },
+    {
+      name: "freeze-mistaken",
+      path: freezePath(nominations.inStage),
+      as: desk,
+      act: submitConfirmForm,
+    },
+    { name: "lift", path: freezePath(nominations.frozen), as: desk },
+    {
+      name: "lift-mistaken",
+      path: freezePath(nominations.frozen),
+      as: desk,
+      act: submitConfirmForm,
+    },
+    { name: "answer", path: objectionAnswerPath, as: desk },
+    { name: "answer-mistaken", path: objectionAnswerPath, as: desk, act: submitConfirmForm },
+    { name: "show-objected-to-desk", path: nominationPath("objected"), as: desk },
     { name: "desk-frozen", path: "/desk?frozen=yes", as: desk },
-    { name: "show-frozen", path: at("frozen"), as: officerOf("htx-nam-yang") },
-    { name: "show-frozen-to-desk", path: at("frozen"), as: desk },
-    { name: "show-frozen-to-alliance", path: at("frozen"), as: cast.reviewerIn["Gia Lai"] },
+    { name: "show-frozen", path: nominationPath("frozen"), as: officerOf("htx-nam-yang") },
+    { name: "show-frozen-to-desk", path: nominationPath("frozen"), as: desk },
+    {
+      name: "show-frozen-to-alliance",
+      path: nominationPath("frozen"),
+      as: demoUsers.reviewerIn["Gia Lai"],
+    },
     { name: "review-frozen", path: links.frozen },
-    { name: "to-sign", path: "/sign", as: cast.chairman },
+    { name: "to-sign", path: "/sign", as: demoUsers.chairman },
     { name: "decisions", path: "/decisions", as: desk },
-    { name: "decision", path: issued, as: desk, act: (page) => openIssued(page) },
-    { name: "amend", path: issued, as: desk, act: (page) => amend(page, "correct") },
-    { name: "revoke-mistaken", path: issued, as: desk, act: (page) => mistaken(page) },
+    { name: "decision", path: issuedDecisionsPath, as: desk, act: (page) => openIssued(page) },
+    { name: "amend", path: issuedDecisionsPath, as: desk, act: (page) => amend(page, "correct") },
+    {
+      name: "revoke-mistaken",
+      path: issuedDecisionsPath,
+      as: desk,
+      act: (page) => previewEmptyRevocation(page),
+    },
     { name: "decision-waiting", path: "/decisions", as: desk, act: (page) => openWaiting(page) },
     { name: "decision-cancel", path: "/decisions", as: desk, act: (page) => cancel(page) },
-    { name: "file-compared", path: decision, act: (page) => compareAnother(page) },
+    { name: "file-compared", path: decision, act: (page) => compareWrongFile(page) },
     { name: "file-linked", path: `${decision}?file=${"a".repeat(64)}` },
     { name: "sign", path: links.sign },
     { name: "fairness", path: "/reports/fairness?from=2019&to=2022&award=all", as: desk },
@@ -230,13 +274,13 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
       as: desk,
       act: async (page) => {
         await page.locator("input[name=year]").fill("2099");
-        await sendAsItIs(page);
+        await submitConfirmForm(page);
       },
     },
     { name: "registered", path: "/campaigns", as: desk },
-    { name: "registered-units", path: "/campaigns", as: cast.reviewerIn["Gia Lai"] },
+    { name: "registered-units", path: "/campaigns", as: demoUsers.reviewerIn["Gia Lai"] },
     { name: "register", path: links.pledge },
-    { name: "register-mistaken", path: links.pledge, act: (page) => sendUnfilled(page) },
+    { name: "register-mistaken", path: links.pledge, act: (page) => submitEmptyForm(page) },
     { name: "register-signed", path: links.pledged },
     { name: "admit-late", path: `/campaigns/${stage.campaign}/late?q=Diên+Hồng`, as: desk },
     { name: "new-season", path: "/registry/seasons/new", as: desk },
@@ -244,14 +288,19 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
     { name: "new-cluster", path: "/registry/clusters/2023/new", as: desk },
     { name: "scale", path: "/registry/clusters/2022/tay-nguyen/scale", as: desk },
     { name: "merge", path: "/registry/mergers/new", as: administrator },
-    { name: "merge-mistaken", path: "/registry/mergers/new", as: administrator, act: sendAsItIs },
+    {
+      name: "merge-mistaken",
+      path: "/registry/mergers/new",
+      as: administrator,
+      act: submitConfirmForm,
+    },
     { name: "merge-preview", path: "/registry/mergers/new", as: administrator, act: mergeTwo },
     { name: "new-rule", path: "/registry/regulations/new", as: administrator },
     {
       name: "new-rule-mistaken",
       path: "/registry/regulations/new",
       as: administrator,
-      act: sendAsItIs,
+      act: submitConfirmForm,
     },
     {
       name: "new-rule-rehearsed",
@@ -273,7 +322,7 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
       name: "end-role-mistaken",
       path: "/registry/roles/lien-minh-htx-viet-nam/desk/end",
       as: administrator,
-      act: sendAsItIs,
+      act: submitConfirmForm,
     },
     {
       name: "correct-person",
@@ -282,24 +331,32 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
     },
     { name: "operation", path: "/registry/operation", as: administrator },
     { name: "hooks", path: "/registry/hooks", as: administrator },
-    { name: "hooks-mistaken", path: "/registry/hooks", as: administrator, act: sendAsItIs },
+    { name: "hooks-mistaken", path: "/registry/hooks", as: administrator, act: submitConfirmForm },
     { name: "log-of-roles", path: "/registry/log", as: administrator },
     { name: "sign-in", path: "/sign-in?to=/desk" },
     { name: "sign-in-code", path: "/sign-in", act: (page) => askForCode(page) },
-    { name: "sign-in-wrong-code", path: "/sign-in/code", act: (page) => sendAsIs(page) },
+    {
+      name: "sign-in-wrong-code",
+      path: "/sign-in/code",
+      act: (page) => submitAndAwaitCodeField(page),
+    },
     { name: "sign-in-elsewhere", path: "/sign-in/code?code=1234-5678" },
     { name: "sign-in-by-link", path: `/sign-in/code?code=${"a".repeat(43)}` },
     { name: "join", path: "/join" },
-    { name: "join-mistaken", path: "/join", act: (page) => sendUnfilled(page) },
-    { name: "join-code", path: "/join", act: (page) => fillInToJoin(page) },
-    { name: "joining", path: "/nominations", as: asking.email },
+    { name: "join-mistaken", path: "/join", act: (page) => submitEmptyForm(page) },
+    { name: "join-code", path: "/join", act: (page) => fillJoinForm(page) },
+    { name: "joining", path: "/nominations", as: registrationApplicant.email },
     { name: "admit", path: links.unit },
     { name: "admit-mistaken", path: links.unit, act: (page) => refuseUnit(page) },
-    { name: "write-for-unit", path: at("written"), as: cast.reviewerIn["Gia Lai"] },
-    { name: "show-written", path: at("written"), as: draft },
+    {
+      name: "write-for-unit",
+      path: nominationPath("written"),
+      as: demoUsers.reviewerIn["Gia Lai"],
+    },
+    { name: "show-written", path: nominationPath("written"), as: draft },
     { name: "confirm-facts", path: links.facts },
-    { name: "confirm-facts-mistaken", path: links.facts, act: (page) => sendUnfilled(page) },
-    // What only this machine shows.
+    { name: "confirm-facts-mistaken", path: links.facts, act: (page) => submitEmptyForm(page) },
+    // Pages of the local host only.
     { name: "people", path: "/_local/sign-in" },
 
     { name: "local", path: "/_local" },
@@ -307,36 +364,36 @@ export const productPages = (stage: Stage): readonly ProductPage[] => {
   ];
 };
 
-const freezing = (id: string) => `/desk/nominations/${id}/freeze`;
+const freezePath = (id: string) => `/desk/nominations/${id}/freeze`;
 
-const issued = "/decisions?season=dot-xuat-2022";
+const issuedDecisionsPath = "/decisions?season=dot-xuat-2022";
 const askForCode = async (page: Page) => {
   await page.locator("input[name=email]").fill("nguoi-la@lmhtx-gia-lai.example");
-  await sendAsIs(page);
+  await submitAndAwaitCodeField(page);
 };
 
-const sendAsIs = async (page: Page) => {
+const submitAndAwaitCodeField = async (page: Page) => {
   await page.locator("main button").first().click();
   await page.locator("input[name=code]").waitFor();
 };
 
-const fillInToJoin = async (page: Page) => {
-  const { province, ...typed } = asking;
+const fillJoinForm = async (page: Page) => {
+  const { province, ...formInput } = registrationApplicant;
   await page.locator("select[name=province]").selectOption(province);
-  for (const [name, value] of Object.entries(typed)) {
+  for (const [name, value] of Object.entries(formInput)) {
     await page.locator(`input[name=${name}]`).fill(value);
   }
-  await sendAsIs(page);
+  await submitAndAwaitCodeField(page);
 };
 
-const fillInToObject = async (page: Page) => {
+const fillObjectionForm = async (page: Page) => {
   await page.locator("textarea[name=what]").fill("Năm 2021 còn nợ lương 12 người lao động.");
   await page.locator("input[name=name]").fill("Trần Thị Lo");
   await page.locator("input[name=email]").fill("lo@dan.example");
-  await sendAsIs(page);
+  await submitAndAwaitCodeField(page);
 };
 
-const sendUnfilled = async (page: Page) => {
+const submitEmptyForm = async (page: Page) => {
   await page.locator("main button").click();
   await page.locator("#errors").waitFor();
 };
@@ -353,7 +410,7 @@ const amend = async (page: Page, act: "correct" | "revoke") => {
   await page.locator(`a[href$='/amend/${act}']`).click();
 };
 
-const mistaken = async (page: Page) => {
+const previewEmptyRevocation = async (page: Page) => {
   await amend(page, "revoke");
   await page.locator("button[value=preview]").click();
 };
@@ -365,12 +422,12 @@ const cancel = async (page: Page) => {
   await page.locator("a[href$='/cancel']").click();
 };
 
-const returnNothing = async (page: Page) => {
+const returnWithoutReason = async (page: Page) => {
   await page.locator("summary").nth(1).click();
   await page.locator("button[value=return]").click();
 };
 
-const goOn = (page: Page) => page.locator("button[value=review]").click();
+const continueToReview = (page: Page) => page.locator("button[value=review]").click();
 
 const openDossier = async (page: Page) => {
   const path = await page.locator("a[target=_blank]").first().getAttribute("href");
@@ -380,14 +437,14 @@ const openDossier = async (page: Page) => {
 const agreeToAll = async (page: Page) => {
   const all = page.locator('input[value="agree"]');
   for (const one of await all.all()) await one.check();
-  await goOn(page);
+  await continueToReview(page);
 };
 
 const openOpinion = (page: Page) => page.locator("main li a").last().click();
 
 const sendOpinion = async (page: Page) => {
   await openOpinion(page);
-  const [file] = readDossier("htx-van-tai-dien-hong", "FLAG_VCA");
+  const [file] = readSampleDossier("htx-van-tai-dien-hong", "FLAG_VCA");
   await page.locator("#scan-file").setInputFiles({
     name: "y-kien-da-ky.pdf",
     mimeType: "application/pdf",
@@ -409,19 +466,19 @@ const reviewDeputy = async (page: Page) => {
   await page.locator("input[name=name]").fill("Nguyễn Thị Thay");
   await page.locator("input[name=position]").fill("Phó Chủ tịch Liên minh HTX tỉnh Lâm Đồng");
   await page.locator("input[name=email]").fill("nguoi-thay@lmhtx-lam-dong.example");
-  await goOn(page);
+  await continueToReview(page);
 };
 
-const heads = "Mã;Loại;Tên đơn vị;Tỉnh, thành phố;Ngày hoạt động cuối cùng";
-const newList = `${heads}\n;Hợp tác xã;HTX Măng Đen;Gia Lai;`;
-const wrongList = `${heads}\n;HTX;HTX Nam Yang;Kon Tum;31/02/2023`;
+const registryHeaders = "Mã;Loại;Tên đơn vị;Tỉnh, thành phố;Ngày hoạt động cuối cùng";
+const newList = `${registryHeaders}\n;Hợp tác xã;HTX Măng Đen;Gia Lai;`;
+const wrongList = `${registryHeaders}\n;HTX;HTX Nam Yang;Kon Tum;31/02/2023`;
 
-const medals = "/nominations/lists/new?season=bang-khen-2022&award=MEDAL_COOP";
-const peopleHeads = "Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích";
-const wrongPeople = `${peopleHeads}\nNguyễn Thị Hoa;;Doanh thu tăng 20 %`;
-const twoPeople = `${peopleHeads}\nNguyễn Thị Hoa;Giám đốc;Doanh thu tăng 20 %\nY Lụa;Kế toán;Giữ sổ 20 năm`;
+const medalListPath = "/nominations/lists/new?season=bang-khen-2022&award=MEDAL_COOP";
+const peopleHeaders = "Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích";
+const wrongPeople = `${peopleHeaders}\nNguyễn Thị Hoa;;Doanh thu tăng 20 %`;
+const twoPeople = `${peopleHeaders}\nNguyễn Thị Hoa;Giám đốc;Doanh thu tăng 20 %\nY Lụa;Kế toán;Giữ sổ 20 năm`;
 
-const approveNobody = async (page: Page) => {
+const approveEmptySelection = async (page: Page) => {
   for (const box of await page.locator("input[name=approve]").all()) await box.uncheck();
   await page.locator("form:has(input[name=approve]) button").click();
   await page.locator("[role=alert]").waitFor();
@@ -433,8 +490,8 @@ const nominateTwo = async (page: Page, people = twoPeople) => {
   await page.locator("tbody a").first().waitFor();
 };
 
-const openListPapers = async (page: Page) => {
-  await nominateTwo(page, `${peopleHeads}\nY Bạc;Thủ quỹ;Giữ quỹ 12 năm`);
+const openListAttachments = async (page: Page) => {
+  await nominateTwo(page, `${peopleHeaders}\nY Bạc;Thủ quỹ;Giữ quỹ 12 năm`);
   await page.locator('main a[href$="/files"]').click();
   await page.locator("input[type=file]").first().waitFor();
 };
@@ -446,7 +503,7 @@ const sendList = async (page: Page, text: string) => {
   await page.locator("dl.summary, form.confirm, .notice.problem").first().waitFor();
 };
 
-const compareAnother = async (page: Page) => {
+const compareWrongFile = async (page: Page) => {
   const buffer = Buffer.from("giấy khác");
   await page.setInputFiles("#file", { name: "khac.pdf", mimeType: "application/pdf", buffer });
   await page.locator("form[data-compare] button").click();
@@ -459,7 +516,7 @@ const checkReceipt = async (page: Page, receipt: string) => {
   await page.waitForLoadState();
 };
 
-const sendAsItIs = async (page: Page) => {
+const submitConfirmForm = async (page: Page) => {
   await page.locator("form.confirm button").click();
   await page.waitForLoadState();
 };
@@ -472,7 +529,7 @@ const mergeTwo = async (page: Page) => {
   await page.locator("input[name=province]").fill("Cao Lạng");
   await page.locator("input[name=from]").fill("2023-01-01");
   await page.locator("input[name=reason]").fill("Nghị quyết về sáp nhập tỉnh");
-  await sendAsItIs(page);
+  await submitConfirmForm(page);
 };
 
 const rehearseRule = async (page: Page) => {
@@ -482,10 +539,10 @@ const rehearseRule = async (page: Page) => {
   await page.locator("input[name=note]").fill("https://vca.example/45");
   for (const box of await page.locator("input[type=checkbox]").all()) await box.check();
   await page.locator("input[name=quorum]").fill("3/4");
-  await sendAsItIs(page);
+  await submitConfirmForm(page);
 };
 
-const lookOver = async (page: Page) => {
+const openPreview = async (page: Page) => {
   await page.locator("button[value=preview]").click();
   await page.waitForLoadState();
 };

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, inject, it } from "vitest";
 import * as z from "zod";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { readNominees } from "../../infra/local/demo/nominees.ts";
-import { cookieOf } from "../journeys/by-hand.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
+import { fetchSessionCookie } from "../journeys/by-hand.ts";
 
 const stage = inject("stage");
 let document: Document;
@@ -26,7 +26,7 @@ type DescribedOperation = {
   readonly parameters: readonly { readonly name: string; readonly in: string }[];
   readonly responses: Readonly<Record<string, unknown>>;
 };
-type Called = {
+type ApiResponse = {
   readonly status: number;
   readonly type: string | null;
   readonly headers: Headers;
@@ -35,11 +35,11 @@ type Called = {
 };
 
 const officerOf = (nominee: string) =>
-  readNominees().find(({ id }) => id === nominee)!.contact.email;
-const leader = cast.voters["Gia Lai"];
+  readDemoNominees().find(({ id }) => id === nominee)!.contact.email;
+const leader = demoUsers.voters["Gia Lai"];
 
-const call = async (path: string, as?: string, init: RequestInit = {}): Promise<Called> => {
-  const headers = as === undefined ? {} : { cookie: await cookieOf(stage.url, as) };
+const call = async (path: string, as?: string, init: RequestInit = {}): Promise<ApiResponse> => {
+  const headers = as === undefined ? {} : { cookie: await fetchSessionCookie(stage.url, as) };
   const response = await fetch(`${stage.url}/api/v1${path}`, { ...init, headers });
   const text = await response.text();
   const type = response.headers.get("content-type");
@@ -47,7 +47,10 @@ const call = async (path: string, as?: string, init: RequestInit = {}): Promise<
   return { status: response.status, type, headers: response.headers, text, body };
 };
 
-/** Calls of every operation, in every state that the season has for it: the path as it is described, and as it is asked. */
+/**
+ * Calls that cover every operation in every state of the season: documented path, requested path
+ * and user.
+ */
 const calls = (): readonly (readonly [described: string, asked: string, as?: string])[] => {
   const { nominations, sessions } = stage;
   return [
@@ -57,21 +60,21 @@ const calls = (): readonly (readonly [described: string, asked: string, as?: str
     ["/decisions/{number}/{year}", stage.decision.replace("/verify", "/decisions")],
     ["/seasons", "/seasons", officerOf("htx-nam-yang")],
     ["/nominations", "/nominations", officerOf("htx-nam-yang")],
-    ["/nominations", "/nominations", cast.reviewerIn["Gia Lai"]],
-    ["/nominations", "/nominations", cast.desk],
+    ["/nominations", "/nominations", demoUsers.reviewerIn["Gia Lai"]],
+    ["/nominations", "/nominations", demoUsers.desk],
     ["/nominations/{id}", `/nominations/${nominations.draft}`, officerOf("htx-van-tai-dien-hong")],
     ["/nominations/{id}", `/nominations/${nominations.returned}`, officerOf("htx-dan-len-quy-anh")],
-    ["/nominations/{id}", `/nominations/${nominations.inStage}`, cast.reviewerIn["Gia Lai"]],
-    ["/nominations/{id}", `/nominations/${nominations.closed}?language=en`, cast.desk],
+    ["/nominations/{id}", `/nominations/${nominations.inStage}`, demoUsers.reviewerIn["Gia Lai"]],
+    ["/nominations/{id}", `/nominations/${nominations.closed}?language=en`, demoUsers.desk],
     ["/sessions", "/sessions", leader],
-    ["/sessions", "/sessions", cast.desk],
+    ["/sessions", "/sessions", demoUsers.desk],
     ["/sessions/{id}", `/sessions/${sessions.open}`, leader],
-    ["/sessions/{id}", `/sessions/${sessions.announced}?language=en`, cast.desk],
+    ["/sessions/{id}", `/sessions/${sessions.announced}?language=en`, demoUsers.desk],
   ];
 };
 
-/** What the document says of an answer, as a check: references are filled in. */
-const schemaOf = (path: string): z.ZodType => {
+/** Returns a zod schema for the documented 200 response of a path. */
+const responseSchema = (path: string): z.ZodType => {
   const { 200: ok } = document.paths[path]!["get"]!.responses as {
     200: { content: { "application/json": { schema: { $ref: string } } } };
   };
@@ -79,8 +82,8 @@ const schemaOf = (path: string): z.ZodType => {
   return z.fromJSONSchema(document.components.schemas[name]!);
 };
 
-describe("the document of the interface", () => {
-  it("describes every operation with its parameters and who may ask", () => {
+describe("the OpenAPI document", () => {
+  it("lists every operation with its parameters and authentication", () => {
     expect(document.openapi).toBe("3.1.0");
     const described = Object.entries(document.paths).map(([path, { get }]) => [
       path,
@@ -108,28 +111,28 @@ describe("the document of the interface", () => {
     expect(document.components.securitySchemes.session.name).toBe("session");
   });
 
-  it("leaves nothing open where an answer has something to say", () => {
+  it("leaves no response field untyped", () => {
     const { DescribeApiAnswer: _itself, ...answers } = document.components.schemas;
     expect(Object.keys(answers)).toHaveLength(9);
     expect(JSON.stringify(answers)).not.toMatch(/(?<!"additionalProperties"):\{\}/u);
   });
 
-  it("is what every answer of the running product keeps to", async () => {
+  it("matches every response of the running API", async () => {
     const asked = calls();
     expect(new Set(asked.map(([path]) => path))).toEqual(new Set(Object.keys(document.paths)));
     for (const [path, address, as] of asked) {
       const { status, type, body } = await call(address, as);
       expect([address, status, type]).toEqual([address, 200, "application/json"]);
-      expect([address, schemaOf(path).safeParse(body).error]).toEqual([address, undefined]);
+      expect([address, responseSchema(path).safeParse(body).error]).toEqual([address, undefined]);
       if (path === "/openapi.json") continue;
       const more = { ...(body as object), unheardOf: 1 };
-      expect([address, schemaOf(path).safeParse(more).success]).toEqual([address, false]);
+      expect([address, responseSchema(path).safeParse(more).success]).toEqual([address, false]);
     }
   });
 });
 
-describe("what is told to programs", () => {
-  it("holds no token, no address and no key of a file", async () => {
+describe("API responses", () => {
+  it("contain no token, email address or storage key", async () => {
     for (const [, address, as] of calls()) {
       const { text } = await call(address, as);
       const told = address === "/openapi.json" ? "" : text;
@@ -137,7 +140,7 @@ describe("what is told to programs", () => {
     }
   });
 
-  it("is the same as the pages show of a nomination", async () => {
+  it("describe a nomination as its page does", async () => {
     const { body } = await call(
       `/nominations/${stage.nominations.returned}`,
       officerOf("htx-dan-len-quy-anh"),
@@ -158,19 +161,19 @@ describe("what is told to programs", () => {
     expect(told.returnReasons.length).toBeGreaterThan(0);
     expect(told.track[0]).toEqual({ stage: "prepare", state: "current" });
     expect(told.timeline.length).toBeGreaterThan(3);
-    const asReviewer = await call(`/nominations/${stage.nominations.returned}`, cast.desk);
+    const asReviewer = await call(`/nominations/${stage.nominations.returned}`, demoUsers.desk);
     expect(asReviewer.body).not.toHaveProperty("missing");
   });
 
-  it("counts the votes of an open session and says nothing of what they say", async () => {
+  it("give an open session's turnout but not its votes", async () => {
     const path = `/sessions/${stage.sessions.open}`;
     const { body, text } = await call(path, leader);
     expect(body).toMatchObject({ state: "open", members: 5, turnout: { of: 5 } });
     expect(text).not.toMatch(/agree|result|electorate|hasVoted/iu);
   });
 
-  it("has the announced result in sums, and nobody’s ballot", async () => {
-    const { body } = await call(`/sessions/${stage.sessions.announced}`, cast.council[0]);
+  it("give an announced session's result as totals", async () => {
+    const { body } = await call(`/sessions/${stage.sessions.announced}`, demoUsers.council[0]);
     expect(body).toMatchObject({
       state: "announced",
       turnout: { cast: 11, of: 11 },
@@ -178,9 +181,9 @@ describe("what is told to programs", () => {
     });
   });
 
-  it("goes on where a part of the desk’s list ends, and is narrowed as its board is", async () => {
+  it("filter the desk's list as its board does", async () => {
     const open = async (query: string) =>
-      (await call(`/nominations?list=open${query}`, cast.desk)).body as {
+      (await call(`/nominations?list=open${query}`, demoUsers.desk)).body as {
         items: { id: string; province: string; state: string; stage?: string }[];
       };
     const all = await open("");
@@ -192,14 +195,14 @@ describe("what is told to programs", () => {
   });
 });
 
-describe("whoever may not", () => {
+describe("invalid requests", () => {
   const problem = (status: number, title: string, more: object = {}) => ({
     status,
     type: "application/problem+json",
     body: expect.objectContaining({ status, title, ...more }) as unknown,
   });
 
-  it("is told to sign in", async () => {
+  it("get 401 without a valid session", async () => {
     for (const path of [
       "/nominations",
       `/nominations/${stage.nominations.closed}`,
@@ -213,7 +216,7 @@ describe("whoever may not", () => {
     expect(response.status).toBe(401);
   });
 
-  it("finds nothing of another’s, be it there or not", async () => {
+  it("get the same 404 for another unit's record as for a missing one", async () => {
     const stranger = officerOf("htx-nam-yang");
     const theirs = await call(`/nominations/${stage.nominations.draft}`, stranger);
     const none = await call("/nominations/n-0000000000000000", stranger);
@@ -231,14 +234,14 @@ describe("whoever may not", () => {
       expect(organisation).toMatchObject({ id: "htx-nam-yang" });
   });
 
-  it("is refused a list that is not theirs", async () => {
+  it("get 403 for a list that the role may not read", async () => {
     const officer = officerOf("htx-nam-yang");
     for (const list of ["open", "waiting"]) {
       expect(await call(`/nominations?list=${list}`, officer)).toMatchObject(
         problem(403, "forbidden"),
       );
     }
-    expect(await call("/nominations", cast.chairman)).toMatchObject(problem(403, "forbidden"));
+    expect(await call("/nominations", demoUsers.chairman)).toMatchObject(problem(403, "forbidden"));
   });
 
   it.each([
@@ -251,26 +254,28 @@ describe("whoever may not", () => {
     ["/awards?day=2024-02-30", "day"],
     ["/decisions/0/2022", "number"],
     ["/decisions/1/22", "year"],
-  ])("hears which parameter does not fit: %s", async (path, parameter) => {
-    expect(await call(path, cast.desk)).toMatchObject(problem(400, "invalid-input", { parameter }));
+  ])("get 400 naming the invalid parameter: %s", async (path, parameter) => {
+    expect(await call(path, demoUsers.desk)).toMatchObject(
+      problem(400, "invalid-input", { parameter }),
+    );
   });
 
-  it("gets the first part again for a cursor that somebody changed", async () => {
-    const first = await call("/nominations", cast.desk);
+  it("get the first page for a tampered cursor", async () => {
+    const first = await call("/nominations", demoUsers.desk);
     for (const after of ["x", "e30", "%F0%9F%98%80"]) {
-      const again = await call(`/nominations?after=${after}`, cast.desk);
+      const again = await call(`/nominations?after=${after}`, demoUsers.desk);
       expect([after, again.status, again.text]).toEqual([after, 200, first.text]);
     }
   });
 
   it.each(["", "/nothing", "/nominations/n-1/files", "/awards/", "/decisions/1"])(
-    "gets problem details where nothing is: %j",
+    "get 404 problem details for an unknown path: %j",
     async (path) => {
-      expect(await call(path, cast.desk)).toMatchObject(problem(404, "not-found"));
+      expect(await call(path, demoUsers.desk)).toMatchObject(problem(404, "not-found"));
     },
   );
 
-  it.each(["POST", "PUT", "DELETE", "OPTIONS"])("cannot %s", async (method) => {
+  it.each(["POST", "PUT", "DELETE", "OPTIONS"])("get 405 for %s", async (method) => {
     const { status, type, headers } = await call("/awards", undefined, { method });
     expect([status, type, headers.get("allow")]).toEqual([
       405,
@@ -281,7 +286,7 @@ describe("whoever may not", () => {
   });
 });
 
-it("answers HEAD as GET without the body, and lets nobody keep what is one’s own", async () => {
+it("answers HEAD like GET without a body, and caches only public responses", async () => {
   const got = await call("/awards");
   const head = await call("/awards", undefined, { method: "HEAD" });
   expect([head.status, head.text]).toEqual([200, ""]);
@@ -293,6 +298,6 @@ it("answers HEAD as GET without the body, and lets nobody keep what is one’s o
     "/seasons",
     stage.decision.replace("/verify", "/decisions"),
   ]) {
-    expect((await call(path, cast.desk)).headers.get("cache-control"), path).toBe("no-store");
+    expect((await call(path, demoUsers.desk)).headers.get("cache-control"), path).toBe("no-store");
   }
 });

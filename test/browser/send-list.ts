@@ -1,20 +1,23 @@
-import { sendFiles } from "../../infra/local/demo/nominate.ts";
+import { uploadAndWaitForChecks } from "../../infra/local/demo/nominate.ts";
 import type { DossierFile } from "../../infra/local/demo/papers.ts";
-import { reviewOf } from "../../infra/local/demo/reviews.ts";
-import { signedIn } from "../../infra/local/demo/visitor.ts";
+import { waitForReviewPath } from "../../infra/local/demo/reviews.ts";
+import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
 
 const people = `Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích
 Rơ Châm Mẫu;Giám đốc;Doanh thu tăng 20 %
 Siu Mẫu;Kế toán;Giữ sổ 20 năm`;
 
-/** Nominates two people for a medal by one spreadsheet; answers with the reviewer's page of both. */
-export const sendList = async (
+/**
+ * Nominates two people for a medal from one spreadsheet. Returns the path of the list's review
+ * page.
+ */
+export const submitNomineeList = async (
   url: string,
   officer: string,
   reviewer: string,
   files: readonly DossierFile[],
 ): Promise<string> => {
-  const visitor = await signedIn(url, officer);
+  const visitor = await signedInBrowser(url, officer);
   const page = await visitor.open("/nominations/lists/new?season=bang-khen-2022&award=MEDAL_COOP");
   const form = page.forms.find(({ multipart }) => multipart);
   if (!form) throw new Error(`no list can be sent: ${page.text}`);
@@ -23,7 +26,7 @@ export const sendList = async (
   const path = new URL(checked.url).pathname;
   const act = ({ action }: { readonly action: string }) => new URL(action).pathname === path;
   await visitor.send(checked, act);
-  await sendFiles(url, path.replace("/nominations/", ""), officer, files);
+  await uploadAndWaitForChecks(url, path.replace("/nominations/", ""), officer, files);
   await visitor.send(await visitor.open(path), act);
-  return reviewOf(url, reviewer, "trong một danh sách");
+  return waitForReviewPath(url, reviewer, "trong một danh sách");
 };

@@ -1,31 +1,41 @@
-import { cast, reviewerOf } from "../../infra/local/demo/cast.ts";
-import { linkMailedTo, mailsTo } from "../../infra/local/demo/mailbox.ts";
-import { askHead, bringPapers, draft, submit } from "../../infra/local/demo/nominate.ts";
-import { proposalOf, readNominees } from "../../infra/local/demo/nominees.ts";
-import { readDossier } from "../../infra/local/demo/papers.ts";
-import { stage } from "../../infra/local/demo/play.ts";
-import { seed } from "../../infra/local/demo/seed.ts";
-import { reviewByMail, reviewOf } from "../../infra/local/demo/reviews.ts";
-import { signedIn, stableId, until, visitor } from "../../infra/local/demo/visitor.ts";
-import { castBallot, openSession } from "../../infra/local/demo/vote.ts";
-import { awardOf } from "../../schemas/catalogue/awards.ts";
-import type { Season } from "../journeys/a-season.ts";
-import { nominated } from "../journeys/nominated.ts";
-import { asking, officerOf } from "./cooperatives.ts";
-import { sendList } from "./send-list.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { waitForEmailedLink, fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
+import {
+  requestHeadConfirmation,
+  completeDossier,
+  draftNomination,
+  submitNomination,
+} from "../../infra/local/demo/nominate.ts";
+import { buildNominationInput, readDemoNominees } from "../../infra/local/demo/nominees.ts";
+import { readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { createScenarioContext } from "../../infra/local/demo/play.ts";
+import { seedSeasonInProgress } from "../../infra/local/demo/seed.ts";
+import { reviewByMail, waitForReviewPath } from "../../infra/local/demo/reviews.ts";
+import {
+  signedInBrowser,
+  stableId,
+  pollUntil,
+  createBrowser,
+} from "../../infra/local/demo/visitor.ts";
+import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
+import type { SeasonHost } from "../journeys/a-season.ts";
+import { createSubmittedNomination } from "../journeys/nominated.ts";
+import { registrationApplicant, officerOf } from "./cooperatives.ts";
+import { submitNomineeList } from "./send-list.ts";
 
-/** What the files of this suite need to know of the season that they share. */
-export type Stage = {
+/** URLs and ids of the demo season that the browser tests share. */
+export type BrowserSeason = {
   readonly url: string;
   readonly store: string;
-  /** Nominations by where they stand. */
+  /** Nomination ids by state. */
   readonly nominations: Readonly<
     Record<
       "closed" | "draft" | "frozen" | "inStage" | "objected" | "published" | "returned" | "written",
       string
     >
   >;
-  /** Mailed links, as paths. */
+  /** Paths of emailed links. */
   readonly links: Readonly<
     Record<
       | "reviews"
@@ -56,7 +66,7 @@ export type Stage = {
   /** The receipt of a ballot in the announced session. */
   readonly receipt: string;
   readonly decision: string;
-  /** The year of a campaign for which units register. */
+  /** Year of a campaign that is open for pledges. */
   readonly campaign: string;
 };
 
@@ -64,20 +74,25 @@ const flag = "Cờ thi đua";
 const cluster = "Hội nghị bình xét, suy tôn Cụm thi đua 5 tỉnh Tây Nguyên năm 2022";
 const council = "Phiên họp Hội đồng Thi đua - Khen thưởng xét tặng Bằng khen năm 2022";
 
-/** What is sent in after the season in flight was played. */
-const later = [{ of: "co-thi-dua-2022", award: "FLAG_VCA", nominee: "htx-nam-yang" }] as const;
+/** Nominations submitted after the demo season is seeded. */
+const extraNominations = [
+  { of: "co-thi-dua-2022", award: "FLAG_VCA", nominee: "htx-nam-yang" },
+] as const;
 
-/** Plays the season in flight, opens a vote and lets another one end. */
-export const setTheStage = async (season: Season): Promise<Stage> => {
+/**
+ * Seeds the demo season and adds the states that the browser tests need, such as an open vote and
+ * an announced one.
+ */
+export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeason> => {
   const { url } = season;
-  await seed(stage(url));
-  const nominees = Object.fromEntries(readNominees().map(({ id, name }) => [id, name]));
+  await seedSeasonInProgress(createScenarioContext(url));
+  const nominees = Object.fromEntries(readDemoNominees().map(({ id, name }) => [id, name]));
   const named = (id: string) => nominees[id] ?? "";
   const nomination = (of: string, award: string, nominee: string) =>
     stableId("n", `${of} ${award} ${named(nominee)}`);
 
   const open = await openSession(url, {
-    opener: cast.voters["Gia Lai"],
+    opener: demoUsers.voters["Gia Lai"],
     season: "co-thi-dua-2022",
     body: "cluster",
     title: cluster,
@@ -87,7 +102,7 @@ export const setTheStage = async (season: Season): Promise<Stage> => {
     note: "Mỗi đơn vị chọn không quá ba tập thể để đề nghị tặng Cờ thi đua năm 2022.",
   });
   const announced = await openSession(url, {
-    opener: cast.desk,
+    opener: demoUsers.desk,
     season: "bang-khen-2022",
     body: "council",
     title: council,
@@ -96,36 +111,43 @@ export const setTheStage = async (season: Season): Promise<Stage> => {
     time: "17:00",
     note: "",
   });
-  for (const member of cast.council) await castBallot(url, member, council, () => "agree");
-  for (const { of, award, nominee } of later) {
-    const facts = readNominees().find(({ id }) => id === nominee);
+  for (const member of demoUsers.council) await castByMail(url, member, council, () => "agree");
+  for (const { of, award, nominee } of extraNominations) {
+    const facts = readDemoNominees().find(({ id }) => id === nominee);
     if (!facts) throw new Error(`no facts about ${nominee}`);
-    const proposal = proposalOf(facts, of, award, readDossier(nominee, award));
-    const id = await draft(url, proposal);
-    await bringPapers(url, id, proposal);
-    await submit(url, id, proposal.officer);
+    const proposal = buildNominationInput(facts, of, award, readSampleDossier(nominee, award));
+    const id = await draftNomination(url, proposal);
+    await completeDossier(url, id, proposal);
+    await submitNomination(url, id, proposal.officer);
   }
-  // Something waits for the cluster's next session.
-  const thuanAn = `${named("htx-cong-bang-thuan-an")}, ${awardOf("FLAG_VCA").name.vi}`;
-  const answered = await reviewByMail(url, reviewerOf("Đắk Nông"), thuanAn, { answer: "approve" });
-  const frozen = await nominated(season, { person: "Siu Tạm Dừng" });
-  await freezeIt(url, frozen.id);
+  // Leaves a nomination waiting for the cluster's next session.
+  const thuanAn = `${named("htx-cong-bang-thuan-an")}, ${getAward("FLAG_VCA").name.vi}`;
+  const answered = await reviewByMail(url, demoReviewerFor("Đắk Nông"), thuanAn, {
+    answer: "approve",
+  });
+  const frozen = await createSubmittedNomination(season, { person: "Siu Tạm Dừng" });
+  await freezeNomination(url, frozen.id);
   await proposeDeputy(url);
-  await askToJoin(url);
-  const written = await writeForCooperative(url);
-  await askSomething(url, nomination("co-thi-dua-2022", "FLAG_VCA", "htx-nam-yang"));
-  const { reviewerIn, voters } = cast;
-  const medals = readDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) =>
-    awardOf("MEDAL_COOP").required.includes(slot),
+  await applyForRegistration(url);
+  const written = await draftForCooperative(url);
+  await askQuestions(url, nomination("co-thi-dua-2022", "FLAG_VCA", "htx-nam-yang"));
+  const { reviewerIn, voters } = demoUsers;
+  const medals = readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) =>
+    getAward("MEDAL_COOP").required.includes(slot),
   );
-  const reviewList = await sendList(url, officerOf("htx-nam-yang"), reviewerIn["Gia Lai"], medals);
+  const reviewList = await submitNomineeList(
+    url,
+    officerOf("htx-nam-yang"),
+    reviewerIn["Gia Lai"],
+    medals,
+  );
   await season.settled();
 
   return {
     url,
     store: season.endpoints.s3,
     sessions: { open, announced },
-    receipt: await receiptMailedTo(url, cast.council[0] ?? ""),
+    receipt: await receiptMailedTo(url, demoUsers.council[0] ?? ""),
     decision: "/verify/1/2022",
     campaign: await openCampaign(url),
     nominations: {
@@ -139,64 +161,72 @@ export const setTheStage = async (season: Season): Promise<Stage> => {
       closed: nomination("dot-xuat-2022", "MERIT_CHAIR", "htx-nam-yang"),
     },
     links: {
-      reviews: await linkMailedTo(url, reviewerIn["Gia Lai"], "review", ""),
-      review: await reviewOf(url, reviewerIn["Gia Lai"], flag),
+      reviews: await waitForEmailedLink(url, reviewerIn["Gia Lai"], "review", ""),
+      review: await waitForReviewPath(url, reviewerIn["Gia Lai"], flag),
       reviewList,
-      frozen: await reviewOf(url, reviewerIn["Gia Lai"], frozen.name),
-      appraisal: await reviewOf(url, cast.desk, named("htx-cong-bang-po-ko")),
+      frozen: await waitForReviewPath(url, reviewerIn["Gia Lai"], frozen.name),
+      appraisal: await waitForReviewPath(url, demoUsers.desk, named("htx-cong-bang-po-ko")),
       answered,
       recorded: answered.replace(/^(\/review\/[^/]+)\//, "$1?after="),
-      ballot: await linkMailedTo(url, voters["Lâm Đồng"], "ballot", cluster),
-      longBallot: await linkMailedTo(url, voters["Đắk Nông"], "ballot", cluster),
-      shortBallot: await linkMailedTo(url, voters["Kon Tum"], "ballot", cluster),
-      announced: await linkMailedTo(url, cast.council[0] ?? "", "ballot", council),
-      seat: await linkMailedTo(url, cast.chairman, "seat", "Chủ tịch"),
-      unit: await linkMailedTo(url, reviewerIn["Gia Lai"], "unit", asking.unit),
+      ballot: await waitForEmailedLink(url, voters["Lâm Đồng"], "ballot", cluster),
+      longBallot: await waitForEmailedLink(url, voters["Đắk Nông"], "ballot", cluster),
+      shortBallot: await waitForEmailedLink(url, voters["Kon Tum"], "ballot", cluster),
+      announced: await waitForEmailedLink(url, demoUsers.council[0] ?? "", "ballot", council),
+      seat: await waitForEmailedLink(url, demoUsers.chairman, "seat", "Chủ tịch"),
+      unit: await waitForEmailedLink(
+        url,
+        reviewerIn["Gia Lai"],
+        "unit",
+        registrationApplicant.unit,
+      ),
       report: await askDirector(url),
-      facts: await linkMailedTo(url, officerOf(writtenFor), "facts", "Bằng khen"),
-      question: await linkMailedTo(url, officerOf("htx-nam-yang"), "question", "3,5 tỷ"),
-      office: await linkMailedTo(url, taxOffice, "office", "nợ thuế"),
-      scores: await linkMailedTo(
+      facts: await waitForEmailedLink(url, officerOf(draftedForUnitId), "facts", "Bằng khen"),
+      question: await waitForEmailedLink(url, officerOf("htx-nam-yang"), "question", "3,5 tỷ"),
+      office: await waitForEmailedLink(url, taxOffice, "office", "nợ thuế"),
+      scores: await waitForEmailedLink(
         url,
         reviewerIn["Đắk Nông"],
         "scores",
         named("lien-minh-htx-dak-lak"),
       ),
-      pledge: await linkMailedTo(url, voters["Kon Tum"], "pledge", "2023"),
-      pledged: await linkMailedTo(url, voters["Gia Lai"], "pledge", "2023"),
-      sign: await linkMailedTo(url, cast.chairman, "sign", "Ban Chấp hành"),
+      pledge: await waitForEmailedLink(url, voters["Kon Tum"], "pledge", "2023"),
+      pledged: await waitForEmailedLink(url, voters["Gia Lai"], "pledge", "2023"),
+      sign: await waitForEmailedLink(url, demoUsers.chairman, "sign", "Ban Chấp hành"),
     },
   };
 };
 
-/** The head of a cooperative whose dossier is still a draft is asked to confirm its report. */
+/**
+ * Asks the head of a cooperative with a draft dossier to confirm its report. Returns the emailed
+ * link.
+ */
 const askDirector = async (url: string): Promise<string> => {
-  const facts = readNominees().find(({ id }) => id === "htx-van-tai-dien-hong");
-  const proposal = facts && proposalOf(facts, "co-thi-dua-2022", "FLAG_VCA", []);
+  const facts = readDemoNominees().find(({ id }) => id === "htx-van-tai-dien-hong");
+  const proposal = facts && buildNominationInput(facts, "co-thi-dua-2022", "FLAG_VCA", []);
   if (!proposal) throw new Error("no facts about the draft");
   const id = stableId("n", `co-thi-dua-2022 FLAG_VCA ${proposal.name}`);
-  return (await askHead(url, id, proposal)) ?? "";
+  return (await requestHeadConfirmation(url, id, proposal)) ?? "";
 };
 
 const taxOffice = "vanthu@thue-dak-doa.example";
 
-const askSomething = async (url: string, id: string): Promise<void> => {
-  const reviewer = await signedIn(url, cast.reviewerIn["Gia Lai"]);
+const askQuestions = async (url: string, id: string): Promise<void> => {
+  const reviewer = await signedInBrowser(url, demoUsers.reviewerIn["Gia Lai"]);
   const path = `/nominations/${id}/questions`;
-  const isOf = (form: { readonly action: string }) => new URL(form.action).pathname === path;
+  const postsTo = (form: { readonly action: string }) => new URL(form.action).pathname === path;
   const question = "Doanh thu năm 2021 là 3 tỷ hay 3,5 tỷ đồng?";
-  await reviewer.send(await reviewer.open(path), isOf, { question });
+  await reviewer.send(await reviewer.open(path), postsTo, { question });
   const office = { office: "Chi cục Thuế khu vực Đắk Đoa", email: taxOffice };
-  await reviewer.send(await reviewer.open(`${path}?whom=office`), isOf, office);
+  await reviewer.send(await reviewer.open(`${path}?whom=office`), postsTo, office);
 };
 
 const openCampaign = async (url: string): Promise<string> => {
-  const { links } = await (await signedIn(url, cast.desk)).open("/campaigns");
+  const { links } = await (await signedInBrowser(url, demoUsers.desk)).open("/campaigns");
   return links.flatMap(({ href }) => new URL(href).searchParams.get("year") ?? [])[0] ?? "";
 };
 
-const freezeIt = async (url: string, id: string): Promise<void> => {
-  const desk = await signedIn(url, cast.desk);
+const freezeNomination = async (url: string, id: string): Promise<void> => {
+  const desk = await signedInBrowser(url, demoUsers.desk);
   const path = `/desk/nominations/${id}/freeze`;
   const form = await desk.open(path);
   await desk.send(form, ({ action }) => new URL(action).pathname === path, {
@@ -207,7 +237,7 @@ const freezeIt = async (url: string, id: string): Promise<void> => {
 };
 
 const proposeDeputy = async (url: string): Promise<void> => {
-  const administrator = await signedIn(url, "quantri@lmhtxvn.example");
+  const administrator = await signedInBrowser(url, "quantri@lmhtxvn.example");
   const path = "/registry/roles/lien-minh-htx-viet-nam/chairman";
   const form = await administrator.open(path);
   await administrator.send(form, ({ action }) => new URL(action).pathname === path, {
@@ -218,30 +248,33 @@ const proposeDeputy = async (url: string): Promise<void> => {
   });
 };
 
-const askToJoin = async (url: string): Promise<void> => {
-  const phone = visitor(url);
-  const isOf = (path: string) => (form: { readonly action: string }) =>
+const applyForRegistration = async (url: string): Promise<void> => {
+  const phone = createBrowser(url);
+  const postsTo = (path: string) => (form: { readonly action: string }) =>
     new URL(form.action).pathname === path;
-  const page = await phone.send(await phone.open("/join"), isOf("/join"), asking);
-  const code = await until("the code", async () => {
-    const mails = await mailsTo(url, asking.email);
+  const page = await phone.send(await phone.open("/join"), postsTo("/join"), registrationApplicant);
+  const code = await pollUntil("the code", async () => {
+    const mails = await fetchEmailsTo(url, registrationApplicant.email);
     return mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? [])[0];
   });
-  await phone.send(page, isOf("/join/code"), { code });
+  await phone.send(page, postsTo("/join/code"), { code });
 };
 
-const writtenFor = "htx-van-tai-dien-hong";
+const draftedForUnitId = "htx-van-tai-dien-hong";
 
-/** The province's reviewer writes for a cooperative and asks it to confirm; answers with the nomination's id. */
-const writeForCooperative = async (url: string): Promise<string> => {
-  const reviewer = await signedIn(url, cast.reviewerIn["Gia Lai"]);
+/**
+ * Has the provincial reviewer draft a nomination for a cooperative and request its confirmation.
+ * Returns the nomination id.
+ */
+const draftForCooperative = async (url: string): Promise<string> => {
+  const reviewer = await signedInBrowser(url, demoUsers.reviewerIn["Gia Lai"]);
   const id = stableId("n", "written for a cooperative");
   const send = async (path: string, fields: Readonly<Record<string, string>>) => {
     const page = await reviewer.open(path);
     const action = path.split("?")[0];
     return reviewer.send(page, (form) => new URL(form.action).pathname === action, fields);
   };
-  await send(`/nominations/new?season=bang-khen-2022&award=MERIT_BCH&unit=${writtenFor}`, {
+  await send(`/nominations/new?season=bang-khen-2022&award=MERIT_BCH&unit=${draftedForUnitId}`, {
     id,
     who: "unit",
   });
@@ -255,6 +288,6 @@ const writeForCooperative = async (url: string): Promise<string> => {
 };
 
 const receiptMailedTo = async (url: string, address: string): Promise<string> => {
-  const texts = (await mailsTo(url, address)).map(({ text }) => text);
+  const texts = (await fetchEmailsTo(url, address)).map(({ text }) => text);
   return texts.flatMap((text) => /\b[0-9A-Z]{16}\b/.exec(text) ?? [])[0] ?? "";
 };

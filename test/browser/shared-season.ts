@@ -1,19 +1,21 @@
 import type { TestProject } from "vitest/node";
-import { aSeason } from "../journeys/a-season.ts";
-import { setTheStage, type Stage } from "./set-the-stage.ts";
+import { startSeasonHost } from "../journeys/a-season.ts";
+import { seedBrowserSeason, type BrowserSeason } from "./set-the-stage.ts";
 
 declare module "vitest" {
-  // vitest reads what is provided from an interface of this name.
+  // Vitest types `provide` and `inject` from an interface with this name.
   // oxlint-disable-next-line typescript/consistent-type-definitions
   export interface ProvidedContext {
-    stage: Stage;
+    stage: BrowserSeason;
   }
 }
 
-/** One host with the season in flight for all files of this suite; the answer stops it. */
+/**
+ * Vitest global setup: starts one seeded host for all browser tests. Returns the teardown function.
+ */
 export const setup = async (project: TestProject): Promise<() => Promise<void>> => {
-  const season = await aSeason();
-  project.provide("stage", await setTheStage(season));
+  const season = await startSeasonHost();
+  project.provide("stage", await seedBrowserSeason(season));
   return async () => {
     await season[Symbol.asyncDispose]();
   };

@@ -1,6 +1,6 @@
 import type { BrowserContext } from "playwright-core";
 
-/** Signs a registered person in, in a browser of their own. */
+/** Signs a registered person in to a browser context through the local host's shortcut. */
 export const signInAs = async (
   context: BrowserContext,
   home: string,

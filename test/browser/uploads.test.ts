@@ -1,11 +1,11 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { readDossier } from "../../infra/local/demo/papers.ts";
+import { readSampleDossier } from "../../infra/local/demo/papers.ts";
 import { makePng } from "../functions/adapters/inspection/make-pictures.ts";
-import { aVisit } from "./a-visit.ts";
-import { aBrowser } from "./browser.ts";
+import { openBrowserPage } from "./a-visit.ts";
+import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
-import { watched } from "./watched.ts";
+import { watchPage } from "./watched.ts";
 
 const stage = inject("stage");
 const files = `/nominations/${stage.nominations.draft}/files`;
@@ -13,45 +13,45 @@ const as = officerOf("htx-van-tai-dien-hong");
 
 let browser: Browser;
 beforeAll(async () => {
-  browser = await aBrowser();
+  browser = await launchBrowser();
 });
 afterAll(() => browser.close());
 
-const choose = "#minutes-file";
-const send = "form:has(#minutes-file) button";
+const fileInput = "#minutes-file";
+const uploadButton = "form:has(#minutes-file) button";
 
-it("shows how far an upload is, and ends on the page with the accepted file", async () => {
-  await using visit = await aVisit(browser, stage.url, { as });
+it("shows upload progress, then the page with the accepted file", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
-  const { complaints } = watched(page);
+  const { consoleErrors } = watchPage(page);
   const held = Promise.withResolvers<undefined>();
   await page.route(`${stage.store}/**`, async (route) => {
     await held.promise;
     await route.continue();
   });
-  const minutes = readDossier("htx-van-tai-dien-hong", "FLAG_VCA").find(
+  const minutes = readSampleDossier("htx-van-tai-dien-hong", "FLAG_VCA").find(
     ({ slot }) => slot === "minutes",
   );
   await page.goto(files);
-  await page.locator(choose).setInputFiles({
+  await page.locator(fileInput).setInputFiles({
     name: "Biên bản “họp” số 1 – bản đẹp.pdf",
     mimeType: "application/pdf",
     buffer: Buffer.from(minutes!.bytes),
   });
-  await page.locator(send).click();
+  await page.locator(uploadButton).click();
   await page.locator("progress").waitFor();
   expect(await page.locator("[role=status]").textContent()).toContain("Đang tải lên");
-  expect(await page.locator(send).isDisabled()).toBe(true);
+  expect(await page.locator(uploadButton).isDisabled()).toBe(true);
   held.resolve(undefined);
   await page.locator("#minutes .file").waitFor();
   expect(await page.locator("#minutes .file").textContent()).toContain(
     "Biên bản “họp” số 1 – bản đẹp.pdf",
   );
-  expect(complaints).toEqual([]);
+  expect(consoleErrors).toEqual([]);
 });
 
-it("says why a file was refused, and keeps the place to send another", async () => {
-  await using visit = await aVisit(browser, stage.url, { as });
+it("explains why a file was rejected and offers the upload field again", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
   await page.goto(files);
   await page.locator("#tax-confirmation-file").setInputFiles({
@@ -66,8 +66,8 @@ it("says why a file was refused, and keeps the place to send another", async () 
   expect(await page.locator("#tax-confirmation-file").count()).toBe(1);
 });
 
-it("sends several pages at once, in the order of their names, also after the signature expired", async () => {
-  await using visit = await aVisit(browser, stage.url, { as });
+it("uploads several pages in name order, even after the presigned form expired", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
   await page.goto(files);
   await page.route(
@@ -89,8 +89,8 @@ it("sends several pages at once, in the order of their names, also after the sig
   expect(await page.locator("#tax-confirmation img").count()).toBe(3);
 });
 
-it("tells of a lost connection and lets the same file be sent again", async () => {
-  await using visit = await aVisit(browser, stage.url, { as });
+it("reports a lost connection and allows a retry", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
   await page.goto(files);
   await page.route(`${stage.store}/**`, (route) => route.abort());
@@ -104,13 +104,13 @@ it("tells of a lost connection and lets the same file be sent again", async () =
   expect(await page.locator("form:has(#evidence-file) button").isEnabled()).toBe(true);
 });
 
-it("says at once that a file is too large, and sends nothing", async () => {
-  await using visit = await aVisit(browser, stage.url, { as });
+it("rejects an oversized file without uploading it", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
   const sent: string[] = [];
   page.on("request", (request) => sent.push(request.method()));
   await page.goto(files);
-  // Made in the page: on its way there so large a file takes ten seconds.
+  // Created inside the page, since passing a file this large to the browser takes ten seconds.
   await page.evaluate(`{
     const chosen = new DataTransfer();
     chosen.items.add(new File([new Uint8Array(20 * 1024 * 1024 + 1)], "anh.png"));

@@ -1,28 +1,29 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { reviewerOf } from "../../infra/local/demo/cast.ts";
-import { linkMailedTo } from "../../infra/local/demo/mailbox.ts";
-import { reviewOf } from "../../infra/local/demo/reviews.ts";
-import { type DossierFile, readDossier } from "../../infra/local/demo/papers.ts";
-import { awardOf } from "../../schemas/catalogue/awards.ts";
-import { aVisit } from "./a-visit.ts";
-import { aBrowser } from "./browser.ts";
+import { demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
+import { waitForReviewPath } from "../../infra/local/demo/reviews.ts";
+import { type DossierFile, readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
+import { openBrowserPage } from "./a-visit.ts";
+import { launchBrowser } from "./browser.ts";
 import { press, tabTo, type } from "./keyboard.ts";
 import { officerOf } from "./cooperatives.ts";
 
 const stage = inject("stage");
-const award = awardOf("MERIT_BCH").name.vi;
+const award = getAward("MERIT_BCH").name.vi;
 
 let browser: Browser;
 beforeAll(async () => {
-  browser = await aBrowser();
+  browser = await launchBrowser();
 });
 afterAll(() => browser.close());
 
-const withoutScript = (as?: string) => aVisit(browser, stage.url, { as, javaScriptEnabled: false });
+const openWithoutScripts = (as?: string) =>
+  openBrowserPage(browser, stage.url, { as, javaScriptEnabled: false });
 
-/** Chooses a file by the keyboard and sends it straight to the store. */
-const send = async (page: Page, { slot, fileName, mediaType, bytes }: DossierFile) => {
+/** Chooses a file with the keyboard and uploads it directly to S3. */
+const uploadFile = async (page: Page, { slot, fileName, mediaType, bytes }: DossierFile) => {
   const field = page.locator(`#${slot}-file`);
   await tabTo(page, field);
   const [chooser] = await Promise.all([
@@ -31,16 +32,16 @@ const send = async (page: Page, { slot, fileName, mediaType, bytes }: DossierFil
   ]);
   await chooser.setFiles({ name: fileName, mimeType: mediaType, buffer: Buffer.from(bytes) });
   await press(page, page.locator(`form:has(#${slot}-file) button`));
-  // While the store's check runs, the page renews itself and would drop the focus. One look for
-  // both: between two documents there is no sign of either.
+  // The page refreshes itself while the upload is inspected, which would drop the focus. One
+  // selector checks both conditions, because neither element exists between two loads.
   await page.locator(`html:not(:has(meta[http-equiv=refresh])) #${slot} .file`).waitFor();
 };
 
-it("lets an officer nominate from a phone by the keyboard, without a script", async () => {
-  await using visit = await withoutScript(officerOf("htx-nam-yang"));
+it("lets an officer nominate on a phone using only the keyboard, without JavaScript", async () => {
+  await using visit = await openWithoutScripts(officerOf("htx-nam-yang"));
   const { page } = visit;
-  // Kept on from the start: switched on beside the key, it reaches the page by another channel and
-  // may come second, and the browser's own dialog would open unseen.
+  // Listen from the start. A listener added just before the key press may reach the page after it,
+  // and the native dialog would open instead.
   page.on("filechooser", () => undefined);
   await page.goto("/nominations");
   await press(page, page.locator("main a[href='/nominations/new']"));
@@ -59,17 +60,17 @@ it("lets an officer nominate from a phone by the keyboard, without a script", as
   await type(page, page.locator("#revenue"), "3,2 tỷ");
   await next();
   await next();
-  // The officer is the head of the unit, and confirms report and letter here.
+  // The officer is also the unit's head, so confirms the report and letter here.
   await tabTo(page, page.locator("#who"));
   await page.keyboard.press("Space");
   await next();
 
   await press(page, page.locator("main .acts a.button").first());
-  const [minutes] = readDossier("htx-cong-bang-po-ko", "MERIT_BCH").filter(
+  const [minutes] = readSampleDossier("htx-cong-bang-po-ko", "MERIT_BCH").filter(
     ({ slot }) => slot === "minutes",
   );
   for (const paper of minutes ? [minutes] : []) {
-    await send(page, paper);
+    await uploadFile(page, paper);
     expect(new URL(page.url()).origin).toBe(stage.url);
   }
   await page.goto(`/nominations/${nomination}`);
@@ -79,17 +80,17 @@ it("lets an officer nominate from a phone by the keyboard, without a script", as
   expect(await page.locator(".track [aria-current=step]").textContent()).toContain("Liên minh HTX");
 });
 
-it("lets a reviewer approve by the mailed link", async () => {
+it("lets a reviewer approve through the emailed link", async () => {
   const saying = `HTX Nam Yang, ${award}`;
-  const review = await reviewOf(stage.url, reviewerOf("Gia Lai"), saying);
-  await using visit = await withoutScript();
+  const review = await waitForReviewPath(stage.url, demoReviewerFor("Gia Lai"), saying);
+  await using visit = await openWithoutScripts();
   const { page } = visit;
-  await page.goto(await linkMailedTo(stage.url, reviewerOf("Gia Lai"), "review", ""));
+  await page.goto(await waitForEmailedLink(stage.url, demoReviewerFor("Gia Lai"), "review", ""));
   await press(page, page.locator(`main a[href='${review}']`).last());
   await tabTo(page, page.locator("input[value=approve]"));
   await page.keyboard.press("Space");
   await press(page, page.locator("main form button.agree"));
-  // The next one is open already.
+  // The next review is already open.
   expect(await page.locator("main form button.agree").count()).toBe(1);
   await press(page, page.locator(".notice.done a"));
   expect(await page.locator("h1").textContent()).toContain("đồng ý");
@@ -97,7 +98,7 @@ it("lets a reviewer approve by the mailed link", async () => {
 });
 
 it("lets a voter cast a ballot on a phone of 360 pixels", async () => {
-  await using visit = await withoutScript();
+  await using visit = await openWithoutScripts();
   const { page } = visit;
   await page.goto(stage.links.shortBallot);
   await tabTo(page, page.locator("input[value=agree]").first());

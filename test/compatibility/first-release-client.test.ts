@@ -1,23 +1,23 @@
-// Requests as a client of release 24cf0d7 sends them, against today's host. Posted field names are
-// written out here and only hidden values come from the pages, so a new required field fails.
+// Sends the requests of a release 24cf0d7 client to the current host. Field names are hard-coded
+// and only hidden values come from the pages, so a new required field fails these tests.
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import * as z from "zod";
-import { cast, reviewerOf } from "../../infra/local/demo/cast.ts";
-import { linkMailedTo } from "../../infra/local/demo/mailbox.ts";
-import { sendFiles } from "../../infra/local/demo/nominate.ts";
-import { readNominees } from "../../infra/local/demo/nominees.ts";
-import { readDossier } from "../../infra/local/demo/papers.ts";
-import { stableId, until } from "../../infra/local/demo/visitor.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
+import { uploadAndWaitForChecks } from "../../infra/local/demo/nominate.ts";
+import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
+import { readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { stableId, pollUntil } from "../../infra/local/demo/visitor.ts";
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";
-import { aSeason, type Season } from "../journeys/a-season.ts";
-import { cookieOf } from "../journeys/by-hand.ts";
+import { startSeasonHost, type SeasonHost } from "../journeys/a-season.ts";
+import { fetchSessionCookie } from "../journeys/by-hand.ts";
 import { released } from "./released.ts";
 import { openApiFacts } from "./schema-facts.ts";
 
-let host: Season;
+let host: SeasonHost;
 beforeAll(async () => {
-  host = await aSeason();
+  host = await startSeasonHost();
   await fetch(`${host.url}/_local/clock`, {
     method: "POST",
     body: JSON.stringify({ to: "2022-10-04T09:00:00+07:00" }),
@@ -27,9 +27,12 @@ afterAll(() => host[Symbol.asyncDispose]());
 
 type Fields = Readonly<Record<string, string>>;
 
-/** A client, signed in if an address is given. `post` copies the `hidden` fields from the page at `from`. */
-const clientOf = async (email?: string) => {
-  const headers = email === undefined ? {} : { cookie: await cookieOf(host.url, email) };
+/**
+ * Creates an HTTP client, signed in if `email` is given. `post` copies the `hidden` fields from the
+ * page at `from`.
+ */
+const createClient = async (email?: string) => {
+  const headers = email === undefined ? {} : { cookie: await fetchSessionCookie(host.url, email) };
   const get = (path: string) => fetch(host.url + path, { headers });
   const send = async (path: string, fields: Fields) => {
     const body = new URLSearchParams(fields);
@@ -58,8 +61,8 @@ const clientOf = async (email?: string) => {
 };
 
 const nominate = async (nomineeId: string, season: string, award: AwardCode) => {
-  const nominee = readNominees().find(({ id }) => id === nomineeId)!;
-  const officer = await clientOf(nominee.contact.email);
+  const nominee = readDemoNominees().find(({ id }) => id === nomineeId)!;
+  const officer = await createClient(nominee.contact.email);
   const id = stableId("n", `${season} ${nomineeId}`);
   const path = `/nominations/${id}`;
   const start = `/nominations/new?season=${season}&award=${award}`;
@@ -72,9 +75,19 @@ const nominate = async (nomineeId: string, season: string, award: AwardCode) => 
   const letterPage = await officer.get(`${path}/submission-letter`);
   expect([letterPage.status, letterPage.url]).toEqual([200, `${host.url}${path}/report`]);
   expect(await (await officer.get(`${path}/submission-letter.pdf`)).text()).toMatch(/^%PDF-/u);
-  await sendFiles(host.url, id, nominee.contact.email, readDossier(nomineeId, award));
+  await uploadAndWaitForChecks(
+    host.url,
+    id,
+    nominee.contact.email,
+    readSampleDossier(nomineeId, award),
+  );
   await officer.post(`${path}/submit`, {}, ["seen"]);
-  const link = await linkMailedTo(host.url, reviewerOf(nominee.province), "review", nominee.name);
+  const link = await waitForEmailedLink(
+    host.url,
+    demoReviewerFor(nominee.province),
+    "review",
+    nominee.name,
+  );
   return { id, name: nominee.name, link, officer };
 };
 
@@ -83,20 +96,22 @@ describe("a client of the first release", () => {
     const season = "dot-xuat-2022";
     const award = "MERIT_CHAIR";
     const { id, name, link, officer } = await nominate("htx-nam-yang", season, award);
-    const [anonymous, desk] = [await clientOf(), await clientOf(cast.desk)];
+    const [anonymous, desk] = [await createClient(), await createClient(demoUsers.desk)];
     const letter = await officer.get(`/nominations/${id}/submission-letter.pdf`);
     expect(letter.headers.get("content-type")).toBe("application/pdf");
-    const foreign = await clientOf(reviewerOf("Kon Tum"));
+    const foreign = await createClient(demoReviewerFor("Kon Tum"));
     expect((await foreign.get(`/nominations/${id}/submission-letter.pdf`)).status).toBe(404);
 
     const page = await (await officer.get(`/nominations/${id}`)).text();
     const filePath = /\/files\/f-\w+/u.exec(page)?.[0] ?? "";
     const file = Buffer.from(await (await anonymous.get(link + filePath)).arrayBuffer());
-    expect(readDossier("htx-nam-yang", award).some(({ bytes }) => file.equals(bytes))).toBe(true);
+    expect(readSampleDossier("htx-nam-yang", award).some(({ bytes }) => file.equals(bytes))).toBe(
+      true,
+    );
 
     await anonymous.post(link, { answer: "approve" });
     // The form was opened before the upgrade, so it carries the first release's CSRF token.
-    const appraisal = await linkMailedTo(host.url, cast.desk, "review", name);
+    const appraisal = await waitForEmailedLink(host.url, demoUsers.desk, "review", name);
     const token = appraisal.split("/").at(-1) ?? "";
     const nonce = createHash("sha256").update(`form ${token}`).digest("base64url").slice(0, 22);
     const approval = { answer: "approve", score: "90" };
@@ -105,9 +120,10 @@ describe("a client of the first release", () => {
     await host.settled();
 
     await desk.post("/decisions", { season, award }, ["decision"]);
-    const signing = await linkMailedTo(host.url, cast.chairman, "sign", "");
+    const signing = await waitForEmailedLink(host.url, demoUsers.chairman, "sign", "");
     await anonymous.post(signing, { action: "sign" }, ["shown"]);
-    // The schema marks these optional, since they are withheld unless the signature holds.
+    // The API schema marks these fields optional, since they are withheld unless the signature is
+    // valid.
     const Published = z.object({
       state: z.literal("published"),
       standing: z.literal("in-force"),
@@ -118,7 +134,7 @@ describe("a client of the first release", () => {
       amendedBy: z.array(z.unknown()),
       awardees: z.array(z.object({ name: z.string() })),
     });
-    const decision = await until(
+    const decision = await pollUntil(
       "the published decision",
       async () => Published.safeParse(await anonymous.json("/api/v1/decisions/1/2022")).data,
     );
@@ -127,12 +143,12 @@ describe("a client of the first release", () => {
 
   it("opens a vote on some of the nominees without a reason field, and casts a ballot", async () => {
     const season = "co-thi-dua-2022";
-    const anonymous = await clientOf();
+    const anonymous = await createClient();
     const listed = await nominate("htx-cong-bang-po-ko", season, "FLAG_VCA");
-    const keptBack = await nominate("htx-cong-bang-thuan-an", season, "FLAG_VCA");
-    for (const { link } of [listed, keptBack]) await anonymous.post(link, { answer: "approve" });
+    const omitted = await nominate("htx-cong-bang-thuan-an", season, "FLAG_VCA");
+    for (const { link } of [listed, omitted]) await anonymous.post(link, { answer: "approve" });
 
-    const leader = await clientOf(cast.voters["Gia Lai"]);
+    const leader = await createClient(demoUsers.voters["Gia Lai"]);
     const id = stableId("s", "cluster vote");
     const title = "Bình xét Cụm Tây Nguyên";
     const opened = await leader.post(`/sessions/new?season=${season}&body=cluster`, {
@@ -148,7 +164,12 @@ describe("a client of the first release", () => {
       step: "open",
     });
     expect(opened.url).toBe(`${host.url}/sessions/${id}`);
-    const ballot = await linkMailedTo(host.url, cast.voters["Lâm Đồng"], "ballot", title);
+    const ballot = await waitForEmailedLink(
+      host.url,
+      demoUsers.voters["Lâm Đồng"],
+      "ballot",
+      title,
+    );
     const receipt = await anonymous.post(ballot, {
       [`choice-${listed.id}`]: "agree",
       step: "cast",
@@ -157,7 +178,7 @@ describe("a client of the first release", () => {
   });
 
   it("proposes to hand over a council seat without a reason field", async () => {
-    const administrator = await clientOf("quantri@lmhtxvn.example");
+    const administrator = await createClient("quantri@lmhtxvn.example");
     const path = "/registry/roles/lien-minh-htx-viet-nam/council-member";
     const fields = {
       from: "p-hoi-dong-02",
@@ -167,20 +188,20 @@ describe("a client of the first release", () => {
     expect((await administrator.post(path, fields)).url).toContain("proposed=");
   });
 
-  it("is sent from the old sign-in callback to the sign-in page", async () => {
-    const response = await (await clientOf()).get("/sign-in/callback?code=abc&state=def");
+  it("is redirected from the old sign-in callback to the sign-in page", async () => {
+    const response = await (await createClient()).get("/sign-in/callback?code=abc&state=def");
     expect([response.status, response.url]).toEqual([200, `${host.url}/sign-in`]);
   });
 });
 
 describe("a client of any release", () => {
   it("finds every released operation, parameter and field in the OpenAPI document", async () => {
-    const facts = new Set(openApiFacts(await (await clientOf()).json("/api/v1/openapi.json")));
+    const facts = new Set(openApiFacts(await (await createClient()).json("/api/v1/openapi.json")));
     expect(released.apiFacts.filter((fact) => !facts.has(fact))).toEqual([]);
   });
 
   it("finds the embedded host's own routes with their fields", async () => {
-    const { get, json } = await clientOf();
+    const { get, json } = await createClient();
     const keysOf = (value: unknown) => Object.keys(z.looseObject({}).parse(value));
     const firstOf = async (path: string) => z.array(z.unknown()).parse(await json(path))[0];
     const has = (names: string): unknown => expect.arrayContaining(names.split(" "));
@@ -203,8 +224,8 @@ describe("a client of any release", () => {
     expect(await invoked.json()).toMatchObject({ outcome: "not-found" });
   });
 
-  it("pages through the mailbox by skip, and by before", async () => {
-    const { json } = await clientOf();
+  it("pages through the mailbox with `skip` and with `before`", async () => {
+    const { json } = await createClient();
     const idsOf = async (query: string) =>
       z
         .array(z.object({ id: z.string() }))

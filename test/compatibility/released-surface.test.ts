@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import * as z from "zod";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { checkSettings, givenSettings } from "../../infra/aws/settings.ts";
-import { routesOf } from "../../infra/routes.ts";
+import { checkSettings, readRawSettings } from "../../infra/aws/settings.ts";
+import { expandRoutes } from "../../infra/routes.ts";
 import { LinkPurpose } from "../../schemas/link.ts";
 import { RegistryFile } from "../../schemas/registry-file.ts";
 import { importClosure } from "./import-closure.ts";
@@ -26,7 +26,7 @@ describe("released commands", () => {
   it.each(Object.entries(released.commands))("npm run %s exists with its flags", (name, flags) => {
     expect(scripts).toHaveProperty([name]);
     const code = flags.length === 0 ? "" : codeOfScript(name);
-    // Compared as a literal, or declared as an option of `parseArgs`.
+    // A flag is either compared as a literal or declared as a `parseArgs` option.
     const isRead = (flag: string) => new RegExp(`"--${flag}"|\\b${flag}: \\{\\s*type:`).test(code);
     expect(flags.filter((flag) => !isRead(flag))).toEqual([]);
   });
@@ -54,20 +54,20 @@ describe("released deployment settings", () => {
   };
 
   it.each([required, all])("are accepted as CDK context", (settings) => {
-    expect(checkSettings(givenSettings((key) => settings[key], {}))).toMatchObject({ settings });
+    expect(checkSettings(readRawSettings((key) => settings[key], {}))).toMatchObject({ settings });
   });
 
   it("are accepted as environment variables", () => {
     const environment = Object.fromEntries(
       Object.entries(released.deploymentSettings).map(([key, variable]) => [variable, all[key]]),
     );
-    const given = givenSettings(() => undefined, environment);
+    const given = readRawSettings(() => undefined, environment);
     expect(checkSettings(given)).toMatchObject({ settings: all });
   });
 });
 
 describe("released routes", () => {
-  const routes = Object.values<FunctionSpec>(manifest).flatMap(routesOf);
+  const routes = Object.values<FunctionSpec>(manifest).flatMap(expandRoutes);
   /** A path parameter may be renamed without any client noticing. */
   const shapeOf = (path: string) => path.replaceAll(/\{\w+(\+?)\}/gu, "{$1}");
   const handlerOf = (route: string): string | undefined => {
@@ -76,7 +76,10 @@ describe("released routes", () => {
       (one) => [method, "ANY"].includes(one.method) && shapeOf(one.path) === shapeOf(path),
     )?.file;
   };
-  /** A name is a string literal or an object key; one that holds an id is a template or a pattern. */
+  /**
+   * A field name appears as a string literal or a schema key. A name that contains an id appears as
+   * a template or a prefix.
+   */
   const patternOf = (field: string): RegExp => {
     if (field.startsWith("*")) return new RegExp(`\\}${field.slice(1)}\``);
     if (!field.endsWith("*")) return new RegExp(`"${field}"|\\b${field}: z\\.`);
@@ -85,7 +88,7 @@ describe("released routes", () => {
   };
 
   it.each(Object.entries(released.routes))(
-    "%s has a handler that knows its fields",
+    "%s has a handler that reads its fields",
     (route, fields) => {
       const handler = handlerOf(route);
       if (handler === undefined) throw new Error(`The manifest has no route ${route}`);
@@ -111,7 +114,7 @@ describe("a released registry file", () => {
     expect(released.registryFileFacts.filter((fact) => !facts.includes(fact))).toEqual([]);
   });
 
-  it("needs no field that it did not have", () => {
+  it("requires no new field", () => {
     const fieldsIn = (list: readonly string[]) =>
       list.flatMap((fact) => /^(.*) exists$/u.exec(fact)?.[1] ?? []);
     const known = new Set(["registry", ...fieldsIn(released.registryFileFacts)]);

@@ -18,7 +18,9 @@ const Released = z.strictObject({
   routes: z.record(z.string(), z.array(z.string())),
 });
 
-/** Everything that a release offered to programs. Entries are added at a release and never removed. */
+/**
+ * The public interface of all releases so far. Entries are added at each release and never removed.
+ */
 export const released = {
   ...Released.parse(JSON.parse(read("released.json"))),
   apiFacts: readLines("released-api.txt"),

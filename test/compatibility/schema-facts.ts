@@ -14,7 +14,10 @@ const Schema = z.looseObject({
   allOf: z.array(z.unknown()).optional(),
 });
 
-/** `output`: clients rely on fields that are always there. `input`: on fields they may omit. */
+/**
+ * For `output`, clients rely on fields being present. For `input`, they rely on fields being
+ * optional.
+ */
 type Direction = "input" | "output";
 
 /**
@@ -63,7 +66,10 @@ const OpenApi = z.object({
   components: z.object({ schemas: z.record(z.string(), z.unknown()) }),
 });
 
-/** The facts of an OpenAPI document: its operations, their parameters and every response field. */
+/**
+ * Flattens an OpenAPI document into one line per fact about its operations, parameters and response
+ * fields.
+ */
 export const openApiFacts = (document: unknown): string[] => {
   const { paths, components } = OpenApi.parse(document);
   const operations = Object.entries(paths).flatMap(([path, methods]) =>

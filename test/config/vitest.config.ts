@@ -6,7 +6,7 @@ import { findChromium } from "../browser/find-chromium.ts";
 const root = new URL("../..", import.meta.url).pathname;
 
 /** Gives the adapters the embedded host's in-process client, which is faster than the SDK over HTTP. */
-const nearDatabase: Plugin = {
+const embeddedDatabasePlugin: Plugin = {
   name: "near-database",
   enforce: "pre",
   resolveId: (id, importer = "") =>
@@ -15,35 +15,37 @@ const nearDatabase: Plugin = {
       : undefined,
 };
 
-// Limits only stop what hangs; how fast things are is for the bench to say.
-const suite = (name: string, timeout = 60_000, more: object = {}) => ({
+// Timeouts only catch hangs. The benchmarks measure speed.
+const suite = (name: string, timeout = 60_000, overrides: object = {}) => ({
   extends: true as const,
-  plugins: [nearDatabase],
+  plugins: [embeddedDatabasePlugin],
   test: {
     name,
     include: [`test/${name}/**/*.test.{ts,tsx}`],
     testTimeout: timeout,
     hookTimeout: 120_000,
-    ...more,
+    ...overrides,
   },
 });
 
-/** Whole seasons come first: one that began last would run alone, with a core idle beside it. */
-class SeasonsFirst extends BaseSequencer {
+/**
+ * Runs the long journey tests first. If one started last, it would run alone while a core sat idle.
+ */
+class JourneysFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    const isSeason = ({ project }: TestSpecification) => project.name === "journeys";
-    return [...sorted.filter(isSeason), ...sorted.filter((file) => !isSeason(file))];
+    const isJourney = ({ project }: TestSpecification) => project.name === "journeys";
+    return [...sorted.filter(isJourney), ...sorted.filter((file) => !isJourney(file))];
   }
 }
 
-/** Nothing of theirs lives in a module for long: they share what they load. */
-const together = { isolate: false };
+/** These suites hold no long-lived module state, so their files can share loaded modules. */
+const sharedModules = { isolate: false };
 
 /** Runs every `*.store.test.ts` a second time, on the AWS SDK that ships. Both clients must pass. */
 const storesOnAwsSdk = {
   ...suite("aws-sdk", 60_000, {
-    ...together,
+    ...sharedModules,
     include: ["test/**/*.store.test.ts"],
     env: {
       AWS_EC2_METADATA_DISABLED: "true",
@@ -64,22 +66,22 @@ export default defineConfig({
   oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
   test: {
     projects: [
-      suite("architecture", 60_000, together),
-      suite("compatibility", 300_000, together),
-      suite("functions", 60_000, together),
+      suite("architecture", 60_000, sharedModules),
+      suite("compatibility", 300_000, sharedModules),
+      suite("functions", 60_000, sharedModules),
       storesOnAwsSdk,
-      suite("workflows", 60_000, together),
-      suite("infra", 120_000, together),
+      suite("workflows", 60_000, sharedModules),
+      suite("infra", 120_000, sharedModules),
       suite("local", 120_000),
-      suite("journeys", 300_000, together),
+      suite("journeys", 300_000, sharedModules),
       suite("browser", 300_000, {
         globalSetup: ["test/browser/shared-season.ts"],
-        // These ask the shared season over HTTP alone.
+        // These three need only HTTP, not a browser.
         exclude: hasBrowser ? [] : ["test/browser/!(every-link|papers|programs).test.ts"],
       }),
     ],
     maxWorkers: 2,
-    sequence: { sequencer: SeasonsFirst },
+    sequence: { sequencer: JourneysFirstSequencer },
     expect: { poll: { timeout: 60_000 } },
   },
 });

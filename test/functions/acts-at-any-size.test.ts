@@ -1,54 +1,55 @@
 import { afterAll, beforeAll, it } from "vitest";
 import { freezeNomination } from "../../functions/desk/freeze/freeze-nomination.ts";
-import { helpSeveral } from "../../functions/desk/several/help-several.ts";
+import { handleBulkAction } from "../../functions/desk/several/help-several.ts";
 import type { Reply } from "../../functions/platform/reply.ts";
-import { formIdOf } from "../../functions/nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../functions/nominations/follow/desk-acts.rules.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
 import { handOverRole } from "../../functions/registry/hand-over/hand-over-role.ts";
-import { keepOrganisation } from "../../functions/registry/organisations/keep-organisation.ts";
-import { visitBy } from "../support/a-request.ts";
+import { editOrganisation } from "../../functions/registry/organisations/keep-organisation.ts";
+import { aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
-import { signedIn } from "../support/invented.ts";
-import { nearMeter } from "../support/read-meter.ts";
+import { signedInAs } from "../support/invented.ts";
+import { inProcessReadMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/reads-at-any-size.ts";
-import { voteWorld } from "./votes/vote-fixture.ts";
+import { voteFixture } from "./votes/vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
-const meter = nearMeter();
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+const meter = inProcessReadMeter();
 
 beforeAll(async () => {
-  world = await voteWorld({}, meter.through);
-  await world.nominate(1, "kon-tum");
-  await world.open(1);
+  deps = await voteFixture({}, meter.through);
+  await deps.nominate(1, "kon-tum");
+  await deps.open(1);
   for (const number of [2, 3, 4, 5])
-    await world.nominate(number, "kon-tum", {
+    await deps.nominate(number, "kon-tum", {
       route: [{ name: "province-review", secondsToAnswer: 1000 }],
       holder: { role: "reviewer", organisationId: "lm-gia-lai" },
       ownerId: "htx-po-ko",
     });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** Sends a form that was not sent before: each measuring has its number. */
-const each = (send: (number: number) => Promise<Reply>) => {
+/** Numbers each call, so that every measurement submits a different form. */
+const numbered = (send: (number: number) => Promise<Reply>) => {
   let number = 0;
   return async () => {
     const { status } = await send((number += 1));
-    // What was done leads on to a page.
+    // A successful submission redirects with 303.
     return { status: status === 303 ? 200 : 500 };
   };
 };
 
-const by = (
+const postAs = (
   id: string,
   fields: Readonly<Record<string, string>>,
   params: Readonly<Record<string, string>> = {},
-) => visitBy(signedIn(id), { method: "POST", params, form: new URLSearchParams(fields) });
+) =>
+  aSignedInRequest(signedInAs(id), { method: "POST", params, form: new URLSearchParams(fields) });
 
-const acts = (seen: typeof world) => ({
-  "beginning a nomination": each((number) =>
+const formActions = (seen: typeof deps) => ({
+  "starting a nomination": numbered((number) =>
     startNomination(seen)(
-      by("hoa", {
+      postAs("hoa", {
         id: anId("n", 50 + number),
         season: "nam-2022",
         award: "MERIT_CHAIR",
@@ -58,9 +59,9 @@ const acts = (seen: typeof world) => ({
       }),
     ),
   ),
-  "entering a cooperative": each((number) =>
-    keepOrganisation(seen)(
-      by("lan", {
+  "adding a cooperative": numbered((number) =>
+    editOrganisation(seen)(
+      postAs("lan", {
         kind: "cooperative",
         name: `HTX Nam Yang ${number}`,
         province: "Kon Tum",
@@ -68,26 +69,32 @@ const acts = (seen: typeof world) => ({
       }),
     ),
   ),
-  "freezing a nomination": each(async (number) => {
+  "freezing a nomination": numbered(async (number) => {
     const id = anId("n", 1 + number);
     const { eventCount } = (await seen.nominations.find(id))!;
-    const mark = { kind: "complaint", paper: "Đơn số 3 ngày 01/10/2022", note: "Chờ xác minh." };
-    const form = { act: "freeze", ...mark, shown: String(eventCount) };
-    return freezeNomination(seen)(by("desk", form, { id }));
+    const complaint = {
+      kind: "complaint",
+      paper: "Đơn số 3 ngày 01/10/2022",
+      note: "Chờ xác minh.",
+    };
+    const form = { act: "freeze", ...complaint, shown: String(eventCount) };
+    return freezeNomination(seen)(postAs("desk", form, { id }));
   }),
-  "reminding of a nomination": each(async (number) => {
+  "sending a reminder": numbered(async (number) => {
     const nomination = (await seen.nominations.find(anId("n", 3 + number)))!;
-    const n = `${nomination.id} ${formIdOf(nomination)}`;
-    return helpSeveral(seen)(by("desk", { n, act: "remind" }));
+    const n = `${nomination.id} ${nominationFormId(nomination)}`;
+    return handleBulkAction(seen)(postAs("desk", { n, act: "remind" }));
   }),
-  "passing a reviewer's role on": each(async (number) => {
-    const emailOf = (one: number) => `nguoi-${one}@kontum.example`;
-    const before = await seen.registry.personByEmail(emailOf(number - 1));
+  "handing over a reviewer role": numbered(async (number) => {
+    const emailOf = (index: number) => `nguoi-${index}@kontum.example`;
+    const previousHolder = await seen.registry.findPersonByEmail(emailOf(number - 1));
     const next = { name: `Người ${number}`, email: emailOf(number), reason: "Nghỉ hưu." };
     const seat = { role: "reviewer", organisation: "lm-kon-tum" };
-    return handOverRole(seen)(by("admin", { ...next, from: before?.id ?? "lan" }, seat));
+    return handOverRole(seen)(
+      postAs("admin", { ...next, from: previousHolder?.id ?? "lan" }, seat),
+    );
   }),
 });
 
-it("forms ask the database as often, however much is stored", () =>
-  expectFewReads(world, meter, acts(world), { requests: 30, chain: 25 }));
+it("form submissions make the same number of database requests regardless of data volume", () =>
+  expectFewReads(deps, meter, formActions(deps), { requests: 30, chain: 25 }));

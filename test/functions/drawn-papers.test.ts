@@ -9,54 +9,58 @@ import { showDraft } from "../../functions/decisions/sign/show-draft.ts";
 import { printReturnNotice } from "../../functions/nominations/letter/print-return-notice.ts";
 import { printMinutes } from "../../functions/votes/minutes/print-minutes.ts";
 import type { Decision } from "../../schemas/decision.ts";
-import { aWaiting, itsStage } from "../support/a-nomination.ts";
-import { visitBy, visitByLink } from "../support/a-request.ts";
+import { aNominationInStage, stageRecordFor } from "../support/a-nomination.ts";
+import { aSignedInRequest, linkRequestBuilder } from "../support/a-request.ts";
 import { anId, aSession } from "../support/a-session.ts";
 import { aSessionWithResults } from "../support/a-session-with-results.ts";
-import { signedIn } from "../support/invented.ts";
-import { nearMeter } from "../support/read-meter.ts";
+import { signedInAs } from "../support/invented.ts";
+import { inProcessReadMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/reads-at-any-size.ts";
-import { decisionWorld } from "./decisions/decision-fixture.ts";
+import { decisionFixture } from "./decisions/decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 let decision: Decision;
-const meter = nearMeter();
-const returned = anId("n", 50);
+const meter = inProcessReadMeter();
+const returnedId = anId("n", 50);
 
 beforeAll(async () => {
-  world = await decisionWorld(meter.through);
-  await decide();
-  await giveBack();
+  deps = await decisionFixture(meter.through);
+  await seedPublishedDecision();
+  await seedReturnedDossier();
   const agree = Array.from({ length: 5 }, () => ["agree", "agree"]);
-  await world.sessions.save(
+  await deps.sessions.save(
     aSessionWithResults(aSession({}, { body: "council" }), [{ votes: agree }]),
   );
-  await register();
-  const { id } = await world.draft([await world.nominate()]);
-  await requestSignature(world)({ decisionId: id, taskToken: "waits" });
+  await seedPledge();
+  const { id } = await deps.draft([await deps.nominate()]);
+  await requestSignature(deps)({ decisionId: id, taskToken: "waits" });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** A decision that stands, with the nominations that it ended. */
-const decide = async () => {
-  const { id } = await world.approved(2);
-  await issueDecision(world)({ decisionId: id });
-  await publishDecision(world)({ decisionId: id });
-  decision = await world.found(id);
+/** Publishes a decision and closes its nominations. */
+const seedPublishedDecision = async () => {
+  const { id } = await deps.createApproved(2);
+  await issueDecision(deps)({ decisionId: id });
+  await publishDecision(deps)({ decisionId: id });
+  decision = await deps.getDecision(id);
   for (const { nominationId } of decision.awardees) {
-    const before = (await world.nominations.find(nominationId))!;
+    const before = (await deps.nominations.find(nominationId))!;
     const after = { ...before, state: "closed", ending: "decided" } as const;
-    await world.nominations.save({ before, after, events: [] });
+    await deps.nominations.save({ before, after, events: [] });
   }
 };
 
-/** A cooperative that signed the pledge of a campaign. */
-const register = async () => {
+/** Launches a campaign and records a cooperative's signed pledge. */
+const seedPledge = async () => {
   const year = { campaignId: "phong-trao", name: "Phong trào", year: 2022, pledge: "Cam kết." };
-  const [until, openedAt] = ["2022-12-01", world.clock.now()];
-  const word = { actor: { kind: "system" }, facts: {} } as const;
-  await world.registry.launch({ ...year, id: anId("c", 1), until, openedAt }, undefined, word);
-  await world.registry.keepPledge(
+  const [until, openedAt] = ["2022-12-01", deps.clock.now()];
+  const auditEntry = { actor: { kind: "system" }, facts: {} } as const;
+  await deps.registry.launchCampaignYear(
+    { ...year, id: anId("c", 1), until, openedAt },
+    undefined,
+    auditEntry,
+  );
+  await deps.registry.savePledge(
     {
       campaignId: year.campaignId,
       year: 2022,
@@ -72,18 +76,18 @@ const register = async () => {
   );
 };
 
-/** A dossier that its reviewer gave back. */
-const giveBack = async () => {
-  const at = world.clock.now();
-  const waiting = aWaiting(at, ["province-review"], {
-    id: returned,
+/** Stores a dossier that its reviewer has returned. */
+const seedReturnedDossier = async () => {
+  const at = deps.clock.now();
+  const waiting = aNominationInStage(at, ["province-review"], {
+    id: returnedId,
     holder: { role: "reviewer", organisationId: "lm-kon-tum" },
   });
-  const before = await world.nominations.save({
+  const before = await deps.nominations.save({
     after: waiting,
     events: [],
     dossier: {
-      nominationId: returned,
+      nominationId: returnedId,
       number: 1,
       hash: "e".repeat(64),
       nomineeName: "HTX Pô Kô",
@@ -93,7 +97,7 @@ const giveBack = async () => {
       submittedAt: at,
     },
     stage: {
-      ...itsStage(waiting, "review"),
+      ...stageRecordFor(waiting, "review"),
       answer: { outcome: "returned", reasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }] },
       answeredAt: at,
       answeredBy: {
@@ -105,29 +109,39 @@ const giveBack = async () => {
     },
   });
   const after = { ...before, state: "returned", visit: 2 } as const;
-  await world.nominations.save({ before, after, events: [], stage: itsStage(after, "revision") });
+  await deps.nominations.save({
+    before,
+    after,
+    events: [],
+    stage: stageRecordFor(after, "revision"),
+  });
 };
 
-it("papers are drawn from few reads, however much is stored", () => {
-  const by = (path: string, params: Readonly<Record<string, string>> = {}) =>
-    visitBy(signedIn("desk"), { path, params });
+it("documents need few database reads regardless of data volume", () => {
+  const deskRequest = (path: string, params: Readonly<Record<string, string>> = {}) =>
+    aSignedInRequest(signedInAs("desk"), { path, params });
   const [honoured] = decision.awardees;
-  const own = honoured?.nominationId ?? "";
+  const nominationId = honoured?.nominationId ?? "";
   return expectFewReads(
-    world,
+    deps,
     meter,
     {
       "a certificate": () =>
-        printCertificates(world)(by(`/nominations/${own}/certificate.pdf`, { id: own })),
+        printCertificates(deps)(
+          deskRequest(`/nominations/${nominationId}/certificate.pdf`, { id: nominationId }),
+        ),
       "the certificates of a decision": () =>
-        printCertificates(world)(by("/decisions/1/certificates.pdf", { id: decision.id })),
-      "a decision to be signed": () => showDraft(world)(visitByLink("sign")(world.signToken())),
+        printCertificates(deps)(deskRequest("/decisions/1/certificates.pdf", { id: decision.id })),
+      "a decision to be signed": () =>
+        showDraft(deps)(linkRequestBuilder("sign")(deps.signToken())),
       "the notice of a return": () =>
-        printReturnNotice(world)(by("/nominations/1", { id: returned, visit: "2" })),
+        printReturnNotice(deps)(deskRequest("/nominations/1", { id: returnedId, visit: "2" })),
       "the minutes of a session": () =>
-        printMinutes(world)(by("/sessions/1", { id: anId("s", 1) })),
+        printMinutes(deps)(deskRequest("/sessions/1", { id: anId("s", 1) })),
       "who has registered": () =>
-        downloadRegistered({ ...world, makeWorkbook: writeWorkbook })(by("/campaigns/sheet.xlsx")),
+        downloadRegistered({ ...deps, makeWorkbook: writeWorkbook })(
+          deskRequest("/campaigns/sheet.xlsx"),
+        ),
     },
     {
       longerChains: {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { workTable } from "../../schemas/tables.ts";
-import { machines, type MachineName } from "../../workflows/definitions.ts";
-import { inWords, type Resource, synthesised } from "./synthesised.ts";
+import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
+import { formatTemplateValue, type TemplateResource, synthesiseStacks } from "./synthesised.ts";
 
-const { resources } = synthesised();
+const { resources } = synthesiseStacks();
 
 type Statement = {
   readonly Effect: "Allow" | "Deny";
@@ -14,37 +14,38 @@ type Statement = {
 };
 type Document = { readonly PolicyDocument: { readonly Statement: readonly Statement[] } };
 
-const list = <Thing>(value: Thing | readonly Thing[]): readonly Thing[] =>
-  Array.isArray(value) ? (value as readonly Thing[]) : [value as Thing];
+const toArray = <Item>(value: Item | readonly Item[]): readonly Item[] =>
+  Array.isArray(value) ? (value as readonly Item[]) : [value as Item];
 
-/** Every pair of an action and a resource that a role may use, by role. */
-const accessByRole = (resources: readonly Resource[]): ReadonlyMap<string, string[]> => {
+/** Returns each role's permissions as "action on resource" strings. */
+const accessByRole = (resources: readonly TemplateResource[]): ReadonlyMap<string, string[]> => {
   const roles = resources.filter(({ type }) => type === "AWS::IAM::Role");
   return new Map(
     roles.map(({ id, properties }) => {
       if ("ManagedPolicyArns" in properties) {
         throw new Error(`${id} has policies elsewhere than the matrix looks`);
       }
-      const inside = (properties["Policies"] ?? []) as readonly Document[];
-      const beside = resources
+      const inlinePolicies = (properties["Policies"] ?? []) as readonly Document[];
+      const attachedPolicies = resources
         .filter(
           ({ type, properties: { Roles } }) =>
-            type === "AWS::IAM::Policy" && (Roles as unknown[]).map(inWords).includes(`<${id}>`),
+            type === "AWS::IAM::Policy" &&
+            (Roles as unknown[]).map(formatTemplateValue).includes(`<${id}>`),
         )
         .map((policy) => policy.properties as Document);
-      const statements = [...inside, ...beside].flatMap(
+      const statements = [...inlinePolicies, ...attachedPolicies].flatMap(
         ({ PolicyDocument }) => PolicyDocument.Statement,
       );
-      return [id, statements.flatMap(pairsOf).sort()];
+      return [id, statements.flatMap(permissionsOf).sort()];
     }),
   );
 };
 
-const pairsOf = ({ Action, Resource, Condition }: Statement) =>
-  list(Action).flatMap((action) =>
-    list(Resource).map(
+const permissionsOf = ({ Action, Resource, Condition }: Statement) =>
+  toArray(Action).flatMap((action) =>
+    toArray(Resource).map(
       (resource) =>
-        `${action} on ${withoutPartition(inWords(resource))}${Condition ? " under a condition" : ""}`,
+        `${action} on ${withoutPartition(formatTemplateValue(resource))}${Condition ? " under a condition" : ""}`,
     ),
   );
 
@@ -56,7 +57,7 @@ const specs = Object.entries<FunctionSpec>(manifest);
 const roleOf = (name: string) => `Functions${name}Access`;
 const allowed = (role: string) => access.get(role) ?? [];
 
-const at = {
+const arns = {
   work: "<TablesWork>",
   ballots: "<TablesBallots>",
   incoming: "<BucketsDossiers>/incoming/*",
@@ -67,14 +68,20 @@ const at = {
   passkeys: "<BucketsDecisions>/passkeys/*",
   seal: "<BucketsDecisions>/seal/*",
 };
-const machineNames = Object.keys(machines) as MachineName[];
+const machineNames = Object.keys(stateMachines) as MachineName[];
 
-/** What a grant comes to; written again on purpose, from the manifest's words only. */
-const meant: Readonly<Record<string, readonly string[]>> = {
+/**
+ * The permissions that each manifest grant implies. Deliberately written independently of the
+ * stack.
+ */
+const permissionsByGrant: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     (["incoming", "dossiers", "seal"] as const).flatMap((place) => [
-      [`read ${place}`, [`s3:GetObject on ${at[place]}`, `s3:GetObjectVersion on ${at[place]}`]],
-      [`write ${place}`, [`s3:PutObject on ${at[place]}`]],
+      [
+        `read ${place}`,
+        [`s3:GetObject on ${arns[place]}`, `s3:GetObjectVersion on ${arns[place]}`],
+      ],
+      [`write ${place}`, [`s3:PutObject on ${arns[place]}`]],
     ]),
   ),
   ...Object.fromEntries(
@@ -82,12 +89,15 @@ const meant: Readonly<Record<string, readonly string[]>> = {
       [
         `read ${place}`,
         [
-          `s3:GetObject on ${at[place]}`,
-          `s3:GetObjectVersion on ${at[place]}`,
+          `s3:GetObject on ${arns[place]}`,
+          `s3:GetObjectVersion on ${arns[place]}`,
           "s3:ListBucketVersions on <BucketsDecisions> under a condition",
         ],
       ],
-      [`write ${place}`, [`s3:PutObject on ${at[place]}`, `s3:PutObjectRetention on ${at[place]}`]],
+      [
+        `write ${place}`,
+        [`s3:PutObject on ${arns[place]}`, `s3:PutObjectRetention on ${arns[place]}`],
+      ],
     ]),
   ),
   ...Object.fromEntries(
@@ -115,10 +125,10 @@ const meant: Readonly<Record<string, readonly string[]>> = {
   "read signing key": ["kms:GetPublicKey on <KeysDecisions>"],
 };
 
-const mailing = ["identity/suyton.example", "configuration-set/suy-ton"].flatMap((resource) => [
-  `ses:SendEmail on ses:${resource} under a condition`,
-]);
-const atRest = [
+const emailPermissions = ["identity/suyton.example", "configuration-set/suy-ton"].flatMap(
+  (resource) => [`ses:SendEmail on ses:${resource} under a condition`],
+);
+const atRestActions = [
   "Decrypt",
   "DescribeKey",
   "Encrypt",
@@ -127,8 +137,8 @@ const atRest = [
   "ReEncryptTo",
 ];
 
-/** What the queues mean for a function that hears of an event, and for one that the clock runs. */
-const queue = {
+/** Queue permissions of an event-driven function (`true`) and of a scheduled one (`false`). */
+const queuePermissions = {
   true: (name: string) =>
     ["ChangeMessageVisibility", "DeleteMessage", "GetQueueAttributes", "GetQueueUrl"]
       .concat("ReceiveMessage")
@@ -139,32 +149,43 @@ const queue = {
     ),
 };
 
-const expectedOf = (name: string, { grants, on }: FunctionSpec): string[] => {
-  const { table = [], ballots = [], files = [], machines: moves = [], keys = [], mail } = grants;
+const expectedPermissions = (name: string, { grants, on }: FunctionSpec): string[] => {
+  const {
+    table = [],
+    ballots = [],
+    files = [],
+    machines: machineGrants = [],
+    keys = [],
+    mail,
+  } = grants;
   const queried = table.includes("Query")
-    ? workTable.indexes.map((index) => `dynamodb:Query on ${at.work}/index/${index.name}`)
+    ? workTable.indexes.map((index) => `dynamodb:Query on ${arns.work}/index/${index.name}`)
     : [];
   const stores = table.length + ballots.length + files.length > 0;
   return [
-    ...table.map((action) => `dynamodb:${action} on ${at.work}`),
+    ...table.map((action) => `dynamodb:${action} on ${arns.work}`),
     ...queried,
-    ...ballots.map((action) => `dynamodb:${action} on ${at.ballots}`),
-    ...[...files, ...moves, ...keys].flatMap((grant) => meant[grant] ?? [`nothing for ${grant}`]),
-    ...(mail ? mailing : []),
-    // What every function has from its host, or those that store or hear of events.
-    ...(stores ? atRest.map((action) => `kms:${action} on <KeysRecords> under a condition`) : []),
+    ...ballots.map((action) => `dynamodb:${action} on ${arns.ballots}`),
+    ...[...files, ...machineGrants, ...keys].flatMap(
+      (grant) => permissionsByGrant[grant] ?? [`nothing for ${grant}`],
+    ),
+    ...(mail ? emailPermissions : []),
+    // Implicit permissions: encryption at rest, logs, traces and queues.
+    ...(stores
+      ? atRestActions.map((action) => `kms:${action} on <KeysRecords> under a condition`)
+      : []),
     ...["CreateLogStream", "PutLogEvents"].map((a) => `logs:${a} on <Functions${name}Log>`),
     ...["PutTelemetryRecords", "PutTraceSegments"].map((action) => `xray:${action} on *`),
-    ...(typeof on === "object" ? queue[`${"event" in on}`](name) : []),
+    ...(typeof on === "object" ? queuePermissions[`${"event" in on}`](name) : []),
   ];
 };
 
 describe("a function", () => {
-  it.each(specs)("may do what the manifest grants and nothing else: %s", (name, spec) => {
-    expect(allowed(roleOf(name))).toEqual([...new Set(expectedOf(name, spec))].sort());
+  it.each(specs)("has exactly the permissions that the manifest grants: %s", (name, spec) => {
+    expect(allowed(roleOf(name))).toEqual([...new Set(expectedPermissions(name, spec))].sort());
   });
 
-  it("has a role of its own", () => {
+  it("has its own role", () => {
     const roles = resources
       .filter(({ type }) => type === "AWS::Lambda::Function")
       .map(({ properties }) => JSON.stringify(properties["Role"]));
@@ -173,19 +194,19 @@ describe("a function", () => {
   });
 });
 
-describe("a machine", () => {
-  it.each(machineNames)("calls its own tasks and no other function: %s", (name) => {
+describe("a state machine", () => {
+  it.each(machineNames)("may invoke only its own task functions: %s", (name) => {
     const calls = allowed(`Machines${name}Role`).filter((pair) => pair.startsWith("lambda:"));
     expect(calls).toEqual(
-      machines[name].tasks
+      stateMachines[name].tasks
         .map((task) => `lambda:InvokeFunction on <Functions${task}Function>`)
         .sort(),
     );
   });
 });
 
-describe("access", () => {
-  it("goes to everything only where AWS takes nothing less", () => {
+describe("IAM permissions", () => {
+  it("use the wildcard resource only where AWS requires it", () => {
     const logDelivery =
       /^logs:(Create|Get|Update|Delete)LogDelivery|^logs:ListLogDeliveries|^logs:(Put|Describe)Resource|^logs:DescribeLogGroups/u;
     const stray = [...access].flatMap(([role, pairs]) =>
@@ -197,60 +218,62 @@ describe("access", () => {
     expect(stray).toEqual([]);
   });
 
-  it("never names actions by a star", () => {
+  it("use no wildcard actions", () => {
     const starred = [...access.values()].flat().filter((pair) => /^\S*\*/u.test(pair));
     expect(starred).toEqual([]);
   });
 
-  it("to the ballots' key is refused to all but those who count and verify", () => {
-    expect(refusalOf("KeysBallots")).toEqual({
+  it("let only tallying and verification decrypt with the ballot key", () => {
+    expect(keyPolicyDenial("KeysBallots")).toEqual({
       actions: ["kms:CreateGrant", "kms:Decrypt", "kms:GenerateDataKeyPair", "kms:ReEncryptFrom"],
       except: ["FunctionsTallySessionAccess", "FunctionsVerifyRecordAccess"],
     });
-    expect(holdersOf("kms:Decrypt on <KeysBallots>")).toEqual([
+    expect(rolesWith("kms:Decrypt on <KeysBallots>")).toEqual([
       "FunctionsTallySessionAccess",
       "FunctionsVerifyRecordAccess",
     ]);
   });
 
-  it("to the stamp of ballots is refused to all but those who cast", () => {
-    expect(refusalOf("KeysStamps")).toEqual({
+  it("let only ballot-casting functions sign with the ballot signing key", () => {
+    expect(keyPolicyDenial("KeysStamps")).toEqual({
       actions: ["kms:Sign"],
       except: ["FunctionsCastBallotAccess", "FunctionsEnterOpinionAccess"],
     });
-    expect(holdersOf("kms:Sign on <KeysStamps>")).toEqual([
+    expect(rolesWith("kms:Sign on <KeysStamps>")).toEqual([
       "FunctionsCastBallotAccess",
       "FunctionsEnterOpinionAccess",
     ]);
   });
 
-  it("to the signature of checkpoints is refused to all but those who seal", () => {
+  it("let only checkpoint-writing functions sign with the checkpoint key", () => {
     const sealing = [
       "FunctionsAnnounceResultAccess",
       "FunctionsIssueDecisionAccess",
       "FunctionsSealRecordsAccess",
     ];
-    expect(refusalOf("KeysCheckpoints")).toEqual({ actions: ["kms:Sign"], except: sealing });
-    expect(holdersOf("kms:Sign on <KeysCheckpoints>")).toEqual(sealing);
+    expect(keyPolicyDenial("KeysCheckpoints")).toEqual({ actions: ["kms:Sign"], except: sealing });
+    expect(rolesWith("kms:Sign on <KeysCheckpoints>")).toEqual(sealing);
   });
 
-  it("to the organisation's signature is refused to all but the function that issues", () => {
-    expect(refusalOf("KeysDecisions")).toEqual({
+  it("let only IssueDecision sign with the organisation's key", () => {
+    expect(keyPolicyDenial("KeysDecisions")).toEqual({
       actions: ["kms:Sign"],
       except: ["FunctionsIssueDecisionAccess"],
     });
-    expect(holdersOf("kms:Sign on <KeysDecisions>")).toEqual(["FunctionsIssueDecisionAccess"]);
+    expect(rolesWith("kms:Sign on <KeysDecisions>")).toEqual(["FunctionsIssueDecisionAccess"]);
   });
 
-  it("is as it was last looked over", async () => {
-    const matrix = [...access].map(([role, pairs]) => [role, ...inLines(pairs)].join("\n"));
+  it("match the reviewed snapshot", async () => {
+    const matrix = [...access].map(([role, pairs]) =>
+      [role, ...formatByResource(pairs)].join("\n"),
+    );
     const text = `Every function also writes its own log and its traces.\n\n${matrix.join("\n\n")}\n`;
     await expect(text).toMatchFileSnapshot("./access-matrix.txt");
   });
 });
 
-/** What a role may do, a line for each thing that it may do it to. */
-const inLines = (pairs: readonly string[]) => {
+/** Formats a role's permissions as one line per resource. */
+const formatByResource = (pairs: readonly string[]) => {
   const actions = new Map<string, Set<string>>();
   for (const pair of pairs.filter((one) => !/^xray:|^logs:.* on <Functions/u.test(one))) {
     const [action = "", resource = ""] = pair.split(" on ");
@@ -260,7 +283,7 @@ const inLines = (pairs: readonly string[]) => {
   return [...actions].map(([place, all]) => `  ${place}: ${[...all].join(", ")}`);
 };
 
-const holdersOf = (pair: string) =>
+const rolesWith = (pair: string) =>
   [...access].flatMap(([role, pairs]) => (pairs.includes(pair) ? [role] : [])).sort();
 
 type Denial = {
@@ -271,7 +294,7 @@ type Denial = {
   };
 };
 
-const refusalOf = (id: string) => {
+const keyPolicyDenial = (id: string) => {
   const key = resources.find((one) => one.type === "AWS::KMS::Key" && one.id === id);
   const policy = key?.properties["KeyPolicy"] as { Statement: Denial[] };
   const denials = policy.Statement.filter(({ Effect }) => Effect === "Deny");

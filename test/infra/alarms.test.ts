@@ -3,15 +3,15 @@ import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { reportFailure } from "../../functions/platform/report-failure.ts";
 import { failureMetrics } from "../../schemas/metrics.ts";
 import { captureLog } from "../support/captured-log.ts";
-import { inWords, synthesised } from "./synthesised.ts";
+import { formatTemplateValue, synthesiseStacks } from "./synthesised.ts";
 
-const { resources } = synthesised();
+const { resources } = synthesiseStacks();
 const ofType = (type: string) => resources.filter((resource) => resource.type === type);
 const alarms = ofType("AWS::CloudWatch::Alarm");
 const alarm = (name: string) => alarms.find(({ id }) => id === `Alarms${name}`)?.properties ?? {};
 const dimensionsOf = (name: string) =>
   (alarm(name)["Dimensions"] as { Name: string; Value: unknown }[]).map(
-    ({ Name, Value }) => `${Name}=${inWords(Value)}`,
+    ({ Name, Value }) => `${Name}=${formatTemplateValue(Value)}`,
   );
 
 const schedules = Object.entries<FunctionSpec>(manifest).flatMap(([name, { on }]) =>
@@ -20,7 +20,9 @@ const schedules = Object.entries<FunctionSpec>(manifest).flatMap(([name, { on }]
 
 describe("alarms", () => {
   it("all notify the topic", () => {
-    const targets = new Set(alarms.map(({ properties }) => inWords(properties["AlarmActions"])));
+    const targets = new Set(
+      alarms.map(({ properties }) => formatTemplateValue(properties["AlarmActions"])),
+    );
     expect([...targets]).toEqual(["<AlarmsTopic>"]);
   });
 
@@ -42,7 +44,9 @@ describe("alarms", () => {
     const filter = ofType("AWS::Logs::MetricFilter")[0]?.properties ?? {};
     const stage = ofType("AWS::ApiGatewayV2::Stage")[0]?.properties ?? {};
     const log = stage["AccessLogSettings"] as { DestinationArn: unknown; Format: string };
-    expect(inWords(filter["LogGroupName"])).toBe(inWords(log.DestinationArn));
+    expect(formatTemplateValue(filter["LogGroupName"])).toBe(
+      formatTemplateValue(log.DestinationArn),
+    );
     expect(JSON.parse(log.Format)).toMatchObject({ status: "$context.status" });
     const { Namespace, MetricName, Statistic } = alarm("ThrottledRequests");
     expect(Statistic).toBe("Sum");
@@ -57,7 +61,9 @@ describe("alarms", () => {
     const metrics = alarm("WorkflowFailures")["Metrics"] as { MetricStat?: { Metric: Watched } }[];
     const watched = metrics
       .flatMap(({ MetricStat }) => MetricStat?.Metric ?? [])
-      .map(({ MetricName, Dimensions }) => `${inWords(Dimensions[0].Value)} ${MetricName}`);
+      .map(
+        ({ MetricName, Dimensions }) => `${formatTemplateValue(Dimensions[0].Value)} ${MetricName}`,
+      );
     const expected = ofType("AWS::StepFunctions::StateMachine").flatMap(({ id }) =>
       ["Failed", "TimedOut", "Aborted"].map((ending) => `<${id}> Executions${ending}`),
     );

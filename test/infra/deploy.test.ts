@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import {
-  account,
+  accountId,
   aReadyAccount,
   requiredSettings,
   startFakeAccount,
@@ -22,7 +22,7 @@ let folder: string;
 beforeEach(async () => {
   aws = aReadyAccount();
   folder = mkdtempSync(join(tmpdir(), "suy-ton-deploy-"));
-  // Stands for the CDK's own command, which would need an account: notes what it is asked for.
+  // A fake `cdk` command that records its calls, since the real one needs an account.
   const cdk = `#!/bin/sh\necho "$2 $(echo "$@" | grep -o 'first=yes')" >> ${folder}/asked\n`;
   writeFileSync(join(folder, "cdk"), cdk);
   chmodSync(join(folder, "cdk"), 0o755);
@@ -34,8 +34,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-const deploy = async (given: readonly string[], environment: Record<string, string> = {}) => {
-  const child = spawn(process.execPath, ["infra/aws/deploy.ts", ...given], {
+const deploy = async (args: readonly string[], environment: Record<string, string> = {}) => {
+  const child = spawn(process.execPath, ["infra/aws/deploy.ts", ...args], {
     cwd: root,
     env: {
       PATH: [folder, process.env["PATH"]].join(delimiter),
@@ -50,12 +50,12 @@ const deploy = async (given: readonly string[], environment: Record<string, stri
 };
 
 describe("a deployment", () => {
-  it("says at once all that is missing, each with its command, and makes nothing", async () => {
+  it("reports every missing prerequisite with its fix and deploys nothing", async () => {
     aws = {
       ...aReadyAccount(),
       stacks: { "suy-ton": "ROLLBACK_COMPLETE" },
       isProtected: true,
-      copies: 10,
+      lambdaConcurrency: 10,
       production: false,
       identity: { verified: true },
     };
@@ -65,38 +65,38 @@ describe("a deployment", () => {
       "mailFrom is missing",
       "helpLine is missing",
       "alarmEmail is missing",
-      `npx cdk bootstrap aws://${account}/ap-southeast-1`,
+      `npx cdk bootstrap aws://${accountId}/ap-southeast-1`,
       "update-termination-protection --no-enable-termination-protection --stack-name suy-ton",
       "aws sesv2 delete-email-identity --email-identity suyton.example",
-      "Lambda serves 10 requests at the same time",
+      "Lambda allows only 10 concurrent executions",
       "aws sesv2 put-account-details --production-access-enabled",
     ])
       expect(said).toContain(part);
   });
 
-  it("says that nobody is known and no region chosen, before anything else can be seen", async () => {
+  it("reports missing credentials and region first", async () => {
     const unknown = { AWS_ACCESS_KEY_ID: "", AWS_SECRET_ACCESS_KEY: "", AWS_REGION: "" };
     const { status, said, made } = await deploy(requiredSettings, unknown);
     expect([status, made]).toEqual([1, [""]]);
-    expect(said).toContain("AWS does not know who deploys");
+    expect(said).toContain("AWS did not accept the credentials");
     expect(said).toContain("export AWS_REGION=");
   });
 
-  it("refuses an unknown option in one line", async () => {
+  it("rejects an unknown option with a one-line error", async () => {
     const { status, said, made } = await deploy(["--domain=suyton.example"]);
     expect([status, made]).toEqual([1, [""]]);
     expect(said).toMatch(/^suy-ton: Unknown option '--domain'.*usage: npm run deploy.*\n$/u);
   });
 
-  it("names the right that is missing, and how this very user gets it", async () => {
+  it("names a missing permission and the command that grants it to this user", async () => {
     aws.mayAssume = false;
     const { status, said } = await deploy(requiredSettings);
     expect(status).toBe(1);
     expect(said).toContain("aws iam put-user-policy --user-name lan");
-    expect(said).toContain(`"Resource":"arn:aws:iam::${account}:role/cdk-*"`);
+    expect(said).toContain(`"Resource":"arn:aws:iam::${accountId}:role/cdk-*"`);
   });
 
-  it("makes the domain of the mails first, and waits for its records", async () => {
+  it("deploys the mail domain first and stops until its DNS records exist", async () => {
     aws.stacks["suy-ton-mail"] = "CREATE_COMPLETE";
     aws.identity = { verified: false };
     const { status, said, made } = await deploy(requiredSettings);
@@ -104,7 +104,7 @@ describe("a deployment", () => {
     expect(said).toContain("two._domainkey.suyton.example CNAME two.dkim.amazonses.com");
   });
 
-  it("protects only what stands: a failed first attempt is begun anew", async () => {
+  it("enables protection only after a successful first deployment, and restarts a failed one", async () => {
     aws.stacks = { ...aws.stacks, "suy-ton-mail": "CREATE_COMPLETE" };
     aws.identity = { verified: true };
     const first = ["suy-ton-mail", "suy-ton first=yes", "suy-ton"];

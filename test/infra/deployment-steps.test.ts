@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import { MigrateDataInput } from "../../schemas/data-format.ts";
-import { inWords, synthesised } from "./synthesised.ts";
+import { formatTemplateValue, synthesiseStacks } from "./synthesised.ts";
 
-const { resources } = synthesised();
+const { resources } = synthesiseStacks();
 const resource = (id: string) => resources.find((one) => one.id === id)!;
 
 it.each([
   ["Migration", "MigrateData"],
   ["Registry", "LoadRegistry"],
-])("lets the function itself report the outcome of %s to CloudFormation", (step, name) => {
-  expect(inWords(resource(`${step}Run`).properties["ServiceToken"])).toBe(
+])("uses the function itself as the custom resource provider of %s", (step, name) => {
+  expect(formatTemplateValue(resource(`${step}Run`).properties["ServiceToken"])).toBe(
     `<Functions${name}Function>`,
   );
 });

@@ -3,9 +3,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 
-export const account = "123456789012";
+export const accountId = "123456789012";
 
-/** The arguments that give every required setting of a deployment. */
+/** CLI arguments that supply every required deployment setting. */
 export const requiredSettings = [
   "domain=suyton.example",
   "mailFrom=Suy Tôn <a@suyton.example>",
@@ -13,13 +13,16 @@ export const requiredSettings = [
   "alarmEmail=a@b.example",
 ].flatMap((setting) => ["-c", setting]);
 
-/** An account as AWS tells of it; each test changes what it is about. */
+/**
+ * Returns the state of an AWS account that is ready to deploy to. Tests change the fields they
+ * need.
+ */
 export const aReadyAccount = () => ({
-  arn: `arn:aws:iam::${account}:user/lan`,
+  arn: `arn:aws:iam::${accountId}:user/lan`,
   mayAssume: true,
   stacks: { CDKToolkit: "CREATE_COMPLETE" } as Record<string, string>,
   isProtected: false,
-  copies: 1000,
+  lambdaConcurrency: 1000,
   production: true,
   identity: undefined as undefined | { verified: boolean },
 });
@@ -28,36 +31,44 @@ export type AccountState = ReturnType<typeof aReadyAccount>;
 
 const xml = (action: string, result: string) =>
   `<${action}Response><${action}Result>${result}</${action}Result></${action}Response>`;
-const refused = (code: string, message: string) =>
+const errorResponse = (code: string, message: string) =>
   [
     400,
     `<ErrorResponse><Error><Code>${code}</Code><Message>${message}</Message></Error></ErrorResponse>`,
   ] as const;
 
-const stackOf = (aws: AccountState, name: string) => {
+const describeStack = (aws: AccountState, name: string) => {
   const status = aws.stacks[name];
   if (status === undefined)
-    return refused("ValidationError", `Stack with id ${name} does not exist`);
+    return errorResponse("ValidationError", `Stack with id ${name} does not exist`);
   const output =
     "<member><OutputKey>BootstrapVersion</OutputKey><OutputValue>29</OutputValue></member>";
   const facts = `<StackName>${name}</StackName><StackStatus>${status}</StackStatus><EnableTerminationProtection>${aws.isProtected}</EnableTerminationProtection><Outputs>${output}</Outputs>`;
   return [200, xml("DescribeStacks", `<Stacks><member>${facts}</member></Stacks>`)] as const;
 };
 
-const answer = (
+const respond = (
   aws: AccountState,
   path: string,
   form: URLSearchParams,
 ): readonly [number, string] => {
   switch (form.get("Action") ?? path) {
     case "GetCallerIdentity":
-      return [200, xml("GetCallerIdentity", `<Arn>${aws.arn}</Arn><Account>${account}</Account>`)];
+      return [
+        200,
+        xml("GetCallerIdentity", `<Arn>${aws.arn}</Arn><Account>${accountId}</Account>`),
+      ];
     case "AssumeRole":
-      return aws.mayAssume ? [200, xml("AssumeRole", "")] : refused("AccessDenied", "not allowed");
+      return aws.mayAssume
+        ? [200, xml("AssumeRole", "")]
+        : errorResponse("AccessDenied", "not allowed");
     case "DescribeStacks":
-      return stackOf(aws, form.get("StackName") ?? "");
+      return describeStack(aws, form.get("StackName") ?? "");
     case "/2016-08-19/account-settings":
-      return [200, JSON.stringify({ AccountLimit: { ConcurrentExecutions: aws.copies } })];
+      return [
+        200,
+        JSON.stringify({ AccountLimit: { ConcurrentExecutions: aws.lambdaConcurrency } }),
+      ];
     case "/v2/email/account":
       return [
         200,
@@ -82,9 +93,9 @@ const answer = (
 export const startFakeAccount = async (state: () => AccountState) => {
   const server = createServer((request, response) => {
     void text(request).then((body) => {
-      const [status, said] = answer(state(), request.url ?? "", new URLSearchParams(body));
+      const [status, responseBody] = respond(state(), request.url ?? "", new URLSearchParams(body));
       const isMissing = status === 404 && { "x-amzn-errortype": "NotFoundException" };
-      response.writeHead(status, { ...isMissing }).end(said);
+      response.writeHead(status, { ...isMissing }).end(responseBody);
     });
   });
   server.listen(0, "127.0.0.1");

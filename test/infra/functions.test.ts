@@ -2,20 +2,20 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { Env } from "../../schemas/env.ts";
-import { machines, type MachineName } from "../../workflows/definitions.ts";
-import { inWords, synthesised } from "./synthesised.ts";
+import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
+import { formatTemplateValue, synthesiseStacks } from "./synthesised.ts";
 
-const { counts, resources } = synthesised();
-const of = (type: string) => resources.filter((one) => one.type === type);
+const { counts, resources } = synthesiseStacks();
+const ofType = (type: string) => resources.filter((one) => one.type === type);
 const specs = Object.entries<FunctionSpec>(manifest);
-const machineNames = Object.keys(machines) as MachineName[];
+const machineNames = Object.keys(stateMachines) as MachineName[];
 const properties = (type: string, id: string) => {
-  const found = of(type).find((one) => one.id === id);
+  const found = ofType(type).find((one) => one.id === id);
   if (!found) throw new Error(`no ${id}`);
   return found.properties;
 };
 const lambda = (name: string) => properties("AWS::Lambda::Function", `Functions${name}Function`);
-const on = (trigger: "schedule" | "event") =>
+const triggeredBy = (trigger: "schedule" | "event") =>
   specs.flatMap(([name, spec]) => {
     const held = typeof spec.on === "object" && trigger in spec.on ? spec.on : undefined;
     return held ? [{ name, trigger: (held as Record<string, unknown>)[trigger] }] : [];
@@ -23,16 +23,17 @@ const on = (trigger: "schedule" | "event") =>
 
 describe("a function", () => {
   it.each(specs)(
-    "reads the settings that the manifest lists and no others: %s",
+    "gets exactly the environment variables in its manifest entry: %s",
     (name, { env }) => {
       const environment = lambda(name)["Environment"] as
         | { Variables: Record<string, unknown> }
         | undefined;
-      const given = environment?.Variables ?? {};
-      expect(Object.keys(given).sort()).toEqual([...env].sort());
+      const variables = environment?.Variables ?? {};
+      expect(Object.keys(variables).sort()).toEqual([...env].sort());
       for (const key of env) {
-        // A reference becomes an address or a name; what is written here is read as it will be there.
-        const value = inWords(given[key])
+        // Replaces CloudFormation references with sample values, so that the runtime schema can
+        // parse them.
+        const value = formatTemplateValue(variables[key])
           .replace(/^<\w+>$/u, "https://x.example")
           .replaceAll(/<[\w:]+>/gu, "x");
         expect(Env.shape[key].safeParse(value).error).toBeUndefined();
@@ -40,7 +41,7 @@ describe("a function", () => {
     },
   );
 
-  it.each(specs)("has the time and the room of the manifest: %s", (name, spec) => {
+  it.each(specs)("has the timeout and memory of its manifest entry: %s", (name, spec) => {
     expect(lambda(name)).toMatchObject({
       Runtime: "nodejs24.x",
       Architectures: ["arm64"],
@@ -49,30 +50,30 @@ describe("a function", () => {
       MemorySize: spec.memory ?? 512,
       TracingConfig: { Mode: "Active" },
     });
-    // A new account has ten copies in all, and refuses to set any apart.
+    // A new account has a total concurrency of 10 and cannot reserve any.
     expect(lambda(name)["ReservedConcurrentExecutions"]).toBeUndefined();
   });
 
-  it("is one of the manifest", () => {
-    const others = of("AWS::Lambda::Function")
+  it("is listed in the manifest", () => {
+    const others = ofType("AWS::Lambda::Function")
       .map(({ id }) => id)
       .filter((id) => !specs.some(([name]) => id === `Functions${name}Function`));
     expect(others).toEqual([]);
   });
 });
 
-describe("every log", () => {
-  it("is kept for a time, and every function and machine has one", () => {
-    const groups = of("AWS::Logs::LogGroup");
+describe("logging", () => {
+  it("gives every function its own log group, and every group a retention period", () => {
+    const groups = ofType("AWS::Logs::LogGroup");
     for (const { properties: group } of groups) expect(group["RetentionInDays"]).toBeGreaterThan(0);
-    const logs = of("AWS::Lambda::Function").map(({ properties: one }) =>
-      inWords((one["LoggingConfig"] as { LogGroup: unknown }).LogGroup),
+    const logs = ofType("AWS::Lambda::Function").map(({ properties: one }) =>
+      formatTemplateValue((one["LoggingConfig"] as { LogGroup: unknown }).LogGroup),
     );
     expect(new Set(logs).size).toBe(logs.length);
     expect(groups.map(({ id }) => `<${id}>`)).toEqual(expect.arrayContaining(logs));
   });
 
-  it("of the website names routes, and never a path, a query or an address", () => {
+  it("records API routes but no paths, queries or IP addresses", () => {
     const { AccessLogSettings } = properties("AWS::ApiGatewayV2::Stage", "WebsiteStage") as {
       AccessLogSettings: { Format: string };
     };
@@ -81,7 +82,7 @@ describe("every log", () => {
     expect(AccessLogSettings.Format).not.toMatch(/path|query|sourceIp|userAgent|identity/iu);
   });
 
-  it.each(machineNames)("of a machine holds no payload: %s", (name) => {
+  it.each(machineNames)("excludes state machine payloads: %s", (name) => {
     expect(properties("AWS::StepFunctions::StateMachine", `Machines${name}`)).toMatchObject({
       LoggingConfiguration: { IncludeExecutionData: false, Level: "ALL" },
       TracingConfiguration: { Enabled: true },
@@ -89,53 +90,58 @@ describe("every log", () => {
   });
 });
 
-describe("a machine", () => {
-  it.each(machineNames)("is its file, every placeholder filled: %s", (name) => {
-    const machine = properties("AWS::StepFunctions::StateMachine", `Machines${name}`);
-    const { source, tasks } = machines[name];
-    expect(machine["DefinitionString"]).toBe(source);
-    const filled = machine["DefinitionSubstitutions"] as Record<string, unknown>;
-    expect(Object.entries(filled).map(([key, value]) => [key, inWords(value)])).toEqual(
-      tasks.map((task) => [`${task}Arn`, `<Functions${task}Function>`]),
-    );
-    const written = [...source.matchAll(/\$\{(\w+)\}/gu)].map(([, key]) => key);
-    expect(new Set(written)).toEqual(new Set(Object.keys(filled)));
-    expect(machine["StateMachineName"]).toBe(`suy-ton-${name}`);
-  });
+describe("a state machine", () => {
+  it.each(machineNames)(
+    "uses its definition file with every placeholder substituted: %s",
+    (name) => {
+      const machine = properties("AWS::StepFunctions::StateMachine", `Machines${name}`);
+      const { source, tasks } = stateMachines[name];
+      expect(machine["DefinitionString"]).toBe(source);
+      const filled = machine["DefinitionSubstitutions"] as Record<string, unknown>;
+      expect(
+        Object.entries(filled).map(([key, value]) => [key, formatTemplateValue(value)]),
+      ).toEqual(tasks.map((task) => [`${task}Arn`, `<Functions${task}Function>`]));
+      const written = [...source.matchAll(/\$\{(\w+)\}/gu)].map(([, key]) => key);
+      expect(new Set(written)).toEqual(new Set(Object.keys(filled)));
+      expect(machine["StateMachineName"]).toBe(`suy-ton-${name}`);
+    },
+  );
 });
 
-describe("what costs by the month", () => {
-  it("is what the README says: keys, and the metrics of alarms", () => {
-    const watched = of("AWS::CloudWatch::Alarm").flatMap(({ properties: alarm }) => {
+describe("fixed monthly costs", () => {
+  it("match the README's counts of KMS keys and alarm metrics", () => {
+    const watched = ofType("AWS::CloudWatch::Alarm").flatMap(({ properties: alarm }) => {
       const metrics = (alarm["Metrics"] ?? [{ MetricStat: alarm["MetricName"] }]) as object[];
       return metrics.filter((metric) => "MetricStat" in metric);
     });
-    const keys = of("AWS::KMS::Key").length;
+    const keys = ofType("AWS::KMS::Key").length;
     const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
     expect(readme).toContain(`Fixed are ${keys} KMS keys`);
     expect(readme).toContain(`alarms on ${watched.length} metrics`);
-    // Charged for each route, as if they were our own.
-    expect(JSON.stringify(of("AWS::ApiGatewayV2::Stage"))).not.toContain("DetailedMetricsEnabled");
+    // Detailed metrics are billed per route as custom metrics.
+    expect(JSON.stringify(ofType("AWS::ApiGatewayV2::Stage"))).not.toContain(
+      "DetailedMetricsEnabled",
+    );
   });
 });
 
 describe("every stack", () => {
-  it("has room for fifty more resources before CloudFormation refuses it", () => {
+  it("stays 50 resources below CloudFormation's limit", () => {
     expect(Math.max(...counts)).toBeLessThanOrEqual(450);
     expect(counts).toHaveLength(2);
   });
 });
 
-describe("what makes functions run", () => {
-  it("are exactly the routes of the manifest, each to its function, and HEAD wherever there is GET", () => {
+describe("function triggers", () => {
+  it("map exactly the manifest's routes to their functions, adding HEAD to GET pages", () => {
     const integrations = new Map(
-      of("AWS::ApiGatewayV2::Integration").map((one) => [
+      ofType("AWS::ApiGatewayV2::Integration").map((one) => [
         one.id,
-        inWords(one.properties["IntegrationUri"]),
+        formatTemplateValue(one.properties["IntegrationUri"]),
       ]),
     );
-    const served = of("AWS::ApiGatewayV2::Route").map(({ properties: route }) => {
-      const target = inWords(route["Target"]).replace(/^integrations\/<(\w+)>$/u, "$1");
+    const served = ofType("AWS::ApiGatewayV2::Route").map(({ properties: route }) => {
+      const target = formatTemplateValue(route["Target"]).replace(/^integrations\/<(\w+)>$/u, "$1");
       return `${route["RouteKey"] as string} → ${integrations.get(target) ?? "nothing"}`;
     });
     const withoutHead = [
@@ -160,13 +166,13 @@ describe("what makes functions run", () => {
     expect(served.sort()).toEqual(written.sort());
   });
 
-  it.each(on("schedule"))("is the clock: $name", ({ name, trigger }) => {
+  it.each(triggeredBy("schedule"))("run $name on its schedule", ({ name, trigger }) => {
     const rule = properties("AWS::Events::Rule", `Happenings${name}`);
     expect(rule["ScheduleExpression"]).toBe(trigger);
     expect(targetOf(rule).Arn).toBe(`<Functions${name}Function>`);
   });
 
-  it("is a file and what its scan said, whatever that was", () => {
+  it("pass every malware scan result to CheckFile", () => {
     const rule = properties("AWS::Events::Rule", "HappeningsCheckFile");
     expect(rule["EventPattern"]).toMatchObject({
       source: ["aws.guardduty"],
@@ -175,7 +181,7 @@ describe("what makes functions run", () => {
       },
     });
     expect(rule["EventPattern"]).not.toHaveProperty("detail.scanResultDetails");
-    expect(told(rule, scanResult)).toEqual({
+    expect(transformEvent(rule, scanResult)).toEqual({
       bucket: "suy-ton-dossiers",
       key: "incoming/n-1/report/f-1",
       versionId: "v1",
@@ -183,37 +189,40 @@ describe("what makes functions run", () => {
     });
   });
 
-  it("is a mail that will never arrive", () => {
+  it("pass permanent bounces to RecordBounce", () => {
     const rule = properties("AWS::Events::Rule", "HappeningsRecordBounce");
     expect(rule["EventPattern"]).toMatchObject({
       source: ["aws.ses"],
       detail: { bounce: { bounceType: ["Permanent"] } },
     });
-    expect(told(rule, bounce)).toEqual({ mailId: "review-asked-1" });
+    expect(transformEvent(rule, bounce)).toEqual({ mailId: "review-asked-1" });
   });
 
-  it("is never lost when it fails", () => {
-    expect(of("AWS::Lambda::EventInvokeConfig")).toHaveLength(on("schedule").length);
-    for (const { name } of [...on("event"), ...on("schedule")]) {
+  it("send failed events to the dead-letter queue", () => {
+    expect(ofType("AWS::Lambda::EventInvokeConfig")).toHaveLength(triggeredBy("schedule").length);
+    for (const { name } of [...triggeredBy("event"), ...triggeredBy("schedule")]) {
       const rule = properties("AWS::Events::Rule", `Happenings${name}`);
       expect(targetOf(rule).queue).toBe("<HappeningsFailed>");
     }
   });
 
-  it.each(on("event"))("waits for $name in a queue, and is tried for three days", ({ name }) => {
-    const rule = properties("AWS::Events::Rule", `Happenings${name}`);
-    const queue = properties("AWS::SQS::Queue", `Happenings${name}Waiting`);
-    expect(targetOf(rule).Arn).toBe(`<Happenings${name}Waiting>`);
-    const { maxReceiveCount } = queue["RedrivePolicy"] as { maxReceiveCount: number };
-    expect(maxReceiveCount * Number(queue["VisibilityTimeout"])).toBeGreaterThan(3 * 86_400);
-    const brought = of("AWS::Lambda::EventSourceMapping").map(({ properties: source }) => [
-      inWords(source["EventSourceArn"]),
-      inWords(source["FunctionName"]),
-    ]);
-    expect(brought).toContainEqual([`<Happenings${name}Waiting>`, `<Functions${name}Function>`]);
-  });
+  it.each(triggeredBy("event"))(
+    "queue events for $name and retry them for three days",
+    ({ name }) => {
+      const rule = properties("AWS::Events::Rule", `Happenings${name}`);
+      const queue = properties("AWS::SQS::Queue", `Happenings${name}Waiting`);
+      expect(targetOf(rule).Arn).toBe(`<Happenings${name}Waiting>`);
+      const { maxReceiveCount } = queue["RedrivePolicy"] as { maxReceiveCount: number };
+      expect(maxReceiveCount * Number(queue["VisibilityTimeout"])).toBeGreaterThan(3 * 86_400);
+      const mappings = ofType("AWS::Lambda::EventSourceMapping").map(({ properties: source }) => [
+        formatTemplateValue(source["EventSourceArn"]),
+        formatTemplateValue(source["FunctionName"]),
+      ]);
+      expect(mappings).toContainEqual([`<Happenings${name}Waiting>`, `<Functions${name}Function>`]);
+    },
+  );
 
-  it("scans what comes in, and nothing else", () => {
+  it("scan only the incoming/ prefix for malware", () => {
     expect(properties("AWS::GuardDuty::MalwareProtectionPlan", "MalwareScanPlan")).toMatchObject({
       ProtectedResource: { S3Bucket: { ObjectPrefixes: ["incoming/"] } },
       Actions: { Tagging: { Status: "ENABLED" } },
@@ -221,7 +230,7 @@ describe("what makes functions run", () => {
   });
 });
 
-/** As the services write them. */
+/** Sample events as GuardDuty and SES emit them. */
 const scanResult = {
   detail: {
     scanStatus: "COMPLETED",
@@ -250,18 +259,18 @@ type Target = {
 };
 
 const onlyTarget = (rule: Readonly<Record<string, unknown>>) => {
-  const [target, ...more] = rule["Targets"] as Target[];
-  expect(more).toEqual([]);
+  const [target, ...others] = rule["Targets"] as Target[];
+  expect(others).toEqual([]);
   return target!;
 };
 
 const targetOf = (rule: Readonly<Record<string, unknown>>) => {
   const { Arn, DeadLetterConfig } = onlyTarget(rule);
-  return { Arn: inWords(Arn), queue: inWords(DeadLetterConfig.Arn) };
+  return { Arn: formatTemplateValue(Arn), queue: formatTemplateValue(DeadLetterConfig.Arn) };
 };
 
-/** What a function is told of an event: paths are looked up, then put into the template. */
-const told = (rule: Readonly<Record<string, unknown>>, event: object): unknown => {
+/** Applies a rule's input transformer to an event, as EventBridge does. */
+const transformEvent = (rule: Readonly<Record<string, unknown>>, event: object): unknown => {
   const { InputPathsMap, InputTemplate } = onlyTarget(rule).InputTransformer;
   const text = Object.entries(InputPathsMap).reduce((template, [name, path]) => {
     const steps = path.match(/\w+/gu) ?? [];

@@ -26,7 +26,7 @@ const packageFiles = () =>
     .sort()
     .map((file) => `${file} ${statSync(join(installed.packageFolder, file)).mtimeMs}`);
 
-/** Every process that runs in the installation's folder: launcher, host and database. */
+/** Returns the ids of processes running in the installation folder: launcher, host and database. */
 const runningProcesses = () =>
   readdirSync("/proc")
     .filter((pid) => /^\d+$/u.test(pid))
@@ -82,7 +82,7 @@ afterAll(() => {
 });
 
 describe("the installed package", () => {
-  it("holds no TypeScript, tests or README pictures", () => {
+  it("contains no TypeScript, tests or README pictures", () => {
     const unwanted = /\.tsx? |^dist\/(test|\.readme)\//u;
     expect(filesAsInstalled.filter((file) => unwanted.test(file))).toEqual([]);
   });
@@ -115,7 +115,7 @@ describe("the installed package", () => {
     expect(readdirSync(installed.folder)).toEqual(["node_modules"]);
   });
 
-  it("serves pages from the current folder, is backed up, restored and verified", async () => {
+  it("serves pages from the current folder, and backs up, restores and verifies its data", async () => {
     const host = launch(installed.bin, [], { DEMO: "0", ADMIN_EMAIL: "lan@suyton.example" });
     const url = await waitForUrl(host);
     expect(await (await fetch(`${url}/sign-in`)).text()).toContain("Suy Tôn");
@@ -144,7 +144,7 @@ describe("the installed package", () => {
     expect(readdirSync(join(installed.folder, "out/demo"))).toEqual([]);
   });
 
-  it("stops when the shell that npx puts in between is ended", async () => {
+  it("stops when the intermediate shell of npx is terminated", async () => {
     const shell = launch("sh", ["-c", '"$0"; true', installed.bin], {
       npm_lifecycle_event: "npx",
       DEMO: "0",

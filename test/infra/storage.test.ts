@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
-import { inWords, synthesised, type Resource } from "./synthesised.ts";
+import { formatTemplateValue, synthesiseStacks, type TemplateResource } from "./synthesised.ts";
 
-const { resources } = synthesised();
-const of = (type: string) => resources.filter((one) => one.type === type);
+const { resources } = synthesiseStacks();
+const ofType = (type: string) => resources.filter((one) => one.type === type);
 
-const tables = of("AWS::DynamoDB::Table");
-const buckets = of("AWS::S3::Bucket");
-const named = (id: string): Resource => {
+const tables = ofType("AWS::DynamoDB::Table");
+const buckets = ofType("AWS::S3::Bucket");
+const resourceById = (id: string): TemplateResource => {
   const found = resources.find((one) => one.id === id);
   if (!found) throw new Error(`no ${id}`);
   return found;
 };
 
 describe("every table", () => {
-  it("is one of two", () => {
+  it("is the work table or the ballots table", () => {
     expect(tables.map(({ id }) => id).sort()).toEqual(["TablesBallots", "TablesWork"]);
   });
 
@@ -23,42 +23,45 @@ describe("every table", () => {
       SSESpecification: { SSEEnabled: true, SSEType: "KMS" },
       DeletionProtectionEnabled: true,
     });
-    expect(one.keptOnDeletion).toBe(true);
+    expect(one.retainedOnDeletion).toBe(true);
   });
 
-  it("can be put back to any second if it is of the work, and not if it holds ballots", () => {
-    const specified = (id: string) => named(id).properties["PointInTimeRecoverySpecification"];
+  it("has point-in-time recovery, except the ballots table", () => {
+    const specified = (id: string) =>
+      resourceById(id).properties["PointInTimeRecoverySpecification"];
     expect(specified("TablesWork")).toEqual({ PointInTimeRecoveryEnabled: true });
-    // Copies of two moments would show which ballot came with which voter.
+    // Comparing two points in time would link a ballot to its voter.
     expect(specified("TablesBallots")).toBeUndefined();
   });
 
-  it("forgets by time only in the work table, and has no index beside ballots", () => {
-    expect(named("TablesWork").properties["TimeToLiveSpecification"]).toEqual({
+  it("has a TTL and indexes, except the ballots table", () => {
+    expect(resourceById("TablesWork").properties["TimeToLiveSpecification"]).toEqual({
       AttributeName: "ttl",
       Enabled: true,
     });
-    const ballots = named("TablesBallots").properties;
+    const ballots = resourceById("TablesBallots").properties;
     expect(Object.keys(ballots)).not.toContain("TimeToLiveSpecification");
     expect(Object.keys(ballots)).not.toContain("GlobalSecondaryIndexes");
   });
 });
 
-describe("a first attempt", () => {
-  it("leaves no table or key when it fails, and has nothing that may not be deleted", () => {
-    const first = synthesised({ stands: false }).resources;
+describe("a first deployment", () => {
+  it("retains no table or key on failure, and has no deletion protection", () => {
+    const first = synthesiseStacks({ isDeployed: false }).resources;
     const made = first.filter(
       ({ type }) => type === "AWS::DynamoDB::Table" || type === "AWS::KMS::Key",
     );
-    expect(made.map(({ leftByFailure }) => leftByFailure)).toEqual(made.map(() => false));
+    expect(made.map(({ retainedOnFailure }) => retainedOnFailure)).toEqual(made.map(() => false));
     for (const table of made.filter(({ type }) => type === "AWS::DynamoDB::Table"))
       expect(table.properties["DeletionProtectionEnabled"]).toBe(false);
   });
 });
 
 describe("every bucket", () => {
-  it.each(buckets)("is encrypted, closed to the public, and keeps versions: $id", (one) => {
-    expect(inWords(one.properties["BucketEncryption"])).toContain("ServerSideEncryptionByDefault");
+  it.each(buckets)("is encrypted, private and versioned: $id", (one) => {
+    expect(formatTemplateValue(one.properties["BucketEncryption"])).toContain(
+      "ServerSideEncryptionByDefault",
+    );
     expect(one.properties).toMatchObject({
       PublicAccessBlockConfiguration: {
         BlockPublicAcls: true,
@@ -69,10 +72,10 @@ describe("every bucket", () => {
       OwnershipControls: { Rules: [{ ObjectOwnership: "BucketOwnerEnforced" }] },
       VersioningConfiguration: { Status: "Enabled" },
     });
-    expect(one.keptOnDeletion).toBe(true);
+    expect(one.retainedOnDeletion).toBe(true);
   });
 
-  it.each(buckets)("answers over TLS only: $id", ({ id }) => {
+  it.each(buckets)("requires TLS: $id", ({ id }) => {
     expect(policiesOn("AWS::S3::BucketPolicy", "Bucket", id)).toContainEqual(
       expect.objectContaining({
         Effect: "Deny",
@@ -83,10 +86,10 @@ describe("every bucket", () => {
   });
 
   it.each(buckets.filter(({ id }) => id !== "BucketsAccessLogs"))(
-    "notes who asked, and is under the key of the records: $id",
+    "has access logging and KMS encryption: $id",
     ({ properties }) => {
       const logging = properties["LoggingConfiguration"] as { DestinationBucketName: unknown };
-      expect(inWords(logging.DestinationBucketName)).toBe("<BucketsAccessLogs>");
+      expect(formatTemplateValue(logging.DestinationBucketName)).toBe("<BucketsAccessLogs>");
       expect(properties["BucketEncryption"]).toMatchObject({
         ServerSideEncryptionConfiguration: [
           { ServerSideEncryptionByDefault: { SSEAlgorithm: "aws:kms" } },
@@ -95,22 +98,24 @@ describe("every bucket", () => {
     },
   );
 
-  it("locks what is issued", () => {
-    expect(named("BucketsDecisions").properties["ObjectLockEnabled"]).toBe(true);
+  it("has Object Lock if it holds decisions", () => {
+    expect(resourceById("BucketsDecisions").properties["ObjectLockEnabled"]).toBe(true);
   });
 
-  it("takes files from the pages by POST, and from no other origin", () => {
-    const { CorsConfiguration } = named("BucketsDossiers").properties as {
+  it("allows cross-origin requests only as uploads from the website", () => {
+    const { CorsConfiguration } = resourceById("BucketsDossiers").properties as {
       CorsConfiguration: { CorsRules: { AllowedMethods: string[]; AllowedOrigins: unknown[] }[] };
     };
     expect(CorsConfiguration.CorsRules).toHaveLength(1);
     const [rule] = CorsConfiguration.CorsRules;
     expect(rule?.AllowedMethods).toEqual(["POST"]);
-    expect(rule?.AllowedOrigins.map(inWords)).toEqual(["<WebsiteApi>"]);
-    expect(Object.keys(named("BucketsDecisions").properties)).not.toContain("CorsConfiguration");
+    expect(rule?.AllowedOrigins.map(formatTemplateValue)).toEqual(["<WebsiteApi>"]);
+    expect(Object.keys(resourceById("BucketsDecisions").properties)).not.toContain(
+      "CorsConfiguration",
+    );
   });
 
-  it("forgets uploads, and never a dossier or a decision", () => {
+  it("expires incoming uploads but never a dossier or decision", () => {
     const rules = buckets
       .filter(({ id }) => id !== "BucketsAccessLogs")
       .flatMap(({ properties }) => {
@@ -125,29 +130,33 @@ describe("every bucket", () => {
 });
 
 describe("every queue and topic", () => {
-  it("is encrypted, and answers over TLS only", () => {
-    for (const queue of of("AWS::SQS::Queue")) {
+  it("is encrypted and requires TLS", () => {
+    for (const queue of ofType("AWS::SQS::Queue")) {
       expect(queue.properties["SqsManagedSseEnabled"]).toBe(true);
-      expect(policiesOn("AWS::SQS::QueuePolicy", "Queues", queue.id)).toContainEqual(overTls);
+      expect(policiesOn("AWS::SQS::QueuePolicy", "Queues", queue.id)).toContainEqual(
+        denyWithoutTls,
+      );
     }
-    for (const topic of of("AWS::SNS::Topic")) {
-      expect(inWords(topic.properties["KmsMasterKeyId"])).toBe("<KeysRecords>");
-      expect(policiesOn("AWS::SNS::TopicPolicy", "Topics", topic.id)).toContainEqual(overTls);
+    for (const topic of ofType("AWS::SNS::Topic")) {
+      expect(formatTemplateValue(topic.properties["KmsMasterKeyId"])).toBe("<KeysRecords>");
+      expect(policiesOn("AWS::SNS::TopicPolicy", "Topics", topic.id)).toContainEqual(
+        denyWithoutTls,
+      );
     }
-    expect([of("AWS::SQS::Queue").length, of("AWS::SNS::Topic").length]).toEqual([3, 1]);
+    expect([ofType("AWS::SQS::Queue").length, ofType("AWS::SNS::Topic").length]).toEqual([3, 1]);
   });
 
-  it("lets alarms in, which a topic with a policy of its own does not by itself", () => {
+  it("lets CloudWatch publish alarms, which a custom topic policy must allow explicitly", () => {
     const publishers = policiesOn("AWS::SNS::TopicPolicy", "Topics", "AlarmsTopic")
       .filter(({ Effect }) => Effect === "Allow")
-      .map(({ Principal }) => inWords((Principal as { Service: unknown }).Service));
+      .map(({ Principal }) => formatTemplateValue((Principal as { Service: unknown }).Service));
     expect(publishers.join(" ")).toContain("cloudwatch.amazonaws.com");
   });
 });
 
 describe("every key", () => {
-  it("outlives the stack, and is renewed yearly where that can be", () => {
-    const keys = of("AWS::KMS::Key");
+  it("is retained on stack deletion and rotates where KMS supports it", () => {
+    const keys = ofType("AWS::KMS::Key");
     expect(keys.map(({ id }) => id).sort()).toEqual([
       "KeysAccess",
       "KeysBallots",
@@ -156,16 +165,16 @@ describe("every key", () => {
       "KeysRecords",
       "KeysStamps",
     ]);
-    for (const { keptOnDeletion, properties } of keys) {
-      expect(keptOnDeletion).toBe(true);
+    for (const { retainedOnDeletion, properties } of keys) {
+      expect(retainedOnDeletion).toBe(true);
       const signs = properties["KeyUsage"] === "SIGN_VERIFY";
       if (!signs) expect(properties["EnableKeyRotation"]).toBe(true);
     }
-    expect(named("KeysDecisions").properties).toMatchObject({
+    expect(resourceById("KeysDecisions").properties).toMatchObject({
       KeySpec: "RSA_3072",
       KeyUsage: "SIGN_VERIFY",
     });
-    expect(named("KeysStamps").properties).toMatchObject({
+    expect(resourceById("KeysStamps").properties).toMatchObject({
       KeySpec: "ECC_NIST_P256",
       KeyUsage: "SIGN_VERIFY",
     });
@@ -174,14 +183,14 @@ describe("every key", () => {
 
 type Statement = { readonly Effect: string; readonly Principal?: unknown };
 
-const overTls = expect.objectContaining({
+const denyWithoutTls = expect.objectContaining({
   Effect: "Deny",
   Condition: { Bool: { "aws:SecureTransport": "false" } },
 }) as unknown;
 
 const policiesOn = (type: string, property: string, id: string): Statement[] =>
-  of(type)
-    .filter(({ properties }) => inWords(properties[property]) === `<${id}>`)
+  ofType(type)
+    .filter(({ properties }) => formatTemplateValue(properties[property]) === `<${id}>`)
     .flatMap(
       ({ properties }) => (properties["PolicyDocument"] as { Statement: Statement[] }).Statement,
     );

@@ -6,15 +6,15 @@ import { manifest } from "../../functions/manifest.ts";
 import { sampleSettings, type Settings } from "../../infra/aws/settings.ts";
 import { addStacks } from "../../infra/aws/stacks.ts";
 
-/** One resource of a template. */
-export type Resource = {
+/** A resource of a CloudFormation template. */
+export type TemplateResource = {
   readonly id: string;
   readonly type: string;
   readonly properties: Readonly<Record<string, unknown>>;
   readonly dependsOn: readonly string[];
-  readonly keptOnDeletion: boolean;
-  /** Kept even when it was made by a deployment that then failed. */
-  readonly leftByFailure: boolean;
+  readonly retainedOnDeletion: boolean;
+  /** Retained even when the deployment that created it fails. */
+  readonly retainedOnFailure: boolean;
 };
 
 type Template = {
@@ -38,14 +38,14 @@ const cdk = JSON.parse(readFileSync(new URL("../../cdk.json", import.meta.url), 
 
 type Options = {
   readonly settings?: Partial<Settings>;
-  /** Whether there is something to protect already. */
-  readonly stands?: boolean;
-  /** Does something to the app before it is synthesised. */
+  /** Whether the stack is already deployed, which turns on deletion protection. */
+  readonly isDeployed?: boolean;
+  /** Modifies the app before synthesis. */
   readonly prepare?: (app: App, product: Stack) => void;
 };
 
-/** Both stacks as CloudFormation gets them; functions are left empty, rules are left out. */
-export const synthesised = ({ settings, stands, prepare }: Options = {}) => {
+/** Synthesises both stacks with stub function code and without the default validation rules. */
+export const synthesiseStacks = ({ settings, isDeployed, prepare }: Options = {}) => {
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-synth-"));
   try {
     const bundles = join(folder, "bundles");
@@ -60,13 +60,13 @@ export const synthesised = ({ settings, stands, prepare }: Options = {}) => {
         "@aws-cdk/core:validateAgainstDefaultRules": false,
       },
     });
-    const stacks = addStacks(app, { ...sampleSettings, ...settings }, bundles, stands);
+    const stacks = addStacks(app, { ...sampleSettings, ...settings }, bundles, isDeployed);
     prepare?.(app, stacks.product);
     const assembly = app.synth();
     const templateOf = (stack: string) => assembly.getStackByName(stack).template as Template;
     const templates = [templateOf("suy-ton"), templateOf("suy-ton-mail")];
     return {
-      /** Resources of each template, of which CloudFormation takes 500. */
+      /** Resource count per template. CloudFormation allows 500. */
       counts: templates.map(({ Resources }) => Object.keys(Resources).length),
       resources: templates.flatMap(resourcesOf),
       outputs: Object.assign({}, ...templates.map(({ Outputs }) => Outputs)) as Template["Outputs"],
@@ -76,28 +76,28 @@ export const synthesised = ({ settings, stands, prepare }: Options = {}) => {
   }
 };
 
-const resourcesOf = ({ Resources }: Template): Resource[] =>
+const resourcesOf = ({ Resources }: Template): TemplateResource[] =>
   Object.entries(Resources).map(
     ([id, { Type, Properties = {}, DeletionPolicy, DependsOn = [] }]) => ({
-      id: nameOf(id),
+      id: stripHashSuffix(id),
       type: Type,
       properties: Properties,
-      dependsOn: DependsOn.map(nameOf),
-      leftByFailure: DeletionPolicy === "Retain",
-      keptOnDeletion: DeletionPolicy === "Retain" || DeletionPolicy === "RetainExceptOnCreate",
+      dependsOn: DependsOn.map(stripHashSuffix),
+      retainedOnFailure: DeletionPolicy === "Retain",
+      retainedOnDeletion: DeletionPolicy === "Retain" || DeletionPolicy === "RetainExceptOnCreate",
     }),
   );
 
-/** A logical id without the digits that CDK adds to it. */
-const nameOf = (id: string) => id.replace(/[0-9A-F]{8}$/u, "");
+/** Strips CDK's hash suffix from a logical id. */
+const stripHashSuffix = (id: string) => id.replace(/[0-9A-F]{8}$/u, "");
 
-/** A value of a template in one line; `<TablesWork>` is a reference. */
-export const inWords = (value: unknown): string => {
+/** Flattens a template value to one line, writing references like `<TablesWork>`. */
+export const formatTemplateValue = (value: unknown): string => {
   if (typeof value === "string") return value;
-  if (Array.isArray(value)) return value.map(inWords).join("");
+  if (Array.isArray(value)) return value.map(formatTemplateValue).join("");
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  if ("Ref" in value) return `<${nameOf(value.Ref as string)}>`;
-  if ("Fn::GetAtt" in value) return `<${nameOf((value["Fn::GetAtt"] as [string])[0])}>`;
-  if ("Fn::Join" in value) return inWords((value["Fn::Join"] as [string, unknown])[1]);
+  if ("Ref" in value) return `<${stripHashSuffix(value.Ref as string)}>`;
+  if ("Fn::GetAtt" in value) return `<${stripHashSuffix((value["Fn::GetAtt"] as [string])[0])}>`;
+  if ("Fn::Join" in value) return formatTemplateValue((value["Fn::Join"] as [string, unknown])[1]);
   return JSON.stringify(value);
 };

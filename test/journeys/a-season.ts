@@ -1,41 +1,51 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, paginateScan } from "@aws-sdk/lib-dynamodb";
 import { operator } from "../../infra/local/access.ts";
-import { demoStart, loadBase, loadDemo } from "../../infra/local/demo/start-demo.ts";
+import {
+  demoStartMs,
+  loadBaseRegistry,
+  loadDemoRegistry,
+} from "../../infra/local/demo/start-demo.ts";
 import { closeBrowsers } from "../../infra/local/demo/visitor.ts";
 import { startHost, type Host, type HostOptions } from "../../infra/local/host.ts";
-import { product } from "../../infra/local/product.ts";
-import { aFolder } from "../local/host/a-host.ts";
+import { localConfig } from "../../infra/local/product.ts";
+import { createTempFolder } from "../local/host/a-host.ts";
 
-/** An item of a table, as the store keeps it. */
-export type Item = Readonly<Record<string, unknown>> & { readonly PK: string; readonly SK: string };
+/** A raw DynamoDB item. */
+export type TableItem = Readonly<Record<string, unknown>> & {
+  readonly PK: string;
+  readonly SK: string;
+};
 
-/** A host at the beginning of the demonstration's autumn, and a look behind its pages. */
-export type Season = Host &
+/** A running host whose clock starts in the demo's autumn, with direct access to its tables. */
+export type SeasonHost = Host &
   AsyncDisposable & {
-    /** Every item of a table, in the order of their keys. */
-    readonly items: (table: keyof typeof product.tables) => Promise<Item[]>;
-    /** Lets time pass, with all that falls due; whoever was signed in signs in again. */
-    readonly pass: (milliseconds: number) => Promise<void>;
+    /** Returns all items of a table in key order. */
+    readonly items: (table: keyof typeof localConfig.tables) => Promise<TableItem[]>;
+    /**
+     * Advances the clock and waits for everything that falls due. Signed-in test clients are
+     * discarded.
+     */
+    readonly advanceTime: (milliseconds: number) => Promise<void>;
   };
 
-/** Starts the product over a folder of its own, with the people and seasons of the demonstration. */
-export const aSeason = async (options: Partial<HostOptions> = {}): Promise<Season> => {
-  const folder = await aFolder();
+/** Starts a host in a temporary folder and loads the demo's people and seasons. */
+export const startSeasonHost = async (options: Partial<HostOptions> = {}): Promise<SeasonHost> => {
+  const folder = await createTempFolder();
   const host = await startHost({
     dataDir: folder.path,
     port: 0,
-    clockStart: demoStart,
-    outside: {},
-    keep: 100,
+    clockStart: demoStartMs,
+    env: {},
+    maxIdleFunctions: 100,
     ...options,
   });
-  await loadBase(host);
-  await loadDemo(host);
+  await loadBaseRegistry(host);
+  await loadDemoRegistry(host);
   return {
     ...host,
-    items: (table) => scanned(host, product.tables[table]),
-    pass: async (milliseconds) => {
+    items: (table) => scanTable(host, localConfig.tables[table]),
+    advanceTime: async (milliseconds) => {
       await host.clock.advance(milliseconds);
       await host.settled();
       closeBrowsers();
@@ -47,23 +57,27 @@ export const aSeason = async (options: Partial<HostOptions> = {}): Promise<Seaso
   };
 };
 
-/** A client of a service of the host, with the operator's keys. */
-export const asOperator = (host: Host, service: keyof Host["endpoints"]) => ({
+/**
+ * Returns the SDK client configuration for one of the host's services, with operator credentials.
+ */
+export const operatorClientConfig = (host: Host, service: keyof Host["endpoints"]) => ({
   endpoint: host.endpoints[service],
-  region: product.region,
-  credentials: host.access.keysOf(operator),
+  region: localConfig.region,
+  credentials: host.access.credentialsFor(operator),
 });
 
-const scanned = async (host: Host, TableName: string): Promise<Item[]> => {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(asOperator(host, "dynamodb")));
-  const items: Item[] = [];
+const scanTable = async (host: Host, TableName: string): Promise<TableItem[]> => {
+  const client = DynamoDBDocumentClient.from(
+    new DynamoDBClient(operatorClientConfig(host, "dynamodb")),
+  );
+  const items: TableItem[] = [];
   for await (const { Items = [] } of paginateScan(
     { client },
     { TableName, ConsistentRead: true },
   )) {
-    items.push(...(Items as Item[]));
+    items.push(...(Items as TableItem[]));
   }
   client.destroy();
-  const key = ({ PK, SK }: Item) => `${PK} ${SK}`;
+  const key = ({ PK, SK }: TableItem) => `${PK} ${SK}`;
   return items.sort((one, two) => (key(one) < key(two) ? -1 : 1));
 };

@@ -1,25 +1,31 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { signedIn } from "../../infra/local/demo/visitor.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
 import { openSession } from "../../infra/local/demo/vote.ts";
-import { aSeason, type Season } from "./a-season.ts";
-import { linksTo, post, raw, reviewLink, type Fields } from "./by-hand.ts";
-import { nominated, type Nominated } from "./nominated.ts";
-import { receiptsOf } from "./votes/ballots.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import {
+  findEmailedLinks,
+  postForm,
+  rawRequest,
+  waitForReviewUrl,
+  type FormFields,
+} from "./by-hand.ts";
+import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+import { findEmailedReceipts } from "./votes/ballots.ts";
 
 const title = "Hội đồng bỏ phiếu, cả nước";
 const extra = Array.from({ length: 19 }, (_, at) => `uyvien${at + 1}@lmhtxvn.example`);
-const voters = [...cast.council, ...extra];
-let season: Season;
+const voters = [...demoUsers.council, ...extra];
+let season: SeasonHost;
 let session: string;
-let nominees: Nominated[];
+let nominees: TestNomination[];
 const links = new Map<string, string>();
 const receipts = new Map<string, string>();
 
 beforeAll(async () => {
-  season = await aSeason();
+  season = await startSeasonHost();
   const seat = { role: "council-member", organisationId: "lien-minh-htx-viet-nam" };
   const ids = extra.map((_, at) => `p-uy-vien-${at + 1}`);
   await season.invoke("LoadRegistry", {
@@ -28,18 +34,18 @@ beforeAll(async () => {
   });
   nominees = [];
   for (const person of ["Siu Một", "Siu Hai"]) {
-    const one = await nominated(season, { season: "bang-khen-2022", person });
+    const one = await createSubmittedNomination(season, { season: "bang-khen-2022", person });
     nominees.push(one);
     for (const [address, fields] of [
-      [cast.reviewerIn["Gia Lai"], { answer: "approve" }],
-      [cast.desk, { answer: "approve", score: "90" }],
+      [demoUsers.reviewerIn["Gia Lai"], { answer: "approve" }],
+      [demoUsers.desk, { answer: "approve", score: "90" }],
     ] as const) {
-      await post(await reviewLink(season.url, address, one.name), fields);
+      await postForm(await waitForReviewUrl(season.url, address, one.name), fields);
       await season.settled();
     }
   }
   session = await openSession(season.url, {
-    opener: cast.desk,
+    opener: demoUsers.desk,
     season: "bang-khen-2022",
     body: "council",
     title,
@@ -49,7 +55,8 @@ beforeAll(async () => {
     time: "17:00",
   });
   await season.settled();
-  for (const voter of voters) links.set(voter, (await linksTo(season.url, voter, title))[0] ?? "");
+  for (const voter of voters)
+    links.set(voter, (await findEmailedLinks(season.url, voter, title))[0] ?? "");
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
@@ -59,26 +66,26 @@ const choices = (first: string, second: string) => ({
 });
 const castAs = (
   voter: string,
-  fields: Fields = { step: "cast", ...choices("agree", "disagree") },
-) => post(links.get(voter) ?? "", fields);
+  fields: FormFields = { step: "cast", ...choices("agree", "disagree") },
+) => postForm(links.get(voter) ?? "", fields);
 const noteReceipt = async (voter: string) =>
-  receipts.set(voter, (await receiptsOf(season.url, voter, title))[0] ?? "");
+  receipts.set(voter, (await findEmailedReceipts(season.url, voter, title))[0] ?? "");
 const boxItems = () => season.items("ballots");
-const stored = async () =>
+const sessionItems = async () =>
   (await season.items("work")).filter(({ PK }) => PK === `SESSION#${session}`);
 const ballots = async () => (await boxItems()).filter((item) => "envelope" in item);
 const markers = async () => (await boxItems()).filter((item) => "personId" in item);
 
-it("invites all thirty, each by a link of their own", () => {
+it("invites all thirty voters, each with a unique link", () => {
   expect(new Set(links.values()).size).toBe(30);
   for (const link of links.values()) expect(link).toMatch(/\/ballot\/[\w-]{43}$/);
 });
 
 describe("a ballot", () => {
-  it("counts for nothing with anything that the paper does not offer", async () => {
+  it("is rejected if it contains anything the form does not offer", async () => {
     const { id } = nominees[0]!;
     const all = choices("agree", "agree");
-    const refused: Fields[] = [
+    const refused: FormFields[] = [
       {},
       { step: "cast" },
       { step: "Cast", ...all },
@@ -96,7 +103,7 @@ describe("a ballot", () => {
     expect([await ballots(), await markers()]).toEqual([[], []]);
   });
 
-  it("is one, however often its voter sends it at the same moment", async () => {
+  it("is stored once when its voter sends it 100 times concurrently", async () => {
     const voter = voters[0]!;
     const sent = await Promise.all(
       Array.from({ length: 100 }, (_, at) =>
@@ -105,7 +112,7 @@ describe("a ballot", () => {
     );
     const statuses = sent.map(({ status }) => status);
     expect(statuses.filter((status) => status === 303)).toHaveLength(1);
-    // A crowd may be told to come again; nobody else is told that a ballot was taken.
+    // Contention may cause a 503, but only one request is accepted.
     expect(statuses.filter((status) => status !== 303 && status !== 409 && status !== 503)).toEqual(
       [],
     );
@@ -114,7 +121,7 @@ describe("a ballot", () => {
     expect((await castAs(voter)).status).toBe(409);
   });
 
-  it("is taken from everyone at the same moment, each once, whomever else it names", async () => {
+  it("is stored once per voter when all vote concurrently, ignoring voter fields in the form", async () => {
     const rest = voters.slice(1, 29);
     const sent = await Promise.all(
       rest.map((voter, at) =>
@@ -133,33 +140,33 @@ describe("a ballot", () => {
   });
 });
 
-const ofReceipt = (receipt: string) =>
-  raw(`${season.url}/receipts`, {
+const lookUpReceipt = (receipt: string) =>
+  rawRequest(`${season.url}/receipts`, {
     method: "POST",
     body: new URLSearchParams({ session, receipt }),
   });
 
 describe("before the session closes", () => {
-  it("a receipt tells whoever holds it that its ballot is in the box, and nothing more", async () => {
-    const told = await Promise.all(
-      voters.slice(0, 3).map((voter) => ofReceipt(receipts.get(voter) ?? "")),
+  it("a receipt shows only that its ballot was received", async () => {
+    const response = await Promise.all(
+      voters.slice(0, 3).map((voter) => lookUpReceipt(receipts.get(voter) ?? "")),
     );
-    expect(told.map(({ status }) => status)).toEqual([200, 200, 200]);
-    expect(new Set(told.map(({ text }) => text)).size).toBe(1);
-    expect(told[0]?.text).not.toMatch(/Siu|Đồng ý/);
-    expect((await ofReceipt("ABCDEFGH23456789")).status).toBe(404);
+    expect(response.map(({ status }) => status)).toEqual([200, 200, 200]);
+    expect(new Set(response.map(({ text }) => text)).size).toBe(1);
+    expect(response[0]?.text).not.toMatch(/Siu|Đồng ý/);
+    expect((await lookUpReceipt("ABCDEFGH23456789")).status).toBe(404);
   });
 
-  it("nobody learns from its page how it stands", async () => {
-    for (const email of [cast.desk, "quantri@lmhtxvn.example"]) {
-      const page = await (await signedIn(season.url, email)).open(`/sessions/${session}`);
+  it("the session page shows no interim result", async () => {
+    for (const email of [demoUsers.desk, "quantri@lmhtxvn.example"]) {
+      const page = await (await signedInBrowser(season.url, email)).open(`/sessions/${session}`);
       expect(page.status).toBe(200);
       expect(page.text).toContain("29");
       expect(page.text).not.toMatch(/đồng ý\s*\d|\d+\s*phiếu đồng ý/i);
     }
   });
 
-  it("the table shows who voted and sealed ballots, and nothing that joins them", async () => {
+  it("the table holds voter markers and encrypted ballots, with nothing linking them", async () => {
     const people = (await markers()).map(({ personId }) => String(personId));
     const sealed = await ballots();
     const names = new Set(sealed.flatMap((item) => Object.keys(item)));
@@ -182,7 +189,7 @@ describe("before the session closes", () => {
     for (const receipt of receipts.values()) expect(text).not.toContain(receipt);
   });
 
-  it("no log says who chose what, or under which receipt", async () => {
+  it("the logs contain no voter, choice or receipt", async () => {
     const logs = await Promise.all(
       ["requests", "functions"].map((name) =>
         readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8"),
@@ -194,46 +201,48 @@ describe("before the session closes", () => {
   });
 });
 
-it("counts a ballot that comes at the second of closing, or refuses it; never loses one it took", async () => {
+it("either counts or rejects a ballot cast at closing time, and never loses an accepted one", async () => {
   const voter = voters[29]!;
   const closing = Date.parse("2022-10-05T10:00:00Z");
   await season.clock.advance(closing - season.clock.now() - 40);
   const [late] = await Promise.all([castAs(voter), season.clock.advance(40)]);
-  // The workflow's own clock began a moment later than the session's.
-  await season.pass(10_000);
+  // The workflow's timer started slightly after the session's.
+  await season.advanceTime(10_000);
   expect([200, 409]).toContain(late.status);
-  const head = (await stored()).find(({ SK }) => SK === "SESSION");
+  const head = (await sessionItems()).find(({ SK }) => SK === "SESSION");
   expect(head?.["state"]).toBe("announced");
   const taken = late.status === 200 ? 30 : 29;
   expect((await ballots()).length).toBe(taken);
-  const page = await (await signedIn(season.url, cast.desk)).open(`/sessions/${session}`);
+  const page = await (
+    await signedInBrowser(season.url, demoUsers.desk)
+  ).open(`/sessions/${session}`);
   expect(page.text).toContain(`${taken}`);
   expect((await castAs(voter)).status).toBe(409);
 });
 
-it("gives the same result when the count runs again, and proves it by a recount", async () => {
-  const before = await stored();
+it("tallies idempotently, and a recount confirms the result", async () => {
+  const before = await sessionItems();
   const boxes = await boxItems();
   const again = await season.invoke("TallySession", { sessionId: session, round: 1 });
   expect(again).toMatchObject({ outcome: expect.not.stringMatching("second-round") as string });
-  expect(await stored()).toEqual(before);
+  expect(await sessionItems()).toEqual(before);
   expect(await boxItems()).toEqual(boxes);
   expect(await season.invoke("VerifyRecord", { asked: session })).toMatchObject({
     outcome: "fits",
   });
 });
 
-it("shows by each receipt what its voter chose", async () => {
+it("shows each voter's choices for their receipt", async () => {
   for (const [at, voter] of voters.slice(1, 7).entries()) {
-    const { status, text } = await ofReceipt(receipts.get(voter) ?? "");
+    const { status, text } = await lookUpReceipt(receipts.get(voter) ?? "");
     const chosen = [...text.matchAll(/<td [^>]*><strong>([^<]+)<\/strong>/g)].map(([, one]) => one);
     const second = ["Đồng ý", "Không đồng ý", "Không có ý kiến"][at % 3];
     expect([status, chosen]).toEqual([200, ["Đồng ý", second]]);
   }
 });
 
-it("lists every ballot for every nominee under codes that only their voters can find again", async () => {
-  const text = JSON.stringify(await stored());
+it("lists every answer under a unique code and stores no receipt", async () => {
+  const text = JSON.stringify(await sessionItems());
   for (const receipt of receipts.values()) {
     expect(receipt).toMatch(/^[0-9A-Z]{4}/);
     expect(text).not.toContain(receipt.replaceAll(/[- ]/g, ""));
@@ -243,12 +252,12 @@ it("lists every ballot for every nominee under codes that only their voters can 
   expect(codes.length).toBeGreaterThanOrEqual(29 * 2);
 });
 
-it("lets a link say how the vote ended for a month, and then that it has expired", async () => {
+it("shows the outcome on a ballot link for a month, then reports it as expired", async () => {
   const [voter = ""] = voters;
-  const told = await raw(links.get(voter) ?? "");
-  expect([told.status, told.text.includes("choice-")]).toEqual([200, false]);
-  await season.pass(31 * 86_400_000);
-  const gone = await raw(links.get(voter) ?? "");
+  const response = await rawRequest(links.get(voter) ?? "");
+  expect([response.status, response.text.includes("choice-")]).toEqual([200, false]);
+  await season.advanceTime(31 * 86_400_000);
+  const gone = await rawRequest(links.get(voter) ?? "");
   expect([gone.status, gone.text.includes("Đường dẫn này đã hết hạn")]).toEqual([410, true]);
   expect((await castAs(voter)).status).toBe(410);
 });

@@ -1,58 +1,70 @@
-import { nonceFor } from "../../functions/platform/visitor.ts";
-import { mailsTo } from "../../infra/local/demo/mailbox.ts";
-import { reviewOf } from "../../infra/local/demo/reviews.ts";
+import { createCsrfToken } from "../../functions/platform/visitor.ts";
+import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
+import { waitForReviewPath } from "../../infra/local/demo/reviews.ts";
 
-/** What a program that is no browser gets for a request. */
-export type Raw = {
+/** An HTTP response with its body read as text. */
+export type RawResponse = {
   readonly status: number;
   readonly text: string;
   readonly headers: Headers;
 };
 
-/** Sends a request exactly as told: no cookies, no redirects, no form of a page. */
-export const raw = async (url: string, init: RequestInit = {}): Promise<Raw> => {
+/** Sends a request as is, without a cookie jar and without following redirects. */
+export const rawRequest = async (url: string, init: RequestInit = {}): Promise<RawResponse> => {
   const response = await fetch(url, { redirect: "manual", ...init });
   return { status: response.status, text: await response.text(), headers: response.headers };
 };
 
-/** The word that a page's forms bring back. */
-export const nonceOf = ({ text }: Pick<Raw, "text">): string =>
+/** Extracts the CSRF token from a page's form. */
+export const extractCsrfToken = ({ text }: Pick<RawResponse, "text">): string =>
   /name="nonce" value="([^"]+)"/.exec(text)?.[1] ?? "";
 
-/** Fields of a form; the same name may come twice. */
-export type Fields = Readonly<Record<string, string>> | readonly (readonly [string, string])[];
+/** Form fields. Use pairs to repeat a name. */
+export type FormFields = Readonly<Record<string, string>> | readonly (readonly [string, string])[];
 
-const pairs = (fields: Fields): [string, string][] =>
+const toPairs = (fields: FormFields): [string, string][] =>
   (Array.isArray(fields) ? fields : Object.entries(fields)) as [string, string][];
 
-/** Posts fields as a form of the address would, or did before: a link's form keeps its nonce. */
-export const post = async (
+/** Posts a form with a valid CSRF token, derived from the link token or else read from the page. */
+export const postForm = async (
   url: string,
-  fields: Fields,
+  fields: FormFields,
   headers: Readonly<Record<string, string>> = {},
-): Promise<Raw> => {
+): Promise<RawResponse> => {
   const [, token] = linkPattern.exec(url) ?? [];
-  const nonce = token === undefined ? nonceOf(await raw(url, { headers })) : nonceFor(token);
-  const body = new URLSearchParams([["nonce", nonce], ...pairs(fields)]);
-  return raw(url, { method: "POST", body, headers });
+  const nonce =
+    token === undefined
+      ? extractCsrfToken(await rawRequest(url, { headers }))
+      : createCsrfToken(token);
+  const body = new URLSearchParams([["nonce", nonce], ...toPairs(fields)]);
+  return rawRequest(url, { method: "POST", body, headers });
 };
 
-/** The path of a mailed link, with its token. */
+/** Matches the path of an emailed link and captures its token. */
 export const linkPattern = /\/(?:review|ballot|sign|chair)\/([\w-]{43})/;
 
-/** The addresses in the mails to somebody that say something, newest first. */
-export const linksTo = async (home: string, address: string, saying: string): Promise<string[]> =>
-  (await mailsTo(home, address))
-    .filter(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/g, " ").includes(saying))
+/** Returns the link URLs in emails to `address` that contain the given text, newest first. */
+export const findEmailedLinks = async (
+  home: string,
+  address: string,
+  containing: string,
+): Promise<string[]> =>
+  (await fetchEmailsTo(home, address))
+    .filter(({ subject, text }) =>
+      `${subject} ${text}`.replaceAll(/\s+/g, " ").includes(containing),
+    )
     .flatMap(({ text }) => linkPattern.exec(text)?.[0] ?? [])
     .map((path) => home + path);
 
-/** The address of a review on somebody's mailed list, as soon as it is there. */
-export const reviewLink = async (home: string, address: string, saying: string): Promise<string> =>
-  home + (await reviewOf(home, address, saying));
+/** Waits for a matching review on the reviewer's emailed list and returns its URL. */
+export const waitForReviewUrl = async (
+  home: string,
+  address: string,
+  containing: string,
+): Promise<string> => home + (await waitForReviewPath(home, address, containing));
 
-/** A session cookie of somebody, for requests by hand. */
-export const cookieOf = async (home: string, email: string): Promise<string> => {
+/** Signs a user in and returns the Cookie header value. */
+export const fetchSessionCookie = async (home: string, email: string): Promise<string> => {
   const response = await fetch(`${home}/_local/sign-in`, {
     method: "POST",
     body: JSON.stringify({ email }),

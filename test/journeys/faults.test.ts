@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
-import { runFaults, type Trouble } from "../../infra/local/faults/run-faults.ts";
-import { aFolder } from "../local/host/a-host.ts";
+import { runFaults, type InjectedFault } from "../../infra/local/faults/run-faults.ts";
+import { createTempFolder } from "../local/host/a-host.ts";
 
-it("loses nothing and does nothing twice while services fail and the host is killed", async () => {
-  await using folder = await aFolder();
-  const troubles: Trouble[] = [];
+it("loses and duplicates nothing while services fail and the host is killed", async () => {
+  await using folder = await createTempFolder();
+  const troubles: InjectedFault[] = [];
   const { faults } = await runFaults({
     folder: folder.path,
     times: 8,
     seed: 20_221_031,
-    tell: (trouble) => {
+    onFault: (trouble) => {
       troubles.push(trouble);
     },
   });

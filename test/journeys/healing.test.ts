@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { aSeason, type Season } from "./a-season.ts";
-import { reviewLink, post, raw } from "./by-hand.ts";
-import { nominated } from "./nominated.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { waitForReviewUrl, postForm, rawRequest } from "./by-hand.ts";
+import { createSubmittedNomination } from "./nominated.ts";
 
 const hour = 3_600_000;
-let season: Season;
+let season: SeasonHost;
 
 beforeAll(async () => {
   const { NominationActs } = manifest;
-  // These pages may write what a person does, and may not tell the workflow.
+  // The function may store a user's action but may not start or resume workflows.
   const grants = { ...NominationActs.grants, machines: [] };
   const functions = { ...manifest, NominationActs: { ...NominationActs, grants } };
-  season = await aSeason({ functions });
+  season = await startSeasonHost({ functions });
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
@@ -21,36 +21,36 @@ const stagesOf = async (id: string) =>
   (await season.items("work")).filter(
     ({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("STAGE#"),
   );
-const kindsOf = async (id: string) =>
+const eventKinds = async (id: string) =>
   (await season.items("work"))
     .filter(({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("EVENT#"))
     .map(({ kind }) => String(kind))
     .filter((kind) => !["drafted", "described", "file-accepted"].includes(kind));
 
-it("keeps a nomination whose workflow could not be started, and starts it once at the next sweep", async () => {
-  const { id } = await nominated(season, { person: "Ksor Thị Đợi" });
+it("stores a nomination whose workflow failed to start, and starts it once at the next sweep", async () => {
+  const { id } = await createSubmittedNomination(season, { person: "Ksor Thị Đợi" });
   const runs = () => season.executions().filter(({ name }) => name === id);
-  expect([await kindsOf(id), runs()]).toEqual([["submitted"], []]);
-  await season.pass(3 * hour);
-  expect(await kindsOf(id)).toEqual(["submitted", "stage-opened"]);
+  expect([await eventKinds(id), runs()]).toEqual([["submitted"], []]);
+  await season.advanceTime(3 * hour);
+  expect(await eventKinds(id)).toEqual(["submitted", "stage-opened"]);
   expect(runs()).toMatchObject([{ status: "RUNNING" }]);
 });
 
-it("keeps an answer whose workflow could not be told, and passes it on once at the next sweep", async () => {
-  const { id, name } = await nominated(season, { person: "Siu Thị Chờ" });
-  await season.pass(hour);
-  const link = await reviewLink(season.url, cast.reviewerIn["Gia Lai"], name);
-  const answered = await post(link, { answer: "approve" });
+it("stores an answer whose workflow failed to resume, and resumes it once at the next sweep", async () => {
+  const { id, name } = await createSubmittedNomination(season, { person: "Siu Thị Chờ" });
+  await season.advanceTime(hour);
+  const link = await waitForReviewUrl(season.url, demoUsers.reviewerIn["Gia Lai"], name);
+  const answered = await postForm(link, { answer: "approve" });
   expect(answered.status).toBe(303);
-  expect((await raw(link)).text).toContain("đồng ý");
+  expect((await rawRequest(link)).text).toContain("đồng ý");
   await season.settled();
   expect(await stagesOf(id)).toMatchObject([{ answer: { outcome: "advanced" } }]);
 
-  await season.pass(hour);
+  await season.advanceTime(hour);
   expect(await stagesOf(id)).toMatchObject([{ visit: 1 }, { stage: "appraisal", visit: 2 }]);
-  const healed = await kindsOf(id);
-  await season.pass(2 * hour);
-  expect(await kindsOf(id)).toEqual(healed);
-  expect(healed.filter((kind) => kind === "stage-approved")).toHaveLength(1);
-  expect(await reviewLink(season.url, cast.desk, name)).toContain("/review/");
+  const recovered = await eventKinds(id);
+  await season.advanceTime(2 * hour);
+  expect(await eventKinds(id)).toEqual(recovered);
+  expect(recovered.filter((kind) => kind === "stage-approved")).toHaveLength(1);
+  expect(await waitForReviewUrl(season.url, demoUsers.desk, name)).toContain("/review/");
 });

@@ -1,46 +1,56 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { visitor } from "../../infra/local/demo/visitor.ts";
-import { aSeason, type Season } from "./a-season.ts";
-import { linkPattern, nonceOf, reviewLink, post, raw } from "./by-hand.ts";
-import { nominated, type Nominated } from "./nominated.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { createBrowser } from "../../infra/local/demo/visitor.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import {
+  linkPattern,
+  extractCsrfToken,
+  waitForReviewUrl,
+  postForm,
+  rawRequest,
+} from "./by-hand.ts";
+import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
 
-const reviewer = cast.reviewerIn["Gia Lai"];
-let season: Season;
-let looked: Nominated;
+const reviewer = demoUsers.reviewerIn["Gia Lai"];
+let season: SeasonHost;
+let nomination: TestNomination;
 let link: string;
 
 beforeAll(async () => {
-  season = await aSeason();
-  looked = await nominated(season, { person: "Siu Thị Xem" });
-  link = await linkOf(reviewer, looked);
+  season = await startSeasonHost();
+  nomination = await createSubmittedNomination(season, { person: "Siu Thị Xem" });
+  link = await linkOf(reviewer, nomination);
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const linkOf = (address: string, { name }: Nominated) => reviewLink(season.url, address, name);
-/** Everything about one nomination: its record, its events and its stages. */
-const recordOf = async ({ id }: Nominated) =>
+const linkOf = (address: string, { name }: TestNomination) =>
+  waitForReviewUrl(season.url, address, name);
+/** Returns all items of a nomination: its record, events and stages. */
+const recordOf = async ({ id }: TestNomination) =>
   (await season.items("work")).filter(({ PK }) => PK === `NOMINATION#${id}`);
-const kindsOf = async (one: Nominated) => (await recordOf(one)).flatMap(({ kind }) => kind ?? []);
-const formed = { "content-type": "application/x-www-form-urlencoded" };
+const eventKinds = async (one: TestNomination) =>
+  (await recordOf(one)).flatMap(({ kind }) => kind ?? []);
+const formHeaders = { "content-type": "application/x-www-form-urlencoded" };
 
-describe("looking at a review link", () => {
-  it("records nothing, by GET, by HEAD, and by opening everything that the page leads to", async () => {
-    const before = await recordOf(looked);
-    const page = await visitor(season.url).open(link);
+describe("opening a review link", () => {
+  it("stores nothing on GET, HEAD or following the page's links", async () => {
+    const before = await recordOf(nomination);
+    const page = await createBrowser(season.url).open(link);
     expect(page.text).toContain("Siu Thị Xem");
     for (const { href } of page.links.filter((one) => one.href.startsWith(season.url))) {
-      expect((await raw(href)).status, href).toBeLessThan(400);
+      expect((await rawRequest(href)).status, href).toBeLessThan(400);
     }
-    const { status, text } = await raw(link, { method: "HEAD" });
+    const { status, text } = await rawRequest(link, { method: "HEAD" });
     expect([status, text]).toEqual([200, ""]);
     for (const answer of ["approve", "reject"]) {
-      expect((await raw(`${link}?answer=${answer}&nonce=${nonceOf(page)}`)).status).toBe(200);
+      expect(
+        (await rawRequest(`${link}?answer=${answer}&nonce=${extractCsrfToken(page)}`)).status,
+      ).toBe(200);
     }
-    expect(await recordOf(looked)).toEqual(before);
+    expect(await recordOf(nomination)).toEqual(before);
   });
 
-  it("is one thing for all links that do not exist: another purpose, one letter, another length", async () => {
+  it("gives the same 404 for a wrong purpose, a changed character or a wrong length", async () => {
     const token = linkPattern.exec(link)?.[1] ?? "";
     const changed = (token.startsWith("A") ? "B" : "A") + token.slice(1);
     const tries = [
@@ -51,15 +61,15 @@ describe("looking at a review link", () => {
       `/review/${token}x`,
       `/review/${token.slice(1)}`,
     ];
-    const answers = await Promise.all(tries.map((path) => raw(season.url + path)));
+    const answers = await Promise.all(tries.map((path) => rawRequest(season.url + path)));
     expect(answers.map(({ status }) => status)).toEqual(tries.map(() => 404));
-    // Some characters of the page are its address: what is left is the same for all.
+    // The pages must not differ, even in length.
     const sizes = answers.map(({ text }) => text.length);
     expect(new Set(sizes).size).toBe(1);
   });
 });
 
-describe("a posted answer that no form of the page could send", () => {
+describe("a posted answer that the form could not have sent", () => {
   it.each<[string, (nonce: string) => RequestInit]>([
     ["no body", () => ({ method: "POST" })],
     ["a nonce alone", (nonce) => ({ method: "POST", body: new URLSearchParams({ nonce }) })],
@@ -85,16 +95,19 @@ describe("a posted answer that no form of the page could send", () => {
       "a megabyte",
       (nonce) => ({
         method: "POST",
-        headers: formed,
+        headers: formHeaders,
         body: `nonce=${nonce}&answer=approve&reason=${"x".repeat(1_048_576)}`,
       }),
     ],
     [
       "eleven megabytes",
-      () => ({ method: "POST", headers: formed, body: "x".repeat(11 * 1_048_576) }),
+      () => ({ method: "POST", headers: formHeaders, body: "x".repeat(11 * 1_048_576) }),
     ],
-    ["another method", () => ({ method: "PUT", headers: formed, body: "answer=approve" })],
-    ["a broken encoding", () => ({ method: "POST", headers: formed, body: "%ff%=%&answer=%" })],
+    ["another method", () => ({ method: "PUT", headers: formHeaders, body: "answer=approve" })],
+    [
+      "a broken encoding",
+      () => ({ method: "POST", headers: formHeaders, body: "%ff%=%&answer=%" }),
+    ],
     ...["Approve", "approv", "approve ", "approved", "1", "reject,approve"].map(
       (answer): [string, (nonce: string) => RequestInit] => [
         JSON.stringify(answer),
@@ -105,7 +118,7 @@ describe("a posted answer that no form of the page could send", () => {
       "two values",
       (nonce) => ({
         method: "POST",
-        headers: formed,
+        headers: formHeaders,
         body: `nonce=${nonce}&answer=approve&answer=reject`,
       }),
     ],
@@ -127,33 +140,33 @@ describe("a posted answer that no form of the page could send", () => {
         body: new URLSearchParams({ nonce: "A".repeat(22), answer: "approve" }),
       }),
     ],
-  ])("%s: is refused with a page, and records nothing", async (_what, init) => {
-    const before = await recordOf(looked);
-    const refused = await raw(link, init(nonceOf(await raw(link))));
+  ])("%s: gets a 4xx and stores nothing", async (_what, init) => {
+    const before = await recordOf(nomination);
+    const refused = await rawRequest(link, init(extractCsrfToken(await rawRequest(link))));
     expect(refused.status).toBeGreaterThanOrEqual(400);
     expect(refused.status).toBeLessThan(500);
-    expect(await recordOf(looked)).toEqual(before);
+    expect(await recordOf(nomination)).toEqual(before);
   });
 
   it.each([
     { origin: "https://elsewhere.example" },
     { "sec-fetch-site": "cross-site" },
     { origin: "http://localhost:1" },
-  ])("from another site (%o): is refused even with the right nonce", async (headers) => {
-    const before = await recordOf(looked);
-    const { status } = await post(link, { answer: "approve" }, headers);
+  ])("from another origin (%o): gets 403 even with a valid CSRF token", async (headers) => {
+    const before = await recordOf(nomination);
+    const { status } = await postForm(link, { answer: "approve" }, headers);
     expect(status).toBe(403);
-    expect(await recordOf(looked)).toEqual(before);
+    expect(await recordOf(nomination)).toEqual(before);
   });
 });
 
-describe("an answer by link", () => {
-  it("is one of two that come at the same moment; both pages then agree", async () => {
-    const raced = await nominated(season, { person: "Rơ Châm Đua" });
-    const its = await linkOf(reviewer, raced);
-    const nonce = nonceOf(await raw(its));
+describe("an answer through an emailed link", () => {
+  it("stores one of two conflicting concurrent answers and shows it to both senders", async () => {
+    const raced = await createSubmittedNomination(season, { person: "Rơ Châm Đua" });
+    const reviewUrl = await linkOf(reviewer, raced);
+    const nonce = extractCsrfToken(await rawRequest(reviewUrl));
     const send = (fields: Record<string, string>) =>
-      raw(its, { method: "POST", body: new URLSearchParams({ nonce, ...fields }) });
+      rawRequest(reviewUrl, { method: "POST", body: new URLSearchParams({ nonce, ...fields }) });
     const answers = await Promise.all(
       [1, 2, 3, 4].flatMap(() => [
         send({ answer: "approve" }),
@@ -161,33 +174,33 @@ describe("an answer by link", () => {
       ]),
     );
     await season.settled();
-    const kinds = await kindsOf(raced);
+    const kinds = await eventKinds(raced);
     const rejected = kinds.includes("rejected");
     expect(kinds.filter((kind) => kind === "stage-approved" || kind === "rejected")).toHaveLength(
       1,
     );
     const losers = answers.filter((_, at) => (at % 2 === 0) === rejected);
     expect(losers.map(({ status }) => status)).toEqual([409, 409, 409, 409]);
-    const stands = await visitor(season.url).open(its);
-    const said = rejected ? "Chưa đủ thành tích." : "đồng ý";
-    expect(stands.text.toLowerCase()).toContain(said.toLowerCase());
-    for (const { text } of losers) expect(text.toLowerCase()).toContain(said.toLowerCase());
+    const page = await createBrowser(season.url).open(reviewUrl);
+    const expectedText = rejected ? "Chưa đủ thành tích." : "đồng ý";
+    expect(page.text.toLowerCase()).toContain(expectedText.toLowerCase());
+    for (const { text } of losers) expect(text.toLowerCase()).toContain(expectedText.toLowerCase());
   });
 
-  it("counts once when it is sent twice, at once and a week later, and says what stands", async () => {
-    const twice = await nominated(season, { person: "Kpă Hai Lần" });
-    const its = await linkOf(reviewer, twice);
-    const first = await post(its, { answer: "approve" });
-    const again = await post(its, { answer: "approve" });
+  it("counts once when repeated immediately or a week later, and shows the recorded answer", async () => {
+    const twice = await createSubmittedNomination(season, { person: "Kpă Hai Lần" });
+    const reviewUrl = await linkOf(reviewer, twice);
+    const first = await postForm(reviewUrl, { answer: "approve" });
+    const again = await postForm(reviewUrl, { answer: "approve" });
     await season.settled();
-    const after = await kindsOf(twice);
-    await season.pass(7 * 86_400_000);
-    const replayed = await post(its, { answer: "approve" });
+    const after = await eventKinds(twice);
+    await season.advanceTime(7 * 86_400_000);
+    const replayed = await postForm(reviewUrl, { answer: "approve" });
     expect([first.status, again.status, replayed.status]).toEqual([303, 200, 200]);
     expect(replayed.text).toContain("đồng ý");
-    const other = await post(its, { answer: "reject", reason: "Đổi ý." });
+    const other = await postForm(reviewUrl, { answer: "reject", reason: "Đổi ý." });
     expect(other.status).toBe(409);
-    const now = await kindsOf(twice);
+    const now = await eventKinds(twice);
     expect(now.filter((kind) => kind === "stage-approved")).toHaveLength(1);
     expect(now.filter((kind) => kind === "rejected")).toEqual([]);
     expect(after.filter((kind) => kind === "stage-approved")).toHaveLength(1);

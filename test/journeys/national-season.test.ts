@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { takeDataFolder } from "../../infra/local/data-folder.ts";
+import { lockDataFolder } from "../../infra/local/data-folder.ts";
 import { runSeason } from "../../infra/local/season/run-season.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -16,15 +16,15 @@ const aFolder = async () => {
   return folder;
 };
 
-/** The command itself, its words after `npm run season --`. */
-const command = (words: readonly string[], env: NodeJS.ProcessEnv = {}) =>
-  spawn(process.execPath, ["infra/local/season/play-season.ts", ...words], {
+/** Spawns the `npm run season` script with the given arguments. */
+const spawnSeason = (args: readonly string[], env: NodeJS.ProcessEnv = {}) =>
+  spawn(process.execPath, ["infra/local/season/play-season.ts", ...args], {
     cwd: root,
     env: { ...process.env, ...env },
   });
 
 describe("a national season", () => {
-  it("grants exactly what the figures say, from typed dossiers to proved decisions", async () => {
+  it("grants exactly the given figures, from dossier entry to verified decisions", async () => {
     const folder = await aFolder();
     const out = join(folder, "out");
     const figures = [
@@ -35,16 +35,17 @@ describe("a national season", () => {
       figures,
       out,
       dataDir: join(folder, "data"),
-      ready: () => undefined,
-      tell: () => undefined,
-      left: new AbortController().signal,
+      onReady: () => undefined,
+      onScene: () => undefined,
+      signal: new AbortController().signal,
     });
 
     expect(faults).toEqual([]);
     expect(awards.map(({ award, granted }) => ({ award, ...granted }))).toEqual(figures);
     expect(exact).toBe(true);
     expect(scenes).toHaveLength(11);
-    // A cluster of seven whose one flag is for a member of it, and a council of eleven.
+    // Six voters of a cluster of seven (the nominee's own member is recused), and a council of
+    // eleven.
     expect(counted).toMatchObject({ nominations: 3, decisions: 2, ballots: 6 + 11 });
     // Three nominations, two sessions, two decisions.
     expect(counted.executions).toBe(3 + 2 + 2);
@@ -56,8 +57,8 @@ describe("a national season", () => {
       const begins = (await readFile(join(out, paper))).subarray(0, 4).toString();
       expect(begins).toBe(paper.endsWith(".docx") ? "PK\u0003\u0004" : "%PDF");
     }
-    // Nobody has the folder any more: the host and its database are gone.
-    takeDataFolder(join(folder, "data")).release();
+    // The folder's lock is free, so the host and its database have exited.
+    lockDataFolder(join(folder, "data")).release();
   });
 });
 
@@ -65,31 +66,31 @@ describe("the command", () => {
   it.each([
     [["2021-H2"], /there is no season "2021-H2"/],
     [["2021-H1", "--fast"], /there is no flag --fast/],
-  ])("ends %j with one line and touches nothing", async (words, why) => {
+  ])("rejects %j with a one-line error and creates nothing", async (args, why) => {
     const folder = join(await aFolder(), "data");
-    const run = command(words, { DATA_DIR: folder });
-    const said: string[] = [];
-    run.stderr.on("data", (part: Buffer) => said.push(part.toString()));
-    run.stdout.on("data", (part: Buffer) => said.push(part.toString()));
+    const run = spawnSeason(args, { DATA_DIR: folder });
+    const output: string[] = [];
+    run.stderr.on("data", (part: Buffer) => output.push(part.toString()));
+    run.stdout.on("data", (part: Buffer) => output.push(part.toString()));
     const [status] = await once(run, "close");
     expect(status).toBe(2);
-    expect(said.join("").trim().split("\n")).toEqual([expect.stringMatching(why)]);
+    expect(output.join("").trim().split("\n")).toEqual([expect.stringMatching(why)]);
     await expect(readdir(folder)).rejects.toThrow("ENOENT");
   });
 
-  it("empties no folder that holds something else", async () => {
+  it("refuses to empty a folder that holds other data", async () => {
     const folder = await aFolder();
     const data = join(folder, "data");
-    takeDataFolder(data).release();
-    const run = command(["2021-H1"], { DATA_DIR: data });
+    lockDataFolder(data).release();
+    const run = spawnSeason(["2021-H1"], { DATA_DIR: data });
     const [status] = await once(run, "close");
     expect(status).toBe(1);
     expect(await readdir(data)).toContain("host.lock");
   });
 
-  it("stops all that it started when it is interrupted", async () => {
+  it("stops all its child processes when interrupted", async () => {
     const folder = join(await aFolder(), "data");
-    const run = command(["2021-H1", "--json"], { DATA_DIR: folder });
+    const run = spawnSeason(["2021-H1", "--json"], { DATA_DIR: folder });
     const ended = once(run, "close");
     let printed = "";
     run.stdout.on("data", (part: Buffer) => (printed += part.toString()));
@@ -100,6 +101,6 @@ describe("the command", () => {
     const [status] = await ended;
     expect(status).toBe(1);
     expect(printed).toBe("");
-    takeDataFolder(folder).release();
+    lockDataFolder(folder).release();
   });
 });

@@ -1,47 +1,59 @@
 import { expect, it } from "vitest";
-import { cast, reviewerOf } from "../../infra/local/demo/cast.ts";
-import { readNominees } from "../../infra/local/demo/nominees.ts";
-import { stage } from "../../infra/local/demo/play.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
+import { createScenarioContext } from "../../infra/local/demo/play.ts";
 import { reviewByMail } from "../../infra/local/demo/reviews.ts";
 import { signByMail } from "../../infra/local/demo/sign.ts";
-import { type Form, signedIn } from "../../infra/local/demo/visitor.ts";
-import { castBallot, openSession } from "../../infra/local/demo/vote.ts";
-import { aSeason } from "./a-season.ts";
-import { nominated } from "./nominated.ts";
+import { type Form, signedInBrowser } from "../../infra/local/demo/visitor.ts";
+import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
+import { startSeasonHost } from "./a-season.ts";
+import { createSubmittedNomination } from "./nominated.ts";
 
-const itsForm = ({ fields }: Form) => fields.has("name");
+const hasNameField = ({ fields }: Form) => fields.has("name");
 const nominees = ["htx-nam-yang", "htx-dan-len-quy-anh"] as const;
 
-it("a year is opened by an administrator alone, and its flags come to a decision", async () => {
-  await using season = await aSeason({ clockStart: Date.parse("2024-09-04T02:00:00Z") });
+it("an administrator sets up a new year whose flag nominations reach a decision", async () => {
+  await using season = await startSeasonHost({ clockStart: Date.parse("2024-09-04T02:00:00Z") });
   const { url } = season;
-  const administrator = await signedIn(url, "quantri@lmhtxvn.example");
+  const administrator = await signedInBrowser(url, "quantri@lmhtxvn.example");
 
   const registry = await administrator.open("/registry");
   const again = registry.links.find(({ href }) => href.includes("like=co-thi-dua-2022"));
-  const opened = await administrator.send(await administrator.open(again?.href ?? ""), itsForm, {
-    name: "Xét tặng Cờ thi đua năm 2024",
-    year: "2024",
-    opens: "2024-09-01",
-    closes: "2024-12-15",
-  });
+  const opened = await administrator.send(
+    await administrator.open(again?.href ?? ""),
+    hasNameField,
+    {
+      name: "Xét tặng Cờ thi đua năm 2024",
+      year: "2024",
+      opens: "2024-09-01",
+      closes: "2024-12-15",
+    },
+  );
   expect(opened.text).toContain("Xét tặng Cờ thi đua năm 2024");
   expect(opened.text).toContain("Tiếp theo: lập lại cụm thi đua cho năm 2024");
   const next = opened.links.find(({ href }) => href.endsWith("/clusters/2024/tay-nguyen"));
-  const cluster = await administrator.send(await administrator.open(next?.href ?? ""), itsForm, {
-    leader: "lien-minh-htx-kon-tum",
-  });
+  const cluster = await administrator.send(
+    await administrator.open(next?.href ?? ""),
+    hasNameField,
+    {
+      leader: "lien-minh-htx-kon-tum",
+    },
+  );
   expect(cluster.text).toContain("Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên");
 
   const of = "xet-tang-co-thi-dua-nam-2024";
   const names: string[] = [];
   for (const nominee of nominees) {
-    const { name } = await nominated(season, { nominee, season: of, award: "FLAG_VCA" });
-    const { province } = readNominees().find(({ id }) => id === nominee)!;
-    await reviewByMail(url, reviewerOf(province), name, { answer: "approve" });
+    const { name } = await createSubmittedNomination(season, {
+      nominee,
+      season: of,
+      award: "FLAG_VCA",
+    });
+    const { province } = readDemoNominees().find(({ id }) => id === nominee)!;
+    await reviewByMail(url, demoReviewerFor(province), name, { answer: "approve" });
     names.push(name);
   }
-  const { scene } = stage(url);
+  const { scene } = createScenarioContext(url);
   const vote = async (body: "cluster" | "council", opener: string, voters: readonly string[]) => {
     const title = `Cờ thi đua năm 2024, ${body}`;
     const list = { opener, season: of, body, title, candidates: names, note: "" };
@@ -51,21 +63,21 @@ it("a year is opened by an administrator alone, and its flags come to a decision
       time: "17:00",
     });
     await season.settled();
-    for (const voter of voters) await castBallot(url, voter, title, () => "agree");
+    for (const voter of voters) await castByMail(url, voter, title, () => "agree");
     await season.settled();
   };
   await scene("2024-09-09T09:00", "the cluster votes, led by whom the desk chose", () =>
-    vote("cluster", cast.voters["Kon Tum"], Object.values(cast.voters)),
+    vote("cluster", demoUsers.voters["Kon Tum"], Object.values(demoUsers.voters)),
   );
   await scene("2024-09-19T09:00", "the desk appraises", async () => {
     for (const name of names)
-      await reviewByMail(url, cast.desk, name, { answer: "approve", score: "95" });
+      await reviewByMail(url, demoUsers.desk, name, { answer: "approve", score: "95" });
   });
   await scene("2024-09-20T09:00", "the council votes", () =>
-    vote("council", cast.desk, cast.council),
+    vote("council", demoUsers.desk, demoUsers.council),
   );
   await scene("2024-09-27T09:00", "the chairman signs", () =>
-    signByMail(url, cast.chairman, "Cờ thi đua"),
+    signByMail(url, demoUsers.chairman, "Cờ thi đua"),
   );
   await season.settled();
   const { text } = await administrator.open("/verify/1/2024");

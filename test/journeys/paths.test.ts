@@ -1,72 +1,77 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cast, reviewerOf } from "../../infra/local/demo/cast.ts";
-import { mailsTo } from "../../infra/local/demo/mailbox.ts";
-import { submit } from "../../infra/local/demo/nominate.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
+import { submitNomination } from "../../infra/local/demo/nominate.ts";
 import { draftDecision, signByMail } from "../../infra/local/demo/sign.ts";
-import { signedIn, type Form } from "../../infra/local/demo/visitor.ts";
-import { castBallot, openSession } from "../../infra/local/demo/vote.ts";
-import { aSeason, type Season } from "./a-season.ts";
-import { post, reviewLink } from "./by-hand.ts";
-import { nominated, type Nominated } from "./nominated.ts";
+import { signedInBrowser, type Form } from "../../infra/local/demo/visitor.ts";
+import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { postForm, waitForReviewUrl } from "./by-hand.ts";
+import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
 
 const day = 86_400_000;
-const reviewer = cast.reviewerIn["Gia Lai"];
-let season: Season;
+const reviewer = demoUsers.reviewerIn["Gia Lai"];
+let season: SeasonHost;
 
 beforeAll(async () => {
-  season = await aSeason();
+  season = await startSeasonHost();
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const linkOf = (address: string, { name }: Nominated) => reviewLink(season.url, address, name);
-const answer = async (address: string, about: Nominated, fields: Record<string, string>) => {
-  const { status } = await post(await linkOf(address, about), fields);
+const linkOf = (address: string, { name }: TestNomination) =>
+  waitForReviewUrl(season.url, address, name);
+const answer = async (address: string, about: TestNomination, fields: Record<string, string>) => {
+  const { status } = await postForm(await linkOf(address, about), fields);
   expect(status).toBe(303);
   await season.settled();
 };
-const kindsOf = async ({ id }: Nominated) =>
+const eventKinds = async ({ id }: TestNomination) =>
   (await season.items("work"))
     .filter(({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("EVENT#"))
     .map(({ kind }) => kind)
     .filter((kind) => kind !== "file-accepted" && kind !== "described");
-const recordOf = async ({ id }: Nominated) =>
+const recordOf = async ({ id }: TestNomination) =>
   (await season.items("work")).find(
     ({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION",
   );
-const seen = async ({ id, officer }: Nominated) =>
-  (await (await signedIn(season.url, officer)).open(`/nominations/${id}`)).text;
-const at = (path: string) => (form: Form) => new URL(form.action).pathname === path;
-const mailsAbout = async ({ officer }: Nominated, saying: string) =>
-  (await mailsTo(season.url, officer))
+const officerPageText = async ({ id, officer }: TestNomination) =>
+  (await (await signedInBrowser(season.url, officer)).open(`/nominations/${id}`)).text;
+const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
+const mailsAbout = async ({ officer }: TestNomination, containing: string) =>
+  (await fetchEmailsTo(season.url, officer))
     .map(({ text }) => text.replaceAll(/\s+/g, " "))
-    .filter((text) => text.includes(saying));
-const withdraw = async ({ id, officer }: Nominated) => {
-  const owner = await signedIn(season.url, officer);
+    .filter((text) => text.includes(containing));
+const withdraw = async ({ id, officer }: TestNomination) => {
+  const owner = await signedInBrowser(season.url, officer);
   const path = `/nominations/${id}/withdraw`;
-  const done = await owner.send(await owner.open(path), at(path));
+  const done = await owner.send(await owner.open(path), postsTo(path));
   expect(done.status).toBe(200);
   await season.settled();
 };
-const giveBack = { answer: "return", "fix-minutes": "yes", "why-minutes": "Thiếu chữ ký thư ký." };
+const returnAnswer = {
+  answer: "return",
+  "fix-minutes": "yes",
+  "why-minutes": "Thiếu chữ ký thư ký.",
+};
 
-describe("a nomination of the ad-hoc kind", () => {
-  it("goes by province and desk to the chairman, and is returned and sent in again on its way", async () => {
-    const one = await nominated(season, { person: "Siu Đi Thẳng" });
-    await answer(reviewer, one, giveBack);
-    expect(await seen(one)).toContain("Thiếu chữ ký thư ký.");
-    const returned = (await mailsTo(season.url, one.officer)).find(({ text }) =>
+describe("an ad hoc nomination", () => {
+  it("passes province, desk and chairman after being returned and resubmitted", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Siu Đi Thẳng" });
+    await answer(reviewer, nomination, returnAnswer);
+    expect(await officerPageText(nomination)).toContain("Thiếu chữ ký thư ký.");
+    const returned = (await fetchEmailsTo(season.url, nomination.officer)).find(({ text }) =>
       text.includes("Thiếu chữ ký thư ký."),
     );
-    expect(returned?.text).toContain(`${season.url}/nominations/${one.id}`);
-    await submit(season.url, one.id, one.officer, "again");
+    expect(returned?.text).toContain(`${season.url}/nominations/${nomination.id}`);
+    await submitNomination(season.url, nomination.id, nomination.officer, "again");
     await season.settled();
-    await answer(reviewer, one, { answer: "approve" });
-    await answer(cast.desk, one, { answer: "approve", score: "91" });
-    await draftDecision(season.url, cast.desk, "dot-xuat-2022", "MERIT_CHAIR");
+    await answer(reviewer, nomination, { answer: "approve" });
+    await answer(demoUsers.desk, nomination, { answer: "approve", score: "91" });
+    await draftDecision(season.url, demoUsers.desk, "dot-xuat-2022", "MERIT_CHAIR");
     await season.settled();
-    await signByMail(season.url, cast.chairman, "Bằng khen");
+    await signByMail(season.url, demoUsers.chairman, "Bằng khen");
     await season.settled();
-    expect(await kindsOf(one)).toEqual([
+    expect(await eventKinds(nomination)).toEqual([
       "drafted",
       "submitted",
       "stage-opened",
@@ -82,40 +87,42 @@ describe("a nomination of the ad-hoc kind", () => {
       "decided",
       "closed",
     ]);
-    expect(await recordOf(one)).toMatchObject({ ending: "decided", appraisedScore: 91 });
+    expect(await recordOf(nomination)).toMatchObject({ ending: "decided", appraisedScore: 91 });
   });
 
-  it("ends at a rejection, and its officer reads why", async () => {
-    const one = await nominated(season, { person: "Ksor Từ Chối" });
+  it("closes on rejection and shows the officer the reason", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Ksor Từ Chối" });
     const reason = "Đang có đơn khiếu nại chưa giải quyết xong.";
-    await answer(reviewer, one, { answer: "reject", reason });
-    expect(await recordOf(one)).toMatchObject({ state: "closed", ending: "rejected" });
-    expect(await seen(one)).toContain(reason);
-    await season.pass(day);
-    expect((await mailsAbout(one, reason)).join(" ")).toContain(one.name);
+    await answer(reviewer, nomination, { answer: "reject", reason });
+    expect(await recordOf(nomination)).toMatchObject({ state: "closed", ending: "rejected" });
+    expect(await officerPageText(nomination)).toContain(reason);
+    await season.advanceTime(day);
+    expect((await mailsAbout(nomination, reason)).join(" ")).toContain(nomination.name);
   });
 
   it.each([
-    ["in review", (_one: Nominated) => Promise.resolve()],
-    ["while returned", (one: Nominated) => answer(reviewer, one, giveBack)],
-  ])("may be withdrawn %s, and its workflow ends", async (when, first) => {
-    const one = await nominated(season, { person: `Nay Rút ${when}` });
-    await first(one);
-    await withdraw(one);
-    expect(await recordOf(one)).toMatchObject({ state: "closed", ending: "withdrawn" });
-    const run = season.executions().find(({ name }) => name === one.id);
+    ["in review", (_one: TestNomination) => Promise.resolve()],
+    ["while returned", (nomination: TestNomination) => answer(reviewer, nomination, returnAnswer)],
+  ])("can be withdrawn %s, which ends its workflow", async (when, first) => {
+    const nomination = await createSubmittedNomination(season, { person: `Nay Rút ${when}` });
+    await first(nomination);
+    await withdraw(nomination);
+    expect(await recordOf(nomination)).toMatchObject({ state: "closed", ending: "withdrawn" });
+    const run = season.executions().find(({ name }) => name === nomination.id);
     expect(run?.status).toBe("SUCCEEDED");
-    expect((await kindsOf(one)).slice(-2)).toEqual(["withdrawn", "closed"]);
-    await withdrawnAlready(one);
+    expect((await eventKinds(nomination)).slice(-2)).toEqual(["withdrawn", "closed"]);
+    await expectAlreadyWithdrawn(nomination);
   });
 
-  const withdrawnAlready = async ({ id, officer }: Nominated) => {
-    const page = await (await signedIn(season.url, officer)).open(`/nominations/${id}/withdraw`);
+  const expectAlreadyWithdrawn = async ({ id, officer }: TestNomination) => {
+    const page = await (
+      await signedInBrowser(season.url, officer)
+    ).open(`/nominations/${id}/withdraw`);
     expect(new URL(page.url).pathname).toBe(`/nominations/${id}`);
   };
 });
 
-describe("a vote on flags with one place less than nominees", () => {
+describe("a flag vote with one place fewer than nominees", () => {
   const four = "co-bon-cho-2022";
   const title = "Bình xét bốn cờ";
   const province: Readonly<Record<string, string>> = {
@@ -126,7 +133,7 @@ describe("a vote on flags with one place less than nominees", () => {
     "lien-minh-htx-dak-lak": "Đắk Lắk",
   };
 
-  it("goes to a second round when all tie, and ends for whoever is not chosen", async () => {
+  it("goes to a second round on a tie and closes the nomination that is not chosen", async () => {
     await season.invoke("LoadRegistry", {
       seasons: [
         {
@@ -142,14 +149,19 @@ describe("a vote on flags with one place less than nominees", () => {
         },
       ],
     });
-    const all: Nominated[] = [];
+    const all: TestNomination[] = [];
     for (const [nominee, where] of Object.entries(province)) {
-      const one = await nominated(season, { nominee, season: four, award: "FLAG_VCA" });
-      all.push(one);
-      if (nominee.startsWith("htx-")) await answer(reviewerOf(where), one, { answer: "approve" });
+      const nomination = await createSubmittedNomination(season, {
+        nominee,
+        season: four,
+        award: "FLAG_VCA",
+      });
+      all.push(nomination);
+      if (nominee.startsWith("htx-"))
+        await answer(demoReviewerFor(where), nomination, { answer: "approve" });
     }
     const session = await openSession(season.url, {
-      opener: cast.voters["Gia Lai"],
+      opener: demoUsers.voters["Gia Lai"],
       season: four,
       body: "cluster",
       title,
@@ -159,83 +171,88 @@ describe("a vote on flags with one place less than nominees", () => {
       time: "17:00",
     });
     await season.settled();
-    for (const voter of Object.values(cast.voters)) {
-      await castBallot(season.url, voter, title, () => "agree");
+    for (const voter of Object.values(demoUsers.voters)) {
+      await castByMail(season.url, voter, title, () => "agree");
     }
     await season.settled();
-    const opener = await signedIn(season.url, cast.voters["Gia Lai"]);
+    const opener = await signedInBrowser(season.url, demoUsers.voters["Gia Lai"]);
     expect((await opener.open(`/sessions/${session}`)).text).toMatch(/vòng hai/i);
     expect((await recordOf(all[0]!))?.["state"]).toBe("in-stage");
 
     const last = all.at(-1)!;
-    for (const voter of Object.values(cast.voters)) {
-      await castBallot(season.url, voter, title, (name) =>
+    for (const voter of Object.values(demoUsers.voters)) {
+      await castByMail(season.url, voter, title, (name) =>
         name === last.name ? "disagree" : "agree",
       );
     }
     await season.settled();
     expect(await recordOf(last)).toMatchObject({ state: "closed", ending: "not-chosen" });
-    for (const one of all.slice(0, -1)) {
-      expect(await recordOf(one)).toMatchObject({ state: "in-stage", current: 2 });
-      await withdraw(one);
+    for (const nomination of all.slice(0, -1)) {
+      expect(await recordOf(nomination)).toMatchObject({ state: "in-stage", current: 2 });
+      await withdraw(nomination);
     }
-    expect((await kindsOf(last)).slice(-3)).toEqual(["stage-opened", "not-chosen", "closed"]);
-    await season.pass(day);
+    expect((await eventKinds(last)).slice(-3)).toEqual(["stage-opened", "not-chosen", "closed"]);
+    await season.advanceTime(day);
     expect(await mailsAbout(last, "Đề nghị chưa được chọn")).not.toEqual([]);
   });
 });
 
-describe("a nomination that nobody answers", () => {
-  it("is reminded and escalated, never approved by itself; a late answer counts once", async () => {
-    const one = await nominated(season, { person: "Rah Lan Im Lặng" });
-    const first = await linkOf(reviewer, one);
-    await season.pass(16 * day);
-    const silent = await kindsOf(one);
+describe("an unanswered nomination", () => {
+  it("triggers reminders and escalation but no automatic approval, and a late answer counts once", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Rah Lan Im Lặng" });
+    const first = await linkOf(reviewer, nomination);
+    await season.advanceTime(16 * day);
+    const silent = await eventKinds(nomination);
     expect(silent.slice(0, 3)).toEqual(["drafted", "submitted", "stage-opened"]);
     expect(new Set(silent.slice(3))).toEqual(new Set(["stage-escalated"]));
-    expect(await recordOf(one)).toMatchObject({ state: "in-stage", current: 0 });
-    const reminders = async (address: string, saying: string) =>
-      (await mailsTo(season.url, address)).filter(({ text }) => text.includes(saying));
+    expect(await recordOf(nomination)).toMatchObject({ state: "in-stage", current: 0 });
+    const reminders = async (address: string, containing: string) =>
+      (await fetchEmailsTo(season.url, address)).filter(({ text }) => text.includes(containing));
     expect((await reminders(reviewer, "Chậm, xin làm trước:")).length).toBeGreaterThan(2);
-    expect((await reminders(cast.desk, "quá hạn ở nơi khác")).length).toBeGreaterThan(2);
+    expect((await reminders(demoUsers.desk, "quá hạn ở nơi khác")).length).toBeGreaterThan(2);
 
-    expect((await post(first, { answer: "approve" })).status).toBe(410);
-    const late = await linkOf(reviewer, one);
-    expect((await post(late, { answer: "approve" })).status).toBe(303);
-    expect((await post(late, { answer: "approve" })).status).toBe(200);
+    expect((await postForm(first, { answer: "approve" })).status).toBe(410);
+    const late = await linkOf(reviewer, nomination);
+    expect((await postForm(late, { answer: "approve" })).status).toBe(303);
+    expect((await postForm(late, { answer: "approve" })).status).toBe(200);
     await season.settled();
-    expect((await kindsOf(one)).slice(silent.length)).toEqual(["stage-approved", "stage-opened"]);
-    await withdraw(one);
+    expect((await eventKinds(nomination)).slice(silent.length)).toEqual([
+      "stage-approved",
+      "stage-opened",
+    ]);
+    await withdraw(nomination);
   });
 
-  it("takes an answer that comes as its time runs out, or says that a newer mail is out; never both", async () => {
-    const one = await nominated(season, { person: "Siu Phút Chót" });
-    const link = await linkOf(reviewer, one);
-    const due = Date.parse(String((await recordOf(one))?.["due"]));
-    await season.pass(due - season.clock.now() - 300);
+  it("either accepts an answer at the deadline or reports the link as expired, never both", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Siu Phút Chót" });
+    const link = await linkOf(reviewer, nomination);
+    const due = Date.parse(String((await recordOf(nomination))?.["due"]));
+    await season.advanceTime(due - season.clock.now() - 300);
     const [{ status }] = await Promise.all([
-      post(link, { answer: "approve" }),
+      postForm(link, { answer: "approve" }),
       season.clock.advance(2_000),
     ]);
     await season.settled();
     expect([303, 410]).toContain(status);
     const taken = status === 303;
-    const kinds = await kindsOf(one);
+    const kinds = await eventKinds(nomination);
     expect(kinds.filter((kind) => kind === "stage-approved")).toHaveLength(taken ? 1 : 0);
-    if (!taken) await answer(reviewer, one, { answer: "approve" });
-    expect(await recordOf(one)).toMatchObject({ state: "in-stage", current: 1 });
-    expect((await kindsOf(one)).filter((kind) => kind === "stage-opened")).toHaveLength(2);
-    await withdraw(one);
+    if (!taken) await answer(reviewer, nomination, { answer: "approve" });
+    expect(await recordOf(nomination)).toMatchObject({ state: "in-stage", current: 1 });
+    expect((await eventKinds(nomination)).filter((kind) => kind === "stage-opened")).toHaveLength(
+      2,
+    );
+    await withdraw(nomination);
   });
 
-  it("lapses when its cooperative never answers a return, after three reminders", async () => {
-    const one = await nominated(season, { person: "Kpă Bỏ Dở" });
-    await answer(reviewer, one, giveBack);
-    await season.pass(24 * day);
-    expect(await recordOf(one)).toMatchObject({ state: "returned" });
-    await season.pass(16 * day);
-    expect(await recordOf(one)).toMatchObject({ state: "closed", ending: "lapsed" });
-    const kinds = await kindsOf(one);
+  it("lapses after three reminders when the cooperative ignores a return", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Kpă Bỏ Dở" });
+    await answer(reviewer, nomination, returnAnswer);
+    await season.advanceTime(24 * day);
+    expect(await recordOf(nomination)).toMatchObject({ state: "returned" });
+    await season.advanceTime(16 * day);
+    expect(await recordOf(nomination)).toMatchObject({ state: "closed", ending: "lapsed" });
+    const kinds = await eventKinds(nomination);
     expect(kinds.slice(4)).toEqual([
       "stage-escalated",
       "stage-escalated",
@@ -243,10 +260,10 @@ describe("a nomination that nobody answers", () => {
       "lapsed",
       "closed",
     ]);
-    const run = season.executions().find(({ name }) => name === one.id);
+    const run = season.executions().find(({ name }) => name === nomination.id);
     expect(run?.status).toBe("SUCCEEDED");
-    const { id, officer } = one;
-    await submit(season.url, id, officer);
-    expect(await recordOf(one)).toMatchObject({ ending: "lapsed" });
+    const { id, officer } = nomination;
+    await submitNomination(season.url, id, officer);
+    expect(await recordOf(nomination)).toMatchObject({ ending: "lapsed" });
   });
 });

@@ -1,66 +1,72 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { deskWords } from "../../functions/desk/board/desk.messages.ts";
-import { stallWords } from "../../functions/desk/board/stalls.messages.ts";
+import { deskMessages } from "../../functions/desk/board/desk.messages.ts";
+import { stallMessages } from "../../functions/desk/board/stalls.messages.ts";
 import { manifest } from "../../functions/manifest.ts";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { mailsTo } from "../../infra/local/demo/mailbox.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { reviewByMail } from "../../infra/local/demo/reviews.ts";
-import { signedIn, type Form, until } from "../../infra/local/demo/visitor.ts";
+import { signedInBrowser, type Form, pollUntil } from "../../infra/local/demo/visitor.ts";
 import { openSession, type SessionPlan } from "../../infra/local/demo/vote.ts";
 import { RegistryFile } from "../../schemas/registry-file.ts";
-import { aSeason, type Season } from "./a-season.ts";
-import { post, reviewLink } from "./by-hand.ts";
-import { nominated, type Nominated } from "./nominated.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { postForm, waitForReviewUrl } from "./by-hand.ts";
+import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
 
 const hour = 3_600_000;
 const day = 24 * hour;
-const reviewer = cast.reviewerIn["Gia Lai"];
-let season: Season;
+const reviewer = demoUsers.reviewerIn["Gia Lai"];
+let season: SeasonHost;
 
 beforeAll(async () => {
-  season = await aSeason();
+  season = await startSeasonHost();
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const at = (path: string) => (form: Form) => new URL(form.action).pathname === path;
+const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
 
 const demoPeople = RegistryFile.parse(
   JSON.parse(readFileSync("infra/local/demo/data/registry.json", "utf8")),
 ).people;
 const personOf = (address: string) => demoPeople.find(({ email }) => email === address)?.id;
 
-/** What the board says of a nomination among those that have stalled; nothing where it is not there. */
-const saysOf = async ({ name }: Pick<Nominated, "name">, on = season): Promise<string> => {
-  const { text } = await (await signedIn(on.url, cast.desk)).open("/desk");
-  const [, stalled = ""] = text.split(stallWords.vi.title);
-  const [rows = ""] = stalled.split(deskWords.vi.all);
+/**
+ * Returns a nomination's row in the desk's list of stalled nominations, or "" if it is not listed.
+ */
+const stalledRow = async ({ name }: Pick<TestNomination, "name">, on = season): Promise<string> => {
+  const { text } = await (await signedInBrowser(on.url, demoUsers.desk)).open("/desk");
+  const [, stalled = ""] = text.split(stallMessages.vi.title);
+  const [rows = ""] = stalled.split(deskMessages.vi.all);
   return rows.split("\nChọn ").find((row) => row.startsWith(name)) ?? "";
 };
-const remind = async ({ id }: Nominated) => {
-  const desk = await signedIn(season.url, cast.desk);
-  const told = await desk.send(await desk.open("/desk"), at(`/desk/nominations/${id}/remind`));
-  expect(told.text).toContain("Đã nhắc");
+const remind = async ({ id }: TestNomination) => {
+  const desk = await signedInBrowser(season.url, demoUsers.desk);
+  const page = await desk.send(await desk.open("/desk"), postsTo(`/desk/nominations/${id}/remind`));
+  expect(page.text).toContain("Đã nhắc");
 };
-const reviewBy = async (address: string, { name }: Nominated, fields: Record<string, string>) => {
-  const link = await reviewLink(season.url, address, name);
-  expect((await post(link, fields)).status).toBe(303);
+const reviewBy = async (
+  address: string,
+  { name }: TestNomination,
+  fields: Record<string, string>,
+) => {
+  const link = await waitForReviewUrl(season.url, address, name);
+  expect((await postForm(link, fields)).status).toBe(303);
   await season.settled();
 };
 
-it("tells what is overdue, what was begun and left, and what waits for an opinion, until whoever is reminded has answered", async () => {
-  const late = await nominated(season, { person: "Rơ Châm Muộn" });
-  const begun = await nominated(season, { person: "Siu Dở Dang" });
-  const asked = await nominated(season, { person: "Ksor Chờ Thuế" });
-  expect(await saysOf(late)).toBe("");
-  const ask = async ({ name }: Nominated, fields: Record<string, string>) => {
-    const link = await reviewLink(season.url, reviewer, name);
-    expect((await post(`${link}/questions`, fields)).status).toBe(303);
+it("lists nominations that are overdue, abandoned or awaiting an opinion, until a reminder or an answer", async () => {
+  const late = await createSubmittedNomination(season, { person: "Rơ Châm Muộn" });
+  const begun = await createSubmittedNomination(season, { person: "Siu Dở Dang" });
+  const asked = await createSubmittedNomination(season, { person: "Ksor Chờ Thuế" });
+  expect(await stalledRow(late)).toBe("");
+  const ask = async ({ name }: TestNomination, fields: Record<string, string>) => {
+    const link = await waitForReviewUrl(season.url, reviewer, name);
+    expect((await postForm(`${link}/questions`, fields)).status).toBe(303);
   };
   await ask(begun, { question: "Doanh thu năm 2021 là bao nhiêu?" });
-  const officer = await signedIn(season.url, begun.officer);
+  const officer = await signedInBrowser(season.url, begun.officer);
   const path = `/nominations/${begun.id}/questions`;
-  await officer.send(await officer.open(path), at(path), { "answer-1": "2 tỷ đồng." });
+  await officer.send(await officer.open(path), postsTo(path), { "answer-1": "2 tỷ đồng." });
   const office = "thue@chu-se.example";
   await ask(asked, {
     whom: "office",
@@ -70,82 +76,85 @@ it("tells what is overdue, what was begun and left, and what waits for an opinio
     until: "2022-10-20",
   });
 
-  await season.pass(hour);
-  expect(await saysOf(asked)).toContain("Đang chờ ý kiến của Chi cục Thuế Chư Sê");
+  await season.advanceTime(hour);
+  expect(await stalledRow(asked)).toContain("Đang chờ ý kiến của Chi cục Thuế Chư Sê");
   await remind(asked);
-  expect(await saysOf(asked)).toBe("");
-  const [again] = await mailsTo(season.url, office);
+  expect(await stalledRow(asked)).toBe("");
+  const [again] = await fetchEmailsTo(season.url, office);
   expect(again?.subject).toContain("Nhắc: xin ý kiến trước 20/10/2022: Ksor Chờ Thuế");
   const [place = ""] = /\/office\/[\w-]{43}/.exec(again?.text ?? "") ?? [];
   const signer = { name: "Trần Văn Thuế", position: "Chi cục trưởng" };
-  const answer = await post(season.url + place, { verdict: "clear", ...signer });
+  const answer = await postForm(season.url + place, { verdict: "clear", ...signer });
   expect(answer.status).toBe(303);
 
-  await season.pass(3 * day);
-  expect(await saysOf(begun)).toContain("Đã bắt đầu làm rồi dừng lại");
-  expect(await saysOf(late)).toBe("");
+  await season.advanceTime(3 * day);
+  expect(await stalledRow(begun)).toContain("Đã bắt đầu làm rồi dừng lại");
+  expect(await stalledRow(late)).toBe("");
   await remind(begun);
-  expect(await saysOf(begun)).toBe("");
+  expect(await stalledRow(begun)).toBe("");
   await reviewBy(reviewer, begun, { answer: "approve" });
 
-  await season.pass(14 * day);
-  for (const one of [late, asked]) expect(await saysOf(one)).toContain("Quá hạn trả lời");
+  await season.advanceTime(14 * day);
+  for (const one of [late, asked]) expect(await stalledRow(one)).toContain("Quá hạn trả lời");
   await remind(late);
-  expect(await saysOf(late)).toBe("");
-  await season.pass(hour);
-  expect(await saysOf(late)).toBe("");
+  expect(await stalledRow(late)).toBe("");
+  await season.advanceTime(hour);
+  expect(await stalledRow(late)).toBe("");
   await reviewBy(reviewer, late, { answer: "approve" });
-  await season.pass(4 * day);
-  for (const one of [late, begun]) expect(await saysOf(one)).toBe("");
-  expect(await saysOf(asked)).toContain("Quá hạn");
+  await season.advanceTime(4 * day);
+  for (const one of [late, begun]) expect(await stalledRow(one)).toBe("");
+  expect(await stalledRow(asked)).toContain("Quá hạn");
 });
 
-it("tells where nobody may answer, and who can be found for it", async () => {
-  await using other = await aSeason();
+it("lists nominations with no eligible holder and offers a way to assign one", async () => {
+  await using other = await startSeasonHost();
   const { url } = other;
-  const desk = await signedIn(url, cast.desk);
-  const give = async (one: Nominated) => {
+  const desk = await signedInBrowser(url, demoUsers.desk);
+  const reassignToDesk = async (one: TestNomination) => {
     const path = `/desk/nominations/${one.id}/reassign`;
     const board = await desk.open("/desk");
     expect(board.links.map(({ href }) => href)).toContain(url + path);
-    await desk.send(await desk.open(path), at(path), {
+    await desk.send(await desk.open(path), postsTo(path), {
       to: "desk@lien-minh-htx-viet-nam",
       reason: "Không có ai khác.",
     });
-    await other.pass(hour);
-    expect(await saysOf(one, other)).toBe("");
+    await other.advanceTime(hour);
+    expect(await stalledRow(one, other)).toBe("");
   };
   const seat = { role: "reviewer", from: "2021-01-01" };
   await other.invoke("LoadRegistry", {
     roles: [
-      // Nobody reviews for Đắk Nông any more, and in Lâm Đồng somebody who speaks for the unit.
+      // Đắk Nông has no reviewer, and Lâm Đồng's reviewer is also the nominee's officer.
       {
         ...seat,
         organisationId: "lien-minh-htx-dak-nong",
         until: "2022-09-30",
-        personId: personOf(cast.reviewerIn["Đắk Nông"]),
+        personId: personOf(demoUsers.reviewerIn["Đắk Nông"]),
       },
       {
         ...seat,
         role: "officer",
         organisationId: "htx-dan-len-quy-anh",
-        personId: personOf(cast.reviewerIn["Lâm Đồng"]),
+        personId: personOf(demoUsers.reviewerIn["Lâm Đồng"]),
       },
     ],
   });
-  const vacant = await nominated(other, { nominee: "htx-cong-bang-thuan-an", person: "Điểu Chờ" });
+  const vacant = await createSubmittedNomination(other, {
+    nominee: "htx-cong-bang-thuan-an",
+    person: "Điểu Chờ",
+  });
   const flags = { season: "co-thi-dua-2022", award: "FLAG_VCA" } as const;
-  const own = await nominated(other, { ...flags, nominee: "htx-dan-len-quy-anh" });
-  await other.pass(hour);
-  expect(await saysOf(vacant, other)).toContain("Nơi đang giữ chưa có ai phụ trách");
-  expect(await saysOf(own, other)).toContain("Người đang giữ không được tự thẩm định");
-  const administrator = await signedIn(url, "quantri@lmhtxvn.example");
+  const own = await createSubmittedNomination(other, { ...flags, nominee: "htx-dan-len-quy-anh" });
+  await other.advanceTime(hour);
+  expect(await stalledRow(vacant, other)).toContain("Nơi đang giữ chưa có ai phụ trách");
+  expect(await stalledRow(own, other)).toContain("Người đang giữ không được tự thẩm định");
+  const administrator = await signedInBrowser(url, "quantri@lmhtxvn.example");
   const { links } = await administrator.open("/desk");
   const [appoint] = links.filter(({ text }) => text.startsWith("Ghi người phụ trách"));
   const form = await administrator.open(appoint?.href ?? "");
   expect(form.forms.some(({ fields }) => fields.getAll("role").includes("reviewer"))).toBe(true);
-  await give(vacant);
-  await give(own);
+  await reassignToDesk(vacant);
+  await reassignToDesk(own);
 
   // Gia Lai is left out of its cluster.
   const cluster = "/registry/clusters/2022/tay-nguyen";
@@ -154,23 +163,23 @@ it("tells where nobody may answer, and who can be found for it", async () => {
   );
   const setUp = async (members: readonly string[]) => {
     const filled = { members, leader: members[0] ?? "", deputy: "" };
-    const told = await desk.send(await desk.open(cluster), at(cluster), filled);
-    expect(told.status).toBe(200);
+    const page = await desk.send(await desk.open(cluster), postsTo(cluster), filled);
+    expect(page.status).toBe(200);
   };
   await setUp(all.slice(0, 4));
-  const flag = await nominated(other, flags);
+  const flag = await createSubmittedNomination(other, flags);
   await reviewByMail(url, reviewer, flag.name, { answer: "approve" });
-  await other.pass(hour);
-  expect(await saysOf(flag, other)).toContain("Đơn vị chưa thuộc cụm thi đua nào");
-  expect(await saysOf(flag, other)).toContain("Xếp cụm");
+  await other.advanceTime(hour);
+  expect(await stalledRow(flag, other)).toContain("Đơn vị chưa thuộc cụm thi đua nào");
+  expect(await stalledRow(flag, other)).toContain("Xếp cụm");
   await setUp(all);
-  await other.pass(hour);
-  expect(await saysOf(flag, other)).toBe("");
+  await other.advanceTime(hour);
+  expect(await stalledRow(flag, other)).toBe("");
 });
 
-/** Waits until so many mails came back, and that was noted. */
-const cameBack = async (count: number) => {
-  await until("mails that came back", async () => {
+/** Waits until `count` emails are recorded as bounced. */
+const waitForBounces = async (count: number) => {
+  await pollUntil("mails that came back", async () => {
     const mails = (await season.items("work")).filter(({ state }) => state === "bounced");
     return mails.length >= count ? true : undefined;
   });
@@ -180,15 +189,18 @@ const cameBack = async (count: number) => {
 const council: Omit<SessionPlan, "candidates"> = {
   season: "bang-khen-2022",
   body: "council",
-  opener: cast.desk,
+  opener: demoUsers.desk,
   note: "",
   title: "Hội đồng xét Bằng khen",
   date: "2022-11-25",
   time: "17:00",
 };
 
-it("tells whom no mail has reached, and when a vote will lack its quorum for that, until they are reached", async () => {
-  const one = await nominated(season, { season: "bang-khen-2022", person: "Siu Hội Đồng" });
+it("lists bounced emails and the quorum they put at risk, until the recipients are reached", async () => {
+  const one = await createSubmittedNomination(season, {
+    season: "bang-khen-2022",
+    person: "Siu Hội Đồng",
+  });
   const loadPeople = async (prefix: string, people: readonly string[]) => {
     const changed = demoPeople
       .filter(({ email }) => people.includes(email))
@@ -197,82 +209,85 @@ it("tells whom no mail has reached, and when a vote will lack its quorum for tha
   };
   await loadPeople("bounce-", [reviewer]);
   await remind(one);
-  await cameBack(1);
-  await season.pass(hour);
-  expect(await saysOf(one)).toContain("Thư chưa tới Rơ Châm Thị Duyệt");
-  expect(await saysOf(one)).toContain("Người quản trị danh bạ sửa được địa chỉ thư");
+  await waitForBounces(1);
+  await season.advanceTime(hour);
+  expect(await stalledRow(one)).toContain("Thư chưa tới Rơ Châm Thị Duyệt");
+  expect(await stalledRow(one)).toContain("Người quản trị danh bạ sửa được địa chỉ thư");
   await loadPeople("", [reviewer]);
   await remind(one);
-  await season.pass(hour);
-  expect(await saysOf(one)).toBe("");
+  await season.advanceTime(hour);
+  expect(await stalledRow(one)).toBe("");
 
   await reviewBy(reviewer, one, { answer: "approve" });
-  await reviewBy(cast.desk, one, { answer: "approve", score: "90" });
-  // Of eleven members eight make a quorum.
-  const four = cast.council.slice(0, 4);
+  await reviewBy(demoUsers.desk, one, { answer: "approve", score: "90" });
+  // The quorum is eight of eleven members.
+  const four = demoUsers.council.slice(0, 4);
   await loadPeople("bounce-", four);
   await openSession(season.url, { ...council, candidates: [one.name] });
-  await cameBack(5);
-  await season.pass(hour);
-  expect(await saysOf(one)).toMatch(
+  await waitForBounces(5);
+  await season.advanceTime(hour);
+  expect(await stalledRow(one)).toMatch(
     /Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới .*Phạm Văn Nhất/,
   );
-  expect(await saysOf(one)).toContain("Mở phiên để gia hạn");
+  expect(await stalledRow(one)).toContain("Mở phiên để gia hạn");
 
-  // One of them is reached at another address, which a second person confirms.
+  // One member gets a new address, which a second person approves.
   const path = "/registry/people/p-hoi-dong-01";
-  const administrator = await signedIn(season.url, "quantri@lmhtxvn.example");
-  const proposed = await administrator.send(await administrator.open(path), at(path), {
+  const administrator = await signedInBrowser(season.url, "quantri@lmhtxvn.example");
+  const proposed = await administrator.send(await administrator.open(path), postsTo(path), {
     email: "pham-van-nhat@lmhtxvn.example",
     reason: "Địa chỉ cũ không nhận thư.",
   });
   expect(proposed.status).toBe(200);
-  const mails = await mailsTo(season.url, "");
+  const mails = await fetchEmailsTo(season.url, "");
   const [agree = ""] = mails.flatMap(({ text }) => /\/seat\/[\w-]{43}/.exec(text)?.[0] ?? []);
-  await post(`${season.url}${agree}`, { answer: "agreed" });
+  await postForm(`${season.url}${agree}`, { answer: "agreed" });
   await season.settled();
-  await season.pass(hour);
-  expect(await saysOf(one)).toBe("");
+  await season.advanceTime(hour);
+  expect(await stalledRow(one)).toBe("");
 
-  // Nobody votes. The closing is moved twice for those who were not reached.
+  // No member votes. The session is extended twice for those who were not reached.
   await loadPeople("", four.slice(1));
-  await season.pass(45 * day);
-  expect(await saysOf(one)).toContain("Phiên bỏ phiếu không đủ người, nên chưa quyết định gì");
-  const desk = await signedIn(season.url, cast.desk);
+  await season.advanceTime(45 * day);
+  expect(await stalledRow(one)).toContain("Phiên bỏ phiếu không đủ người, nên chưa quyết định gì");
+  const desk = await signedInBrowser(season.url, demoUsers.desk);
   const { links } = await desk.open("/desk");
   const again = links.find(({ text }) => text.startsWith("Mở phiên mới"));
   expect((await desk.open(again?.href ?? "")).text).toContain(one.name);
   const next = { ...council, title: "Hội đồng xét lại", date: "2022-12-30" };
   await openSession(season.url, { ...next, candidates: [one.name] });
-  await season.pass(hour);
-  expect(await saysOf(one)).toBe("");
+  await season.advanceTime(hour);
+  expect(await stalledRow(one)).toBe("");
 });
 
-it("tells what the system cannot move on by itself, and the button moves it on", async () => {
+it("lists a nomination whose workflow cannot start, and the desk's button starts it", async () => {
   const { NominationActs, SweepDeadlines } = manifest;
   const { "GET|POST /desk/several": several, ...routes } = NominationActs.routes;
-  const cannot = { machines: ["look"] } as const;
-  await using broken = await aSeason({
+  const readOnlyWorkflows = { machines: ["look"] } as const;
+  await using broken = await startSeasonHost({
     functions: {
       ...manifest,
       NominationActs: {
         ...NominationActs,
         routes,
-        grants: { ...NominationActs.grants, ...cannot },
+        grants: { ...NominationActs.grants, ...readOnlyWorkflows },
       },
-      SweepDeadlines: { ...SweepDeadlines, grants: { ...SweepDeadlines.grants, ...cannot } },
+      SweepDeadlines: {
+        ...SweepDeadlines,
+        grants: { ...SweepDeadlines.grants, ...readOnlyWorkflows },
+      },
       HelpSeveral: { ...NominationActs, routes: { "GET|POST /desk/several": several } },
     },
   });
-  const one = await nominated(broken, { person: "Kpă Lạc Lối" });
-  await broken.pass(hour);
-  expect(await saysOf(one, broken)).toContain("Hệ thống không tự đưa hồ sơ đi tiếp được");
-  const desk = await signedIn(broken.url, cast.desk);
+  const one = await createSubmittedNomination(broken, { person: "Kpă Lạc Lối" });
+  await broken.advanceTime(hour);
+  expect(await stalledRow(one, broken)).toContain("Hệ thống không tự đưa hồ sơ đi tiếp được");
+  const desk = await signedInBrowser(broken.url, demoUsers.desk);
   const run = (form: Form) =>
-    at("/desk/several")(form) && (form.fields.get("n") ?? "").startsWith(one.id);
-  const told = await desk.send(await desk.open("/desk"), run, { act: "run" });
-  expect(told.text).toContain("Đã xử lý 1 hồ sơ");
+    postsTo("/desk/several")(form) && (form.fields.get("n") ?? "").startsWith(one.id);
+  const page = await desk.send(await desk.open("/desk"), run, { act: "run" });
+  expect(page.text).toContain("Đã xử lý 1 hồ sơ");
   await broken.settled();
-  expect(await saysOf(one, broken)).toBe("");
-  expect(await reviewLink(broken.url, reviewer, one.name)).toContain("/review/");
+  expect(await stalledRow(one, broken)).toBe("");
+  expect(await waitForReviewUrl(broken.url, reviewer, one.name)).toContain("/review/");
 });

@@ -1,20 +1,23 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type SeenPage, visitor } from "../../infra/local/demo/visitor.ts";
-import { setTheStage, type Stage } from "../browser/set-the-stage.ts";
-import { aSeason, type Season } from "./a-season.ts";
+import { type BrowserPage, createBrowser } from "../../infra/local/demo/visitor.ts";
+import { seedBrowserSeason, type BrowserSeason } from "../browser/set-the-stage.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
 
-// A host of its own: no other test may write while the tables are compared.
-let season: Season;
-let stage: Stage;
+// Uses its own host, since no other test may write while the tables are compared.
+let season: SeasonHost;
+let stage: BrowserSeason;
 beforeAll(async () => {
-  season = await aSeason();
-  stage = await setTheStage(season);
+  season = await startSeasonHost();
+  stage = await seedBrowserSeason(season);
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-/** Each POST form of a page as served: once without a button, and once with each named button. */
-const submissionsOf = (page: SeenPage) => {
+/**
+ * Lists the submissions of each POST form as served: once without a button, and once with each
+ * named button.
+ */
+const submissionsOf = (page: BrowserPage) => {
   const elements = parse(page.html).querySelectorAll("form");
   return page.forms.flatMap((form, index) => {
     const element = elements[index];
@@ -31,7 +34,7 @@ const storedItems = async () => {
   return [await season.items("ballots"), await season.items("work")];
 };
 
-it.each<[keyof Stage["links"], string]>([
+it.each<[keyof BrowserSeason["links"], string]>([
   ["review", ""],
   ["review", "/questions"],
   ["review", "/questions?whom=office"],
@@ -54,13 +57,13 @@ it.each<[keyof Stage["links"], string]>([
 ])(
   "stores nothing when a robot submits the forms of the link %s%s as served",
   async (link, suffix) => {
-    const robot = visitor(stage.url);
+    const robot = createBrowser(stage.url);
     const served = await robot.open(stage.links[link] + suffix);
     expect(submissionsOf(served).length).toBeGreaterThan(0);
     const before = await storedItems();
 
     // The robot also submits the forms of each page that refuses it.
-    const submitAll = async (page: SeenPage, depth: number): Promise<void> => {
+    const submitAll = async (page: BrowserPage, depth: number): Promise<void> => {
       for (const { form, button } of submissionsOf(page)) {
         const refused = await robot.send(page, (one) => one === form, button);
         expect([400, 422], refused.text).toContain(refused.status);

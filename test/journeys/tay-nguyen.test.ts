@@ -5,46 +5,46 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { digest } from "../../functions/adapters/dynamodb/keys.ts";
-import { checkSignature } from "../../functions/adapters/signature/check-signature.ts";
-import { dayOf } from "../../schemas/values/dates.ts";
+import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
+import { verifyPdfSignature } from "../../functions/adapters/signature/check-signature.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
 import { isWorkingDay } from "../../schemas/values/working-days.ts";
-import { brokenAt } from "../../schemas/values/audit-chain.ts";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { gatherPapers, type Papers } from "../../infra/local/demo/gather-papers.ts";
-import { mailsTo } from "../../infra/local/demo/mailbox.ts";
-import { readNominees } from "../../infra/local/demo/nominees.ts";
-import type { TayNguyen } from "../../infra/local/demo/play-tay-nguyen.ts";
-import { playYear, yearStart } from "../../infra/local/demo/play-year.ts";
-import { stage } from "../../infra/local/demo/play.ts";
-import { signedIn } from "../../infra/local/demo/visitor.ts";
-import { machineArn, product } from "../../infra/local/product.ts";
+import { findChainBreak } from "../../schemas/values/audit-chain.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { collectDemoOutput, type DemoOutput } from "../../infra/local/demo/gather-papers.ts";
+import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
+import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
+import type { TayNguyenResult } from "../../infra/local/demo/play-tay-nguyen.ts";
+import { playDemoYear, demoYearStartMs } from "../../infra/local/demo/play-year.ts";
+import { createScenarioContext } from "../../infra/local/demo/play.ts";
+import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
+import { machineArn, localConfig } from "../../infra/local/product.ts";
 import { MailRecord } from "../../schemas/mail.ts";
 import { NominationEvent } from "../../schemas/event.ts";
-import { aSeason, asOperator, type Season } from "./a-season.ts";
+import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./a-season.ts";
 
 const run = promisify(execFile);
-const most = 15;
+const maxTransitions = 15;
 
-let season: Season;
-let played: TayNguyen;
-let papers: Papers;
+let season: SeasonHost;
+let played: TayNguyenResult;
+let papers: DemoOutput;
 
 beforeAll(async () => {
-  season = await aSeason({
-    clockStart: yearStart,
+  season = await startSeasonHost({
+    clockStart: demoYearStartMs,
     // With a detour, even to the same endpoints, the functions run on the real DynamoDB client.
-    detour: (endpoints) => Promise.resolve(endpoints),
+    overrideEndpoints: (endpoints) => Promise.resolve(endpoints),
   });
-  played = await playYear(stage(season.url));
-  papers = await gatherPapers(season.url, {
-    desk: cast.desk,
+  played = await playDemoYear(createScenarioContext(season.url));
+  papers = await collectDemoOutput(season.url, {
+    desk: demoUsers.desk,
     season: "co-thi-dua-2022",
     ...played,
   });
   await season.settled();
-  // Whoever only has to be told hears of it in the morning.
-  await season.pass(3 * 86_400_000);
+  // Purely informational emails wait for the next morning's digest.
+  await season.advanceTime(3 * 86_400_000);
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
@@ -57,12 +57,12 @@ const eventsOf = async (id: string) =>
     .filter(({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("EVENT#"))
     .map((item) => NominationEvent.parse(item));
 
-const chosen = readNominees().filter(({ standing }) => standing === "put-forward");
+const chosen = readDemoNominees().filter(({ standing }) => standing === "put-forward");
 const idOf = (nominee: string) =>
-  played.nominations[readNominees().findIndex(({ id }) => id === nominee)] ?? "";
+  played.nominations[readDemoNominees().findIndex(({ id }) => id === nominee)] ?? "";
 
-it("honours the three nominees of the source, in the one decision there is", async () => {
-  expect(papers.honoured.toSorted()).toEqual(chosen.map(({ name }) => name).toSorted());
+it("honours the three real nominees in a single decision", async () => {
+  expect(papers.awardeeNames.toSorted()).toEqual(chosen.map(({ name }) => name).toSorted());
   const items = await season.items("work");
   expect(items.filter(({ PK }) => PK.startsWith("DECISION#"))).toHaveLength(1);
   const numbers = items.filter(({ PK }) => PK.startsWith("ISSUED#"));
@@ -70,18 +70,18 @@ it("honours the three nominees of the source, in the one decision there is", asy
   expect(papers.number).toBe("01/QĐ-LMHTXVN");
 });
 
-it("sends each person one mail a day at most besides what cannot wait, on working days, and none when all is done", async () => {
+it("sends each person at most one digest per working day besides urgent emails, and stops when all is done", async () => {
   const records = (await season.items("work"))
     .filter(({ PK }) => PK.startsWith("MAIL#"))
     .map((item) => MailRecord.parse(item))
     .filter(({ state }) => state === "sent");
   const daily = records.filter(({ kind }) => kind === "daily");
   expect(daily.length).toBeGreaterThan(15);
-  const days = daily.map(({ personId, at }) => `${personId} ${dayOf(at)}`);
+  const days = daily.map(({ personId, at }) => `${personId} ${toLocalDate(at)}`);
   expect(days.toSorted()).toEqual([...new Set(days)].toSorted());
-  // The clock of a play jumps on by half days while somebody is still being written to.
-  expect(daily.filter(({ at }) => !isWorkingDay(dayOf(at)))).toEqual([]);
-  // What asks for a word with a day of its own, answers what somebody has just done, or proves who signed.
+  // The scenario's clock jumps by half days while emails are still being sent.
+  expect(daily.filter(({ at }) => !isWorkingDay(toLocalDate(at)))).toEqual([]);
+  // Urgent emails have a deadline of their own, confirm a user's action or prove who signed.
   const urgent = records.filter(({ kind }) => kind !== "daily").map(({ kind }) => kind);
   expect([...new Set(urgent)].toSorted()).toEqual(
     [
@@ -101,18 +101,18 @@ it("sends each person one mail a day at most besides what cannot wait, on workin
   );
   const issued = records.find(({ kind }) => kind === "decided")?.at ?? "";
   const after = daily.filter(({ at }) => at > issued);
-  // Then everybody is told how it ended, once.
+  // After the decision, each person is notified of the outcome once.
   expect(after.map(({ personId }) => personId).toSorted()).toEqual(
     [...new Set(after.map(({ personId }) => personId))].toSorted(),
   );
 });
 
-it("hands out a decision whose signature covers all of it", async () => {
+it("issues a PDF whose signature covers the whole file", async () => {
   const pdf = papers.files.find(({ name }) => name === "decision.pdf")?.bytes ?? new Uint8Array();
-  expect(await checkSignature(pdf)).toMatchObject({ valid: true, coversWholeFile: true });
+  expect(await verifyPdfSignature(pdf)).toMatchObject({ valid: true, coversWholeFile: true });
 });
 
-it("signs so that OpenSSL agrees", async ({ skip }) => {
+it("produces a signature that OpenSSL verifies", async ({ skip }) => {
   const openssl = await run("openssl", ["version"]).catch(() => undefined);
   if (!openssl) skip("there is no openssl on this machine");
   const pdf = Buffer.from(papers.files.find(({ name }) => name === "decision.pdf")?.bytes ?? []);
@@ -134,7 +134,7 @@ it("signs so that OpenSSL agrees", async ({ skip }) => {
   expect(stderr).toMatch(/Verification successful/i);
 });
 
-it("tells each nomination's way in order, a return included", async () => {
+it("records a nomination's events in order, including a return", async () => {
   const kinds = async (nominee: string) =>
     (await eventsOf(idOf(nominee)))
       .map(({ kind }) => kind)
@@ -158,22 +158,22 @@ it("tells each nomination's way in order, a return included", async () => {
   ]);
 });
 
-it("tells a unit why others gave it other points, and how that ended", async () => {
+it("shows a unit why its scores were challenged and how that was resolved", async () => {
   const nominee = chosen.find(({ id }) => id === "htx-dan-len-quy-anh")!;
-  const owner = await signedIn(season.url, nominee.contact.email);
+  const owner = await signedInBrowser(season.url, nominee.contact.email);
   const { text } = await owner.open(`/nominations/${idOf(nominee.id)}`);
   expect(text).toMatch(/chỉ đếm được 12 người mới[^]*Đã xem sổ gốc: đủ 21 thành viên mới/);
 });
 
-it("shows the owner what the desk sees of the ending", async () => {
+it("shows the officer the decision number", async () => {
   const { contact } = chosen[0]!;
-  const owner = await signedIn(season.url, contact.email);
+  const owner = await signedInBrowser(season.url, contact.email);
   const page = await owner.open(`/nominations/${idOf(chosen[0]!.id)}`);
   expect(page.text).toContain("01/QĐ-LMHTXVN");
 });
 
-it("counts the season in the fairness report as it came out", async () => {
-  const desk = await signedIn(season.url, cast.desk);
+it("includes the season in the fairness report", async () => {
+  const desk = await signedInBrowser(season.url, demoUsers.desk);
   const { text } = await desk.open("/reports/fairness?from=2019&to=2022");
   expect(text).toContain("6 hồ sơ đã nộp và 3 khen thưởng đã ghi");
   expect(text).toContain("Trong 3 cặp có điểm khác nhau, 0 cặp");
@@ -181,8 +181,8 @@ it("counts the season in the fairness report as it came out", async () => {
   expect(text).toContain("2 tỉnh có hồ sơ đã xét xong nhưng chưa được khen");
 });
 
-it("writes the season out in the report of its half year", async () => {
-  const desk = await signedIn(season.url, cast.desk);
+it("includes the season in its half-year results report", async () => {
+  const desk = await signedInBrowser(season.url, demoUsers.desk);
   const { text } = await desk.open("/reports/results?year=2022&part=H2");
   expect(text).toContain(
     "đã khen thưởng 03 tập thể; 02 khen thưởng là cho các hợp tác xã (chiếm 66,6%).",
@@ -194,14 +194,15 @@ it("writes the season out in the report of its half year", async () => {
   expect(text).toMatch(/Liên minh HTX tỉnh thẩm định: [\d,]+ ngày làm việc; Cụm thi đua/u);
 });
 
-it("keeps every chain of events unbroken, and proves the whole season from what is stored", async () => {
-  for (const id of played.nominations) expect(brokenAt(await eventsOf(id), digest)).toBeUndefined();
+it("keeps every event hash chain intact and verifies the season from stored data", async () => {
+  for (const id of played.nominations)
+    expect(findChainBreak(await eventsOf(id), sha256Hex)).toBeUndefined();
   const asked = "01/2022";
   expect(await season.invoke("VerifyRecord", { asked })).toMatchObject({ outcome: "fits" });
 });
 
-it(`carries a nomination from upload to decision in at most ${most} transitions`, async () => {
-  const client = new SFNClient(asOperator(season, "states"));
+it(`carries a nomination from upload to decision in at most ${maxTransitions} transitions`, async () => {
+  const client = new SFNClient(operatorClientConfig(season, "states"));
   for (const id of played.nominations) {
     const executionArn = `${machineArn("nomination").replace(":stateMachine:", ":execution:")}:${id}`;
     let transitions = 0;
@@ -210,16 +211,16 @@ it(`carries a nomination from upload to decision in at most ${most} transitions`
     }
     const returned = id === idOf("htx-dan-len-quy-anh") ? 4 : 0;
     expect(transitions).toBeGreaterThan(3);
-    expect(transitions - returned).toBeLessThanOrEqual(most);
+    expect(transitions - returned).toBeLessThanOrEqual(maxTransitions);
   }
   client.destroy();
 });
 
-it("leaves no execution behind", () => {
+it("leaves no execution running", () => {
   expect(season.executions().map(({ status }) => status)).not.toContain("RUNNING");
 });
 
-it("goes without a single failure, neither of a function nor of a page", async () => {
+it("logs no function error or failed request", async () => {
   const [functions = "", requests = ""] = await Promise.all(
     ["functions", "requests"].map((name) =>
       readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8"),
@@ -228,24 +229,24 @@ it("goes without a single failure, neither of a function nor of a page", async (
   expect(functions).toContain("Invocation finished");
   expect(functions.split("\n").filter((line) => /"level":"ERROR"|failed/.test(line))).toEqual([]);
   const wrong = requests.split("\n").filter((line) => /"status":[45]/.test(line));
-  // Whoever opens a session looks first whether it is there.
+  // The script checks whether a session exists before it opens one.
   expect(wrong.filter((line) => !line.includes('"GET /sessions/{id}","status":404'))).toEqual([]);
 });
 
-it("mails plain text that fits 72 columns, with one link and whom to phone, each mail once", async () => {
-  const mails = await mailsTo(season.url, "");
+it("sends each email once, within 72 columns, with one link and the help line", async () => {
+  const mails = await fetchEmailsTo(season.url, "");
   expect(mails.length).toBeGreaterThan(50);
   for (const { text, html, subject } of mails) {
-    const said = [text.replaceAll(/\s+/g, " "), html];
-    for (const one of said) expect(one, subject).toContain(`điện thoại ${product.helpLine}.`);
+    const bodies = [text.replaceAll(/\s+/g, " "), html];
+    for (const one of bodies) expect(one, subject).toContain(`điện thoại ${localConfig.helpLine}.`);
     const lines = text.split(/\r?\n/).filter((line) => !/^https?:\S+$/.test(line));
     expect(lines.filter((line) => line.length > 72)).toEqual([]);
     const links = text.match(/https?:\/\//g)?.length ?? 0;
-    // What waited for the mail of a day stands below it, each with its own.
+    // A digest has one link per section.
     expect(links, subject).toBe(text.split(`\n${"-".repeat(72)}\n`).length);
   }
   const records = (await season.items("work")).filter(({ PK }) => PK.startsWith("MAIL#"));
   expect(records.map(({ state }) => state)).not.toContain("pending");
-  // A reminder of what has been done by then never leaves.
+  // Reminders of work that is already done are never sent.
   expect(mails).toHaveLength(records.filter(({ state }) => state === "sent").length);
 });

@@ -1,128 +1,132 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { deskWords } from "../../functions/desk/board/desk.messages.ts";
-import { cast } from "../../infra/local/demo/cast.ts";
-import { mailsTo } from "../../infra/local/demo/mailbox.ts";
-import { submit } from "../../infra/local/demo/nominate.ts";
-import { type Form, signedIn, until } from "../../infra/local/demo/visitor.ts";
-import { aSeason, type Season } from "./a-season.ts";
-import { linkPattern, reviewLink, post, raw } from "./by-hand.ts";
-import { nominated, type Nominated } from "./nominated.ts";
+import { deskMessages } from "../../functions/desk/board/desk.messages.ts";
+import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
+import { submitNomination } from "../../infra/local/demo/nominate.ts";
+import { type Form, signedInBrowser, pollUntil } from "../../infra/local/demo/visitor.ts";
+import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { linkPattern, waitForReviewUrl, postForm, rawRequest } from "./by-hand.ts";
+import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
 
-const reviewer = cast.reviewerIn["Gia Lai"];
-let season: Season;
+const reviewer = demoUsers.reviewerIn["Gia Lai"];
+let season: SeasonHost;
 
 beforeAll(async () => {
-  season = await aSeason();
+  season = await startSeasonHost();
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const linkOf = (address: string, { name }: Nominated) => reviewLink(season.url, address, name);
-/** Everything about one nomination: its record, its events and its stages. */
-const recordOf = async ({ id }: Nominated) =>
+const linkOf = (address: string, { name }: TestNomination) =>
+  waitForReviewUrl(season.url, address, name);
+/** Returns all items of a nomination: its record, events and stages. */
+const recordOf = async ({ id }: TestNomination) =>
   (await season.items("work")).filter(({ PK }) => PK === `NOMINATION#${id}`);
-const kindsOf = async (one: Nominated) => (await recordOf(one)).flatMap(({ kind }) => kind ?? []);
+const eventKinds = async (nomination: TestNomination) =>
+  (await recordOf(nomination)).flatMap(({ kind }) => kind ?? []);
 
-describe("a review is closed to the links before, and says why, after", () => {
-  /** What the link of a review says, and that an answer to it changes nothing. */
-  const dead = async (its: string, about: Nominated, why: string) => {
+describe("an earlier review link stops working, with an explanation, after", () => {
+  /** Expects a 410 with the given explanation, and that posting an answer changes nothing. */
+  const expectRevoked = async (reviewUrl: string, about: TestNomination, explanation: string) => {
     const before = await recordOf(about);
-    const page = await raw(its);
-    const posted = await post(its, { answer: "approve" });
+    const page = await rawRequest(reviewUrl);
+    const posted = await postForm(reviewUrl, { answer: "approve" });
     expect([page.status, posted.status]).toEqual([410, 410]);
-    for (const { text } of [page, posted]) expect(text).toContain(why);
+    for (const { text } of [page, posted]) expect(text).toContain(explanation);
     expect(page.text).toMatch(/liên hệ/i);
     expect(await recordOf(about)).toEqual(before);
   };
 
-  it("the reminders of two days, which bring new ones that work", async () => {
-    const one = await nominated(season, { person: "Ksor Nhắc" });
-    const old = await linkOf(reviewer, one);
-    const remind = at(`/desk/nominations/${one.id}/remind`);
+  it("reminders on two days, which carry new working links", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Ksor Nhắc" });
+    const old = await linkOf(reviewer, nomination);
+    const remind = postsTo(`/desk/nominations/${nomination.id}/remind`);
     for (const secondsLater of [0, 86_400]) {
-      await season.pass(secondsLater * 1000);
-      const desk = await signedIn(season.url, cast.desk);
-      const told = await desk.send(await desk.open("/desk"), remind);
-      expect(told.text).toContain("Đã nhắc");
+      await season.advanceTime(secondsLater * 1000);
+      const desk = await signedInBrowser(season.url, demoUsers.desk);
+      const page = await desk.send(await desk.open("/desk"), remind);
+      expect(page.text).toContain("Đã nhắc");
     }
-    await dead(old, one, "Đã có thư mới thay thư này");
-    const fresh = await linkOf(reviewer, one);
+    await expectRevoked(old, nomination, "Đã có thư mới thay thư này");
+    const fresh = await linkOf(reviewer, nomination);
     expect(fresh).not.toBe(old);
-    expect((await post(fresh, { answer: "approve" })).status).toBe(303);
+    expect((await postForm(fresh, { answer: "approve" })).status).toBe(303);
   });
 
-  it("its review was given to another alliance", async () => {
-    const one = await nominated(season, { person: "Rah Lan Giao" });
-    const old = await linkOf(reviewer, one);
-    await giveTo(one, "reviewer@lien-minh-htx-kon-tum");
-    await dead(old, one, "Việc này đã được giao cho người khác");
-    const fresh = await linkOf(cast.reviewerIn["Kon Tum"], one);
-    expect((await post(fresh, { answer: "approve" })).status).toBe(303);
+  it("the review is reassigned to another alliance", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Rah Lan Giao" });
+    const old = await linkOf(reviewer, nomination);
+    await reassignTo(nomination, "reviewer@lien-minh-htx-kon-tum");
+    await expectRevoked(old, nomination, "Việc này đã được giao cho người khác");
+    const fresh = await linkOf(demoUsers.reviewerIn["Kon Tum"], nomination);
+    expect((await postForm(fresh, { answer: "approve" })).status).toBe(303);
   });
 
-  it("the nomination was withdrawn", async () => {
-    const one = await nominated(season, { person: "Nay Rút" });
-    const old = await linkOf(reviewer, one);
-    const officer = await signedIn(season.url, one.officer);
-    const path = `/nominations/${one.id}/withdraw`;
-    await officer.send(await officer.open(path), at(path));
+  it("the nomination is withdrawn", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Nay Rút" });
+    const old = await linkOf(reviewer, nomination);
+    const officer = await signedInBrowser(season.url, nomination.officer);
+    const path = `/nominations/${nomination.id}/withdraw`;
+    await officer.send(await officer.open(path), postsTo(path));
     await season.settled();
-    await dead(old, one, "Hồ sơ này đã được rút");
+    await expectRevoked(old, nomination, "Hồ sơ này đã được rút");
   });
 
-  it("a colleague returned the dossier and a new version came", async () => {
-    const one = await nominated(season, { person: "Siu Bản Mới" });
-    await post(await linkOf(reviewer, one), { answer: "approve" });
+  it("a colleague returns the dossier and it is resubmitted", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Siu Bản Mới" });
+    await postForm(await linkOf(reviewer, nomination), { answer: "approve" });
     await season.settled();
     const [first, second] = await Promise.all([
-      linkOf(cast.desk, one),
-      linkOf("tccb2@lmhtxvn.example", one),
+      linkOf(demoUsers.desk, nomination),
+      linkOf("tccb2@lmhtxvn.example", nomination),
     ]);
-    await post(first, { answer: "return", "fix-text": "yes", "why-text": "Ghi rõ năm." });
+    await postForm(first, { answer: "return", "fix-text": "yes", "why-text": "Ghi rõ năm." });
     await season.settled();
-    const meanwhile = await post(second, { answer: "approve", score: "90" });
+    const meanwhile = await postForm(second, { answer: "approve", score: "90" });
     expect(meanwhile.status).toBe(409);
     expect(meanwhile.text).toContain("Ghi rõ năm.");
-    await describeAgain(one);
-    await submit(season.url, one.id, one.officer, "again");
+    await editAchievements(nomination);
+    await submitNomination(season.url, nomination.id, nomination.officer, "again");
     await season.settled();
     for (const old of [first, second]) {
-      const said = await post(old, { answer: "approve", score: "90" });
-      expect([said.status, said.text.includes("Hồ sơ đã có bản mới")]).toEqual([409, true]);
+      const response = await postForm(old, { answer: "approve", score: "90" });
+      expect([response.status, response.text.includes("Hồ sơ đã có bản mới")]).toEqual([409, true]);
     }
-    expect((await kindsOf(one)).filter((kind) => kind === "stage-approved")).toHaveLength(1);
-    const fresh = await linkOf("tccb2@lmhtxvn.example", one);
-    expect((await post(fresh, { answer: "approve", score: "90" })).status).toBe(303);
+    expect((await eventKinds(nomination)).filter((kind) => kind === "stage-approved")).toHaveLength(
+      1,
+    );
+    const fresh = await linkOf("tccb2@lmhtxvn.example", nomination);
+    expect((await postForm(fresh, { answer: "approve", score: "90" })).status).toBe(303);
   });
 
-  const describeAgain = async ({ id, officer }: Nominated) => {
-    const owner = await signedIn(season.url, officer);
+  const editAchievements = async ({ id, officer }: TestNomination) => {
+    const owner = await signedInBrowser(season.url, officer);
     const path = `/nominations/${id}/details`;
-    const saved = await owner.send(await owner.open(path), at(path), {
+    const saved = await owner.send(await owner.open(path), postsTo(path), {
       achievements: "Năm 2022 bao tiêu toàn bộ sản lượng của thành viên.",
     });
     expect(saved.status).toBe(200);
   };
 
-  it("the role passed to somebody else, who is asked instead", async () => {
-    const one = await nominated(season, { person: "Ksor Bàn Giao" });
-    const old = await linkOf(reviewer, one);
-    const heir = { name: "Kpă Thị Thay", email: "thay@lmhtx-gia-lai.example" };
-    await handOver("lien-minh-htx-gia-lai", "p-duyet-gia-lai", heir);
-    await dead(old, one, "Vai trò này đã được chuyển cho người khác");
-    const fresh = await linkOf(heir.email, one);
-    expect((await post(fresh, { answer: "approve" })).status).toBe(303);
+  it("the seat is handed over, and the successor gets a new link", async () => {
+    const nomination = await createSubmittedNomination(season, { person: "Ksor Bàn Giao" });
+    const old = await linkOf(reviewer, nomination);
+    const successor = { name: "Kpă Thị Thay", email: "thay@lmhtx-gia-lai.example" };
+    await handOver("lien-minh-htx-gia-lai", "p-duyet-gia-lai", successor);
+    await expectRevoked(old, nomination, "Vai trò này đã được chuyển cho người khác");
+    const fresh = await linkOf(successor.email, nomination);
+    expect((await postForm(fresh, { answer: "approve" })).status).toBe(303);
   });
 });
 
-const at = (path: string) => (form: Form) => new URL(form.action).pathname === path;
+const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
 
-const giveTo = async ({ id }: Nominated, seat: string) => {
-  const desk = await signedIn(season.url, cast.desk);
+const reassignTo = async ({ id }: TestNomination, seat: string) => {
+  const desk = await signedInBrowser(season.url, demoUsers.desk);
   const path = `/desk/nominations/${id}/reassign`;
-  const given = { to: seat, reason: "Cán bộ thẩm định nghỉ phép." };
-  const done = await desk.send(await desk.open(path), at(path), given);
+  const formInput = { to: seat, reason: "Cán bộ thẩm định nghỉ phép." };
+  const done = await desk.send(await desk.open(path), postsTo(path), formInput);
   expect([done.status, new URL(done.url).pathname]).toEqual([200, "/desk"]);
   await season.settled();
 };
@@ -130,32 +134,32 @@ const giveTo = async ({ id }: Nominated, seat: string) => {
 const handOver = async (
   organisation: string,
   from: string,
-  heir: { readonly name: string; readonly email: string },
+  successor: { readonly name: string; readonly email: string },
 ) => {
-  const administrator = await signedIn(season.url, "quantri@lmhtxvn.example");
+  const administrator = await signedInBrowser(season.url, "quantri@lmhtxvn.example");
   const path = `/registry/roles/${organisation}/reviewer`;
-  const passed = await administrator.send(await administrator.open(path), at(path), {
+  const passed = await administrator.send(await administrator.open(path), postsTo(path), {
     from,
-    ...heir,
+    ...successor,
   });
   expect([passed.status, new URL(passed.url).pathname]).toEqual([200, "/registry"]);
   await season.settled();
 };
 
-it("shows the desk that a mail came back, so that the dossier does not stall unseen", async () => {
-  const one = await nominated(season, { person: "Siu Thư Trả" });
-  const heir = { name: "K’ Thị Lạc", email: "bounce-lac@lmhtx-lam-dong.example" };
-  await handOver("lien-minh-htx-lam-dong", "p-duyet-lam-dong", heir);
-  const desk = await signedIn(season.url, cast.desk);
-  await giveTo(one, "reviewer@lien-minh-htx-lam-dong");
-  await until("the bounce on the board", async () => {
+it("shows a bounced email on the desk's board", async () => {
+  const nomination = await createSubmittedNomination(season, { person: "Siu Thư Trả" });
+  const successor = { name: "K’ Thị Lạc", email: "bounce-lac@lmhtx-lam-dong.example" };
+  await handOver("lien-minh-htx-lam-dong", "p-duyet-lam-dong", successor);
+  const desk = await signedInBrowser(season.url, demoUsers.desk);
+  await reassignTo(nomination, "reviewer@lien-minh-htx-lam-dong");
+  await pollUntil("the bounce on the board", async () => {
     const { text } = await desk.open("/desk");
-    return text.includes(deskWords.vi.bounced(heir.name)) ? true : undefined;
+    return text.includes(deskMessages.vi.bounced(successor.name)) ? true : undefined;
   });
 });
 
-it("writes no token of a task or a link into a log, and nobody's link into another's mail", async () => {
-  const mails = await mailsTo(season.url, "");
+it("keeps task and link tokens out of logs, and sends each link to one person only", async () => {
+  const mails = await fetchEmailsTo(season.url, "");
   const holders = new Map<string, Set<string>>();
   for (const { text, to } of mails) {
     for (const [, token = ""] of text.matchAll(new RegExp(linkPattern, "g"))) {

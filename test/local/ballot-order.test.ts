@@ -5,15 +5,15 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished } from "vitest";
 import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
-import { accessFor } from "../../infra/local/access.ts";
-import { until } from "../../infra/local/demo/visitor.ts";
-import { placeOfDatabase } from "../../infra/local/emulators/dynamodb/near-client.ts";
+import { createAccess } from "../../infra/local/access.ts";
+import { pollUntil } from "../../infra/local/demo/visitor.ts";
+import { databaseGlobalKey } from "../../infra/local/emulators/dynamodb/near-client.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
-import { product } from "../../infra/local/product.ts";
-import { tables } from "../../infra/local/tables.ts";
+import { localConfig } from "../../infra/local/product.ts";
+import { tableDefinitions } from "../../infra/local/tables.ts";
 import { anId } from "../support/a-session.ts";
 
-const table = product.tables.ballots;
+const table = localConfig.tables.ballots;
 const sessionId = anId("s", 1);
 const voters = Array.from({ length: 12 }, (_, at) => `voter-${(at * 7) % 12}`);
 
@@ -21,24 +21,24 @@ const aDatabase = async () => {
   const parent = await mkdtemp(join(tmpdir(), "order-"));
   onTestFinished(() => rm(parent, { recursive: true }));
   const folder = join(parent, "dynamodb");
-  const access = accessFor("a secret");
-  const start = () => startDynamodb({ folder, access, tables });
+  const access = createAccess("a secret");
+  const start = () => startDynamodb({ folder, access, tables: tableDefinitions });
   const running = await start();
   const caller = { name: "the test", grants: "everything" } as const;
-  Reflect.set(globalThis, placeOfDatabase, running.as(caller));
+  Reflect.set(globalThis, databaseGlobalKey, running.clientFor(caller));
   return { folder, file: join(folder, "tables.sqlite"), running, start };
 };
 
-/** Ballots whose envelopes differ, cast one after the other; their ids in that order. */
+/** Casts distinct ballots in sequence and returns their ids in that order. */
 const castAll = async () => {
-  const boxes = dynamoBallotBoxes(table, product.tables.work);
+  const boxes = dynamoBallotBoxes(table, localConfig.tables.work);
   const closesAt = "2030-01-01T00:00:00.000Z";
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 12, cast: 0 });
   const ids: string[] = [];
   for (const voter of voters) {
     const id = randomBytes(32).toString("base64url");
     const envelope = `${id} ${randomBytes(6_000).toString("base64")} ${id}`;
-    // As long and as random as a real one.
+    // Same length and entropy as a real signature.
     const stamp = randomBytes(71).toString("base64");
     const ballot = { sessionId, round: 1, id, envelope, stamp };
     await boxes.cast(ballot, voter, "2022-10-12T03:00:00.000Z");
@@ -47,29 +47,30 @@ const castAll = async () => {
   return ids;
 };
 
-/** In which order things come up in the very bytes of all files of the database. */
-const orderIn = async (folder: string, things: readonly string[]) => {
+/** Sorts strings by where they first appear in the raw bytes of the database files. */
+const orderOnDisk = async (folder: string, needles: readonly string[]) => {
   const names = (await readdir(folder)).filter((name) => name.startsWith("tables.sqlite")).sort();
   const files = await Promise.all(names.map((name) => readFile(join(folder, name), "latin1")));
   const bytes = files.join("");
   const inBytes = (one: string) => bytes.indexOf(one);
-  return [...things].sort((one, two) => inBytes(one) - inBytes(two));
+  return [...needles].sort((one, two) => inBytes(one) - inBytes(two));
 };
 
-const leaves =
-  "leaves no order of casting in any byte of the database's files, soon after the last ballot";
+const erasesOrderTitle =
+  "erases the casting order from the database files soon after the last ballot";
 
-it(leaves, async () => {
+it(erasesOrderTitle, async () => {
   const { folder, file, running, start } = await aDatabase();
   const ids = await castAll();
   const envelopes = ids.map((id) => ` ${id}"`);
-  // The envelope's end lies on a page of its own, wherever there was room when it came.
-  const before = await orderIn(folder, envelopes);
+  // The end of an envelope sits on an overflow page, allocated wherever there was space at the
+  // time.
+  const before = await orderOnDisk(folder, envelopes);
   expect(before).not.toEqual([...envelopes].sort());
-  await until("an empty journal", async () =>
+  await pollUntil("an empty journal", async () =>
     (await readFile(`${file}-wal`)).length === 0 ? true : undefined,
   );
-  const after = await orderIn(folder, envelopes);
+  const after = await orderOnDisk(folder, envelopes);
   expect(after).not.toEqual(before);
   expect(after).not.toEqual(envelopes);
   const database = new DatabaseSync(file, { readOnly: true });
@@ -77,24 +78,24 @@ it(leaves, async () => {
   database.close();
   await running.close();
   await (await start()).close();
-  // Nothing was written since, so nothing is laid out again.
-  expect(await orderIn(folder, envelopes)).toEqual(after);
+  // With no writes since, a restart does not rewrite the file.
+  expect(await orderOnDisk(folder, envelopes)).toEqual(after);
 });
 
-it("forgets it at the next start, where a host was killed before it could", async () => {
+it("erases the casting order at the next start if the host was killed first", async () => {
   const { folder, file, running, start } = await aDatabase();
   const ids = await castAll();
   const envelopes = ids.map((id) => ` ${id}"`);
   const note = await readFile(`${file}-ordered`);
   await running.close();
-  const asKilled = await orderIn(folder, envelopes);
+  const asKilled = await orderOnDisk(folder, envelopes);
   await writeFile(`${file}-ordered`, note);
   await (await start()).close();
-  expect(await orderIn(folder, envelopes)).not.toEqual(asKilled);
+  expect(await orderOnDisk(folder, envelopes)).not.toEqual(asKilled);
   expect(await readdir(folder)).not.toContain("tables.sqlite-ordered");
 });
 
-it("keeps every row as it is, also those of the boxes beside", async () => {
+it("preserves every row, including those of other ballot boxes", async () => {
   const { file, running } = await aDatabase();
   const database = new DatabaseSync(file, { timeout: 5_000 });
   onTestFinished(() => {
@@ -114,11 +115,11 @@ it("keeps every row as it is, also those of the boxes beside", async () => {
   expect(rows()).toEqual(before);
 });
 
-it("forgets it at the next start, where an older host kept numbers", async () => {
+it("erases the casting order at the next start from an older table with row ids", async () => {
   const { folder, file, running, start } = await aDatabase();
   await running.close();
   const database = new DatabaseSync(file);
-  // As the database itself makes a table, and as it leaves its files behind when it is killed.
+  // Recreates the table as the database engine defines it and leaves it after a kill.
   database.exec(`DROP TABLE "${table}";
     CREATE TABLE "${table}" (pk TEXT NOT NULL, sk TEXT NOT NULL DEFAULT '', item_json TEXT NOT NULL,
       item_size INTEGER NOT NULL, cached_at REAL, hash_prefix TEXT NOT NULL DEFAULT '',
@@ -131,8 +132,8 @@ it("forgets it at the next start, where an older host kept numbers", async () =>
     put.run("S:p", `S:${key}`, `{"at":"${key} ${"x".repeat(5_000)} ${key}!"}`);
   database.close();
   const ends = keys.map((key) => ` ${key}!`);
-  expect(await orderIn(folder, ends)).toEqual(ends);
+  expect(await orderOnDisk(folder, ends)).toEqual(ends);
   const again = await start();
   await again.close();
-  expect(await orderIn(folder, ends)).not.toEqual(ends);
+  expect(await orderOnDisk(folder, ends)).not.toEqual(ends);
 });

@@ -12,13 +12,13 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { accessFor, operator } from "../../infra/local/access.ts";
-import { processesWith } from "../../infra/local/emulators/dynamodb/folder-owner.ts";
+import { createAccess, operator } from "../../infra/local/access.ts";
+import { findProcessesWithArgs } from "../../infra/local/emulators/dynamodb/folder-owner.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
 import { tables } from "../support/embedded-tables.ts";
 
-const access = accessFor("a secret", {});
-const credentials = access.keysOf(operator);
+const access = createAccess("a secret", {});
+const credentials = access.credentialsFor(operator);
 const itemOf = (pk: string) => ({ pk: { S: pk }, sk: { S: "x" } });
 const put = (pk: string) => new PutItemCommand({ TableName: "work", Item: itemOf(pk) });
 const get = (pk: string) => new GetItemCommand({ TableName: "work", Key: itemOf(pk) });
@@ -26,17 +26,17 @@ const get = (pk: string) => new GetItemCommand({ TableName: "work", Key: itemOf(
 const clientOf = (endpoint: string) =>
   new DynamoDBClient({ endpoint, region: "local", credentials, maxAttempts: 5 });
 
-const hostIn = async (folder: string) => {
+const spawnHostIn = async (folder: string) => {
   const script = new URL("../support/host-of-dynamodb.ts", import.meta.url).pathname;
   const host = spawn(process.execPath, [script, folder], { stdio: ["ignore", "pipe", "inherit"] });
   const [line] = await once(host.stdout, "data");
   return { host, ...(JSON.parse(String(line)) as { url: string; pid: number }) };
 };
 
-/** Resolves when this process has begun so many HTTP requests. */
-const requestsSent = (wanted: number) =>
+/** Resolves once this process has started the given number of HTTP requests. */
+const requestsSent = (total: number) =>
   new Promise<void>((resolve) => {
-    let left = wanted;
+    let left = total;
     const count = () => {
       left -= 1;
       if (left > 0) return;
@@ -49,8 +49,8 @@ const requestsSent = (wanted: number) =>
 let folder: string;
 const started: Awaited<ReturnType<typeof startDynamodb>>[] = [];
 
-const start = async (wanted: Parameters<typeof startDynamodb>[0]["tables"] = tables) => {
-  const database = await startDynamodb({ folder, access, tables: wanted });
+const start = async (definitions: Parameters<typeof startDynamodb>[0]["tables"] = tables) => {
+  const database = await startDynamodb({ folder, access, tables: definitions });
   started.push(database);
   return database;
 };
@@ -64,7 +64,7 @@ afterEach(async () => {
 });
 
 describe("the embedded DynamoDB under faults", () => {
-  it("goes on with everything it acknowledged when its process is killed among writes", async () => {
+  it("keeps every acknowledged write when its process is killed", async () => {
     const database = await start();
     const client = clientOf(database.url);
     const names = Array.from({ length: 200 }, (_, number) => `item ${number}`);
@@ -80,7 +80,7 @@ describe("the embedded DynamoDB under faults", () => {
     client.destroy();
   });
 
-  it("answers a read that was under way when its process was killed, without the SDK's help", async () => {
+  it("answers in-flight reads after its process is killed, without SDK retries", async () => {
     const database = await start();
     const client = new DynamoDBClient({
       endpoint: database.url,
@@ -90,7 +90,8 @@ describe("the embedded DynamoDB under faults", () => {
     });
     await client.send(put("a"));
     process.kill(database.pid, "SIGSTOP");
-    // Each read is sent twice in this process: by the SDK, and by the gate to the database.
+    // Each read makes two requests in this process: one by the SDK and one by the proxy to the
+    // database.
     const passedOn = requestsSent(2 * 10);
     const read = new ScanCommand({ TableName: "work" });
     const reads = Array.from({ length: 10 }, () => client.send(read));
@@ -100,43 +101,43 @@ describe("the embedded DynamoDB under faults", () => {
     client.destroy();
   });
 
-  it("takes the folder over from a host that was killed, and ends the process it left", async () => {
-    const { host, url, pid } = await hostIn(folder);
+  it("takes over the folder of a killed host and ends its orphaned process", async () => {
+    const { host, url, pid } = await spawnHostIn(folder);
     const before = clientOf(url);
     await before.send(put("kept"));
     before.destroy();
     host.kill("SIGKILL");
     await once(host, "exit");
-    expect(await processesWith("--db-path", join(folder, "tables.sqlite"))).toEqual([pid]);
+    expect(await findProcessesWithArgs("--db-path", join(folder, "tables.sqlite"))).toEqual([pid]);
 
     const database = await start();
-    const living = await processesWith("--db-path", join(folder, "tables.sqlite"));
+    const living = await findProcessesWithArgs("--db-path", join(folder, "tables.sqlite"));
     expect(living).toEqual([database.pid]);
     const after = clientOf(database.url);
     expect((await after.send(get("kept"))).Item).toEqual(itemOf("kept"));
     after.destroy();
     await database.close();
-    expect(await processesWith("--db-path", join(folder, "tables.sqlite"))).toEqual([]);
+    expect(await findProcessesWithArgs("--db-path", join(folder, "tables.sqlite"))).toEqual([]);
   });
 
-  it("leaves the folder to a host that lives, and says which", async () => {
-    const { host, pid } = await hostIn(folder);
+  it("refuses a folder that a running host uses, and names that process", async () => {
+    const { host, pid } = await spawnHostIn(folder);
     await expect(start()).rejects.toThrow(`in use by process ${host.pid}`);
-    expect(await processesWith("--db-path", join(folder, "tables.sqlite"))).toEqual([pid]);
+    expect(await findProcessesWithArgs("--db-path", join(folder, "tables.sqlite"))).toEqual([pid]);
     host.kill("SIGKILL");
     await once(host, "exit");
     await start();
   });
 
-  it("says which file is broken, and starts nothing", async () => {
+  it("names a corrupt file and starts nothing", async () => {
     await writeFile(join(folder, "tables.sqlite"), "not a database at all, ".repeat(100));
     await expect(start()).rejects.toThrow(
       /did not start on .*tables\.sqlite: .*not a valid SQLite database/,
     );
-    expect(await processesWith("--db-path", join(folder, "tables.sqlite"))).toEqual([]);
+    expect(await findProcessesWithArgs("--db-path", join(folder, "tables.sqlite"))).toEqual([]);
   });
 
-  it("gives a table of an earlier version the index it lacks", async () => {
+  it("adds a missing index to a table of an earlier version", async () => {
     const { GlobalSecondaryIndexes: _, ...bare } = tables.work;
     const work = { ...bare, AttributeDefinitions: tables.ballots.AttributeDefinitions };
     const earlier = await start({ ...tables, work });

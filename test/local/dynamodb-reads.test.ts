@@ -2,24 +2,28 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { accessFor } from "../../infra/local/access.ts";
-import type { AskDatabase } from "../../infra/local/emulators/dynamodb/gate.ts";
+import { createAccess } from "../../infra/local/access.ts";
+import type { SendDynamodbRequest } from "../../infra/local/emulators/dynamodb/gate.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
-import { tables } from "../../infra/local/tables.ts";
+import { tableDefinitions } from "../../infra/local/tables.ts";
 
 let folder: string;
 let database: Awaited<ReturnType<typeof startDynamodb>>;
-let ask: AskDatabase;
+let ask: SendDynamodbRequest;
 
 const names = ["b", "a", "ab", "a#1", "a#2", "C", "đ", "é", "z", "a#", "😀", "a\uFFFD"];
 const holders = ["Kon Tum", "Gia Lai"];
-const { TableName } = tables.work;
+const { TableName } = tableDefinitions.work;
 const place = (PK: string, SK: string) => ({ PK: { S: PK }, SK: { S: SK } });
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "dynamodb-reads-"));
-  database = await startDynamodb({ folder, access: accessFor("a secret", {}), tables });
-  ask = database.as({ name: "the test", grants: "everything" });
+  database = await startDynamodb({
+    folder,
+    access: createAccess("a secret", {}),
+    tables: tableDefinitions,
+  });
+  ask = database.clientFor({ name: "the test", grants: "everything" });
   for (const pk of ["one", "two"])
     for (const [at, sk] of names.entries()) {
       const holder = { holderPK: { S: holders[at % 2] }, holderSK: { S: names[at % 5] } };

@@ -16,8 +16,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Grants } from "../../functions/manifest.ts";
-import { accessFor, operator } from "../../infra/local/access.ts";
-import { databaseBinary } from "../../infra/local/emulators/dynamodb/database.ts";
+import { createAccess, operator } from "../../infra/local/access.ts";
+import { findDatabaseBinary } from "../../infra/local/emulators/dynamodb/database.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
 import { aFunction, tables } from "../support/embedded-tables.ts";
 
@@ -27,18 +27,18 @@ const functions = {
   Caster: aFunction({ table: ["ConditionCheckItem"], ballots: ["PutItem"] }),
   Nobody: aFunction({} satisfies Grants),
 };
-const access = accessFor("a secret of the test", functions);
+const access = createAccess("a secret of the test", functions);
 const key = { pk: { S: "a" }, sk: { S: "b" } };
 
 let folder: string;
 let database: Awaited<ReturnType<typeof startDynamodb>>;
 const clients: DynamoDBClient[] = [];
 
-const as = (name: string) => {
+const clientAs = (name: string) => {
   const client = new DynamoDBClient({
     endpoint: database.url,
     region: "local",
-    credentials: access.keysOf(name),
+    credentials: access.credentialsFor(name),
   });
   clients.push(client);
   return client;
@@ -57,9 +57,9 @@ afterAll(async () => {
 
 describe("the embedded DynamoDB", () => {
   it("has both tables, with their indexes", async () => {
-    const { TableNames } = await as(operator).send(new ListTablesCommand());
+    const { TableNames } = await clientAs(operator).send(new ListTablesCommand());
     expect(TableNames).toEqual(["ballots", "work"]);
-    const found = await as("Reader").send(
+    const found = await clientAs("Reader").send(
       new QueryCommand({
         TableName: "work",
         IndexName: "byHolder",
@@ -70,10 +70,10 @@ describe("the embedded DynamoDB", () => {
     expect(found.Items).toEqual([]);
   });
 
-  it("keeps what a function with the grant writes, and shows it to one that may read", async () => {
+  it("stores and returns items for functions with the right grants", async () => {
     const Item = { ...key, word: { S: "Cờ thi đua" } };
-    await as("Writer").send(new PutItemCommand({ TableName: "work", Item }));
-    const read = await as("Reader").send(new GetItemCommand({ TableName: "work", Key: key }));
+    await clientAs("Writer").send(new PutItemCommand({ TableName: "work", Item }));
+    const read = await clientAs("Reader").send(new GetItemCommand({ TableName: "work", Key: key }));
     expect(read.Item).toEqual(Item);
   });
 
@@ -125,14 +125,14 @@ describe("the embedded DynamoDB", () => {
     ],
   ])("does not let %s %s", async (name, _what, command) => {
     // The union of commands has no common overload of `send`.
-    await expect(as(name).send(command as PutItemCommand)).rejects.toMatchObject({
+    await expect(clientAs(name).send(command as PutItemCommand)).rejects.toMatchObject({
       name: "AccessDeniedException",
       $metadata: { httpStatusCode: 400 },
     });
   });
 
-  it("lets each item of a transaction through when its action is granted", async () => {
-    await as("Caster").send(
+  it("allows a transaction whose every action is granted", async () => {
+    await clientAs("Caster").send(
       new TransactWriteItemsCommand({
         TransactItems: [
           {
@@ -146,16 +146,16 @@ describe("the embedded DynamoDB", () => {
         ],
       }),
     );
-    await as("Writer").send(
+    await clientAs("Writer").send(
       new BatchWriteItemCommand({ RequestItems: { work: [{ PutRequest: { Item: key } }] } }),
     );
-    const read = await as("Reader").send(
+    const read = await clientAs("Reader").send(
       new TransactGetItemsCommand({ TransactItems: [{ Get: { TableName: "work", Key: key } }] }),
     );
     expect(read.Responses).toEqual([{ Item: key }]);
   });
 
-  it("does not know a stranger's key", async () => {
+  it("rejects an unknown access key", async () => {
     const stranger = new DynamoDBClient({
       endpoint: database.url,
       region: "local",
@@ -167,7 +167,7 @@ describe("the embedded DynamoDB", () => {
     ).rejects.toMatchObject({ name: "UnrecognizedClientException" });
   });
 
-  it("names the variable to set where there is no program for the machine", () => {
-    expect(() => databaseBinary("darwin", "arm64")).toThrow("AWS_ENDPOINT_URL_DYNAMODB");
+  it("names the variable to set when there is no binary for the platform", () => {
+    expect(() => findDatabaseBinary("darwin", "arm64")).toThrow("AWS_ENDPOINT_URL_DYNAMODB");
   });
 });

@@ -1,11 +1,11 @@
 import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import type { AccessKeys } from "../../infra/local/access.ts";
 
-/** An SES client for an embedded mail service. */
-export const sesAt = (endpoint: string, credentials: AccessKeys) =>
+/** Creates an SES client for the embedded mail service. */
+export const createSesClient = (endpoint: string, credentials: AccessKeys) =>
   new SESv2Client({ endpoint, region: "local", credentials, maxAttempts: 1 });
 
-/** Sends as the product does: subject and bodies, marked with the mail's id. */
+/** Sends an email as the product does, tagged with the mail id. Returns the SES message id. */
 export const sendAsProduct = async (ses: SESv2Client, to: string | string[], mailId: string) => {
   const { MessageId } = await ses.send(
     new SendEmailCommand({

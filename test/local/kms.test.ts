@@ -13,12 +13,12 @@ import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { accessFor, operator } from "../../infra/local/access.ts";
+import { createAccess, operator } from "../../infra/local/access.ts";
 import type { Emulator } from "../../infra/local/emulators/emulator.ts";
 import { startKms } from "../../infra/local/emulators/kms/start-kms.ts";
 import { aFunction } from "../support/embedded-tables.ts";
 
-const access = accessFor("a secret", {
+const access = createAccess("a secret", {
   Opener: aFunction({ keys: ["make ballot key"] }),
   Counter: aFunction({ keys: ["open ballots"] }),
   Signer: aFunction({ keys: ["sign decisions"] }),
@@ -26,17 +26,17 @@ const access = accessFor("a secret", {
 });
 const context = { session: "2022-TN", round: "1" };
 const algorithm = "RSASSA_PKCS1_V1_5_SHA_256" as const;
-const words = Buffer.from("Quyết định số 12");
+const plaintext = Buffer.from("Quyết định số 12");
 
 let folder: string;
 let kms: Emulator;
 const clients: KMSClient[] = [];
 
-const as = (name: string, { url } = kms) => {
+const clientAs = (name: string, { url } = kms) => {
   const client = new KMSClient({
     endpoint: url,
     region: "local",
-    credentials: access.keysOf(name),
+    credentials: access.credentialsFor(name),
     maxAttempts: 1,
   });
   clients.push(client);
@@ -44,7 +44,7 @@ const as = (name: string, { url } = kms) => {
 };
 
 const makeBallotKey = (KeyPairSpec: "ECC_NIST_P256" | "RSA_2048") =>
-  as("Opener").send(
+  clientAs("Opener").send(
     new GenerateDataKeyPairWithoutPlaintextCommand({
       KeyId: "alias/ballots",
       KeyPairSpec,
@@ -64,10 +64,10 @@ afterAll(async () => {
 
 describe("the embedded KMS", () => {
   it.each(["ECC_NIST_P256", "RSA_2048"] as const)(
-    "makes a pair of %s whose private half only the counter gets back",
+    "generates a %s key pair whose private key the tallying function can decrypt",
     async (spec) => {
       const made = await makeBallotKey(spec);
-      const { Plaintext } = await as("Counter").send(
+      const { Plaintext } = await clientAs("Counter").send(
         new DecryptCommand({
           KeyId: "alias/ballots",
           CiphertextBlob: made.PrivateKeyCiphertextBlob,
@@ -80,9 +80,9 @@ describe("the embedded KMS", () => {
     },
   );
 
-  it("opens nothing for another context, or none", async () => {
+  it("refuses to decrypt with a different or missing encryption context", async () => {
     const { PrivateKeyCiphertextBlob: CiphertextBlob } = await makeBallotKey("ECC_NIST_P256");
-    const counter = as("Counter");
+    const counter = clientAs("Counter");
     for (const EncryptionContext of [{ ...context, round: "2" }, { session: "2022-TN" }, {}]) {
       await expect(
         counter.send(new DecryptCommand({ CiphertextBlob, EncryptionContext })),
@@ -90,24 +90,24 @@ describe("the embedded KMS", () => {
     }
   });
 
-  it("opens nothing that was altered in any byte, or cut", async () => {
-    const { CiphertextBlob } = await as(operator).send(
-      new EncryptCommand({ KeyId: "alias/ballots", Plaintext: words }),
+  it("refuses to decrypt altered or truncated ciphertext", async () => {
+    const { CiphertextBlob } = await clientAs(operator).send(
+      new EncryptCommand({ KeyId: "alias/ballots", Plaintext: plaintext }),
     );
     const blob = Buffer.from(CiphertextBlob!);
     const altered = [...blob.keys()].map((at) => blob.with(at, (blob[at] ?? 0) ^ 1));
-    const counter = as("Counter");
+    const counter = clientAs("Counter");
     for (const broken of [...altered, blob.subarray(0, 40), blob.subarray(0, -1)]) {
       await expect(
         counter.send(new DecryptCommand({ CiphertextBlob: broken })),
       ).rejects.toMatchObject({ name: "InvalidCiphertextException" });
     }
     const { Plaintext } = await counter.send(new DecryptCommand({ CiphertextBlob: blob }));
-    expect(Buffer.from(Plaintext!)).toEqual(words);
+    expect(Buffer.from(Plaintext!)).toEqual(plaintext);
   });
 
-  it("gives a data key in clear and wrapped", async () => {
-    const client = as(operator);
+  it("returns a data key as plaintext and ciphertext", async () => {
+    const client = clientAs(operator);
     const made = await client.send(
       new GenerateDataKeyCommand({ KeyId: "alias/ballots", KeySpec: "AES_256" }),
     );
@@ -118,17 +118,17 @@ describe("the embedded KMS", () => {
     expect(Plaintext).toEqual(made.Plaintext);
   });
 
-  it("signs a message and the digest of it alike, as anyone can verify", async () => {
-    const signer = as("Signer");
+  it("produces verifiable signatures for a raw message and for its digest", async () => {
+    const signer = clientAs("Signer");
     const { PublicKey, KeySpec } = await signer.send(
       new GetPublicKeyCommand({ KeyId: "alias/decisions" }),
     );
     const key = createPublicKey({ key: Buffer.from(PublicKey!), format: "der", type: "spki" });
     expect([KeySpec, key.asymmetricKeyDetails?.modulusLength]).toEqual(["RSA_3072", 3072]);
 
-    const digest = createHash("sha256").update(words).digest();
+    const digest = createHash("sha256").update(plaintext).digest();
     const messages = [
-      { Message: words, MessageType: "RAW" },
+      { Message: plaintext, MessageType: "RAW" },
       { Message: digest, MessageType: "DIGEST" },
     ] as const;
     for (const message of messages) {
@@ -139,16 +139,16 @@ describe("the embedded KMS", () => {
           ...message,
         }),
       );
-      expect(verify("sha256", words, key, Buffer.from(Signature!))).toBe(true);
+      expect(verify("sha256", plaintext, key, Buffer.from(Signature!))).toBe(true);
     }
   });
 
   it.each([
-    ["Opener", "open", new DecryptCommand({ CiphertextBlob: words })],
-    ["Counter", "sign", sign(words)],
-    ["Signer", "open", new DecryptCommand({ CiphertextBlob: words })],
+    ["Opener", "open", new DecryptCommand({ CiphertextBlob: plaintext })],
+    ["Counter", "sign", sign(plaintext)],
+    ["Signer", "open", new DecryptCommand({ CiphertextBlob: plaintext })],
     ["Reader", "see the public key", new GetPublicKeyCommand({ KeyId: "alias/decisions" })],
-    ["Counter", "encrypt", new EncryptCommand({ KeyId: "alias/ballots", Plaintext: words })],
+    ["Counter", "encrypt", new EncryptCommand({ KeyId: "alias/ballots", Plaintext: plaintext })],
     [
       "Counter",
       "make a key",
@@ -160,7 +160,7 @@ describe("the embedded KMS", () => {
     ["Opener", "use the signing key", new DescribeKeyCommand({ KeyId: "alias/decisions" })],
   ])("does not let %s %s", async (name, _what, command) => {
     // The union of commands has no common overload of `send`.
-    await expect(as(name).send(command as EncryptCommand)).rejects.toMatchObject({
+    await expect(clientAs(name).send(command as EncryptCommand)).rejects.toMatchObject({
       name: "AccessDeniedException",
     });
   });
@@ -169,14 +169,14 @@ describe("the embedded KMS", () => {
     ["an unknown key", new DescribeKeyCommand({ KeyId: "alias/other" }), "NotFoundException"],
     [
       "to sign with the wrapping key",
-      new SignCommand({ KeyId: "alias/ballots", Message: words, SigningAlgorithm: algorithm }),
+      new SignCommand({ KeyId: "alias/ballots", Message: plaintext, SigningAlgorithm: algorithm }),
       "InvalidKeyUsageException",
     ],
     [
       "a digest of another length",
       new SignCommand({
         KeyId: "alias/decisions",
-        Message: words,
+        Message: plaintext,
         MessageType: "DIGEST",
         SigningAlgorithm: algorithm,
       }),
@@ -184,15 +184,17 @@ describe("the embedded KMS", () => {
     ],
     [
       "a field that it does not implement",
-      new DecryptCommand({ CiphertextBlob: words, DryRun: true }),
+      new DecryptCommand({ CiphertextBlob: plaintext, DryRun: true }),
       "ValidationException",
     ],
   ])("refuses %s", async (_what, command, name) => {
-    await expect(as(operator).send(command as DescribeKeyCommand)).rejects.toMatchObject({ name });
+    await expect(clientAs(operator).send(command as DescribeKeyCommand)).rejects.toMatchObject({
+      name,
+    });
   });
 
-  it("knows a key by alias, id and both kinds of ARN", async () => {
-    const client = as(operator);
+  it("finds a key by alias, id, key ARN and alias ARN", async () => {
+    const client = clientAs(operator);
     const describe = async (KeyId: string) =>
       (await client.send(new DescribeKeyCommand({ KeyId }))).KeyMetadata;
     const metadata = await describe("alias/decisions");
@@ -205,18 +207,18 @@ describe("the embedded KMS", () => {
 });
 
 describe("the keys of the embedded KMS", () => {
-  it("are made once, however many ask at once, and are there after a restart", async () => {
+  it("are created once under concurrent requests and survive a restart", async () => {
     const own = await mkdtemp(join(tmpdir(), "kms-keys-"));
     const first = await startKms({ folder: own, access });
-    const client = as("Signer", first);
-    const asked = Array.from({ length: 5 }, () =>
+    const client = clientAs("Signer", first);
+    const requests = Array.from({ length: 5 }, () =>
       client.send(new GetPublicKeyCommand({ KeyId: "alias/decisions" })),
     );
-    const keys = (await Promise.all(asked)).map(({ PublicKey }) => PublicKey);
+    const keys = (await Promise.all(requests)).map(({ PublicKey }) => PublicKey);
     await first.close();
 
     const second = await startKms({ folder: own, access });
-    const again = await as("Signer", second).send(
+    const again = await clientAs("Signer", second).send(
       new GetPublicKeyCommand({ KeyId: "alias/decisions" }),
     );
     for (const key of keys) expect(key).toEqual(again.PublicKey);

@@ -3,12 +3,12 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { accessFor, operator } from "../../infra/local/access.ts";
+import { createAccess, operator } from "../../infra/local/access.ts";
 import type { Bounce, OnBounced } from "../../infra/local/emulators/mail/bounces.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
-import { sendAsProduct, sesAt } from "./embedded-mail.ts";
+import { sendAsProduct, createSesClient } from "./embedded-mail.ts";
 
-const access = accessFor("a secret", {});
+const access = createAccess("a secret", {});
 const now = Date.parse("2026-10-12T01:00:00Z");
 
 let folder: string;
@@ -17,7 +17,7 @@ let ses: SESv2Client;
 
 const start = async (onBounced: OnBounced) => {
   mail = await startMail({ folder, clock: { now: () => now }, access, onBounced });
-  ses = sesAt(mail.url, access.keysOf(operator));
+  ses = createSesClient(mail.url, access.credentialsFor(operator));
 };
 const stop = async () => {
   ses.destroy();
@@ -31,8 +31,8 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-describe("a mail to an address that begins with bounce", () => {
-  it("is told of instead of delivered, once, also when it is sent again", async () => {
+describe('an email to an address starting with "bounce"', () => {
+  it("is reported as bounced once and not delivered, even when resent", async () => {
     const bounces: Bounce[] = [];
     await start((bounce) => bounces.push(bounce));
     const messageId = await sendAsProduct(ses, "bounce@kontum.example", "m-1");
@@ -59,7 +59,7 @@ describe("a mail to an address that begins with bounce", () => {
     expect((await mail.list()).map(({ to }) => to)).toEqual(["hoa@kontum.example"]);
   });
 
-  it("is told of after a restart when nobody could listen before, and then no more", async () => {
+  it("is reported once after a restart if the first report failed", async () => {
     const failed = Promise.withResolvers<undefined>();
     vi.spyOn(console, "error").mockImplementation(() => undefined);
     await start(() => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { mailboxPage, mailPage } from "../../infra/local/emulators/mail/mail-pages.ts";
+import { renderMailboxPage, renderMailPage } from "../../infra/local/emulators/mail/mail-pages.ts";
 
 const base = "/_local/mail";
 const mail = {
@@ -11,9 +11,9 @@ const mail = {
   at: "2026-10-12T01:05:00.000Z",
 };
 
-describe("the page of the mailbox", () => {
-  it("lists mails with a link, whom they reached and when, as text", () => {
-    const page = mailboxPage({ mails: [mail], base });
+describe("the mailbox page", () => {
+  it("lists each email's link, recipient and time, escaped", () => {
+    const page = renderMailboxPage({ mails: [mail], base });
     expect(page).toContain("<h1>Hộp thư thử nghiệm</h1>");
     expect(page).toContain('<html lang="vi">');
     expect(page).toContain('href="/_local/mail/0100abc-000000"');
@@ -23,30 +23,30 @@ describe("the page of the mailbox", () => {
     expect(page).not.toMatch(/<script|<Pô/);
   });
 
-  it("keeps what was filtered for in the field, and says when there is nothing", () => {
-    const page = mailboxPage({ mails: [], base, to: '"><i>' });
+  it("keeps the filter in its field and shows an empty state", () => {
+    const page = renderMailboxPage({ mails: [], base, to: '"><i>' });
     expect(page).toContain('value="&quot;&gt;&lt;i&gt;"');
     expect(page).toContain("Chưa có thư nào");
   });
 });
 
-describe("the page of one mail", () => {
-  it("shows the designed version in a frame that runs nothing and opens links in the window", () => {
-    const [frame = ""] = /<iframe[^>]*>/.exec(mailPage({ mail, base })) ?? [];
-    expect(frame).toContain("&lt;base target=&quot;_top&quot;&gt;");
-    expect(frame).toContain("&lt;p title=&quot;a&quot;&gt;Mở");
-    expect(frame).toMatch(/ sandbox="[^"]*allow-top-navigation-by-user-activation/);
-    expect(frame).not.toMatch(/allow-scripts|allow-same-origin|allow-forms/);
+describe("the page of one email", () => {
+  it("shows the HTML body in a sandboxed frame whose links open in the top window", () => {
+    const [pageContext = ""] = /<iframe[^>]*>/.exec(renderMailPage({ mail, base })) ?? [];
+    expect(pageContext).toContain("&lt;base target=&quot;_top&quot;&gt;");
+    expect(pageContext).toContain("&lt;p title=&quot;a&quot;&gt;Mở");
+    expect(pageContext).toMatch(/ sandbox="[^"]*allow-top-navigation-by-user-activation/);
+    expect(pageContext).not.toMatch(/allow-scripts|allow-same-origin|allow-forms/);
   });
 
-  it("shows the plain version with its addresses as links, without the signs around them", () => {
-    expect(mailPage({ mail, base })).toContain(
+  it("turns URLs in the text body into links, without surrounding punctuation", () => {
+    expect(renderMailPage({ mail, base })).toContain(
       '(<a href="http://localhost:3000/links/abc?x=1&amp;y=2">http://localhost:3000/links/abc?x=1&amp;y=2</a>). Cảm ơn.',
     );
   });
 
-  it("leaves out a version that the mail does not have", () => {
-    expect(mailPage({ mail: { ...mail, html: "" }, base })).not.toContain("<iframe");
-    expect(mailPage({ mail: { ...mail, text: "" }, base })).not.toContain("Bản chữ thuần");
+  it("omits a body that the email lacks", () => {
+    expect(renderMailPage({ mail: { ...mail, html: "" }, base })).not.toContain("<iframe");
+    expect(renderMailPage({ mail: { ...mail, text: "" }, base })).not.toContain("Bản chữ thuần");
   });
 });

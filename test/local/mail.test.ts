@@ -3,13 +3,13 @@ import { mkdtemp, readdir, readFile, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { accessFor } from "../../infra/local/access.ts";
-import { virtualClock, type VirtualClock } from "../../infra/local/clock.ts";
+import { createAccess } from "../../infra/local/access.ts";
+import { createVirtualClock, type VirtualClock } from "../../infra/local/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
 import { aFunction } from "../support/embedded-tables.ts";
-import { sendAsProduct, sesAt } from "./embedded-mail.ts";
+import { sendAsProduct, createSesClient } from "./embedded-mail.ts";
 
-const access = accessFor("a secret", {
+const access = createAccess("a secret", {
   Mailer: aFunction({ mail: true }),
   Reader: aFunction({ table: ["GetItem"] }),
 });
@@ -21,7 +21,7 @@ let ses: SESv2Client;
 
 const start = async () => {
   mail = await startMail({ folder, clock, access });
-  ses = sesAt(mail.url, access.keysOf("Mailer"));
+  ses = createSesClient(mail.url, access.credentialsFor("Mailer"));
 };
 const stop = async () => {
   ses.destroy();
@@ -29,7 +29,7 @@ const stop = async () => {
 };
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), "mail-"));
-  clock = virtualClock(Date.parse("2030-10-12T01:00:00Z") - Date.now());
+  clock = createVirtualClock(Date.parse("2030-10-12T01:00:00Z") - Date.now());
   await start();
 });
 afterEach(async () => {
@@ -43,38 +43,38 @@ const simple = {
   Body: { Text: { Data: "Chữ thuần" }, Html: { Data: "<p>Có định dạng</p>" } },
 };
 const rawOf = (text: string) => ({ Raw: { Data: Buffer.from(text.replaceAll("\n", "\r\n")) } });
-const aMail = (more: object = {}) =>
+const aMail = (overrides: object = {}) =>
   new SendEmailCommand({
     FromEmailAddress: "suy-ton@vca.example",
     Destination: { ToAddresses: ["hoa@kontum.example"] },
     Content: { Simple: simple },
-    ...more,
+    ...overrides,
   });
 
 describe("the embedded SES", () => {
-  it("keeps what the product sends, in every part, at the time of the virtual clock", async () => {
+  it("stores every part of an email with the virtual clock's time", async () => {
     await sendAsProduct(ses, "Y Hoa <hoa@kontum.example>", "m-1");
-    const [kept, ...more] = await mail.list();
+    const [stored, ...more] = await mail.list();
     expect(more).toEqual([]);
-    expect(kept).toMatchObject({
+    expect(stored).toMatchObject({
       to: "hoa@kontum.example",
       subject: "Cần ý kiến trước 16/10: m-1",
       text: "Kính gửi bà Y Hoa,\n\nMở http://localhost:3000/links/abc?x=1.",
     });
-    expect(kept!.html).toContain('<a href="http://localhost:3000/links/abc">mở hồ sơ</a>');
-    expect(kept!.at).toMatch(/^2030-10-12T01:00:/);
-    expect(await mail.find(kept!.id)).toEqual(kept);
+    expect(stored!.html).toContain('<a href="http://localhost:3000/links/abc">mở hồ sơ</a>');
+    expect(stored!.at).toMatch(/^2030-10-12T01:00:/);
+    expect(await mail.find(stored!.id)).toEqual(stored);
   });
 
-  it("puts simple content together, and reaches every recipient but shows no blind copy", async () => {
+  it("builds a message from simple content and delivers to Bcc recipients without listing them", async () => {
     const Destination = {
       ToAddresses: ["hoa@kontum.example"],
       CcAddresses: ["lan@vca.example"],
       BccAddresses: ["kin@vca.example"],
     };
     await ses.send(aMail({ Destination }));
-    const [kept] = await mail.list();
-    expect(kept).toMatchObject({
+    const [stored] = await mail.list();
+    expect(stored).toMatchObject({
       to: "hoa@kontum.example, lan@vca.example, kin@vca.example",
       subject: "Hạn chót 16/10",
       text: "Chữ thuần",
@@ -85,20 +85,20 @@ describe("the embedded SES", () => {
     expect(message).not.toContain("kin@vca.example");
   });
 
-  it("lists the newest first, so many as are wanted, or those to one address", async () => {
+  it("lists newest first, with a limit or a recipient filter", async () => {
     for (const name of ["an", "ba", "an", "tu"]) {
       await ses.send(aMail({ Destination: { ToAddresses: [`${name}@x.example`] } }));
       await clock.advance(1_000);
     }
-    const names = async (wanted = {}) =>
-      (await mail.list(wanted)).map(({ to }) => to.replace("@x.example", ""));
+    const names = async (filter = {}) =>
+      (await mail.list(filter)).map(({ to }) => to.replace("@x.example", ""));
     expect(await names()).toEqual(["tu", "an", "ba", "an"]);
     expect(await names({ limit: 2 })).toEqual(["tu", "an"]);
     expect(await names({ to: "AN@x.example" })).toEqual(["an", "an"]);
     expect(mail.size()).toBe(4);
   });
 
-  it("goes on behind the last that was read, whatever has come since", async () => {
+  it("paginates by cursor, unaffected by new emails", async () => {
     const send = (name: string) =>
       ses.send(aMail({ Destination: { ToAddresses: [`${name}@x.example`] } }));
     for (const name of ["an", "ba", "an", "tu"]) await send(name);
@@ -110,7 +110,7 @@ describe("the embedded SES", () => {
     expect(await mail.list({ to: "an@x.example", before: newer!.id })).toEqual([older]);
   });
 
-  it("keeps a mail once however often it is sent, at once or after a restart", async () => {
+  it("stores a repeated email once, whether sent concurrently or after a restart", async () => {
     const together = await Promise.all(
       Array.from({ length: 5 }, () => sendAsProduct(ses, "hoa@kontum.example", "m-1")),
     );
@@ -123,7 +123,7 @@ describe("the embedded SES", () => {
     expect((await mail.list()).map(({ subject }) => subject.slice(-3))).toEqual(["m-2", "m-1"]);
   });
 
-  it("knows a repeat by its tag as well, and takes mails without an id for new ones", async () => {
+  it("deduplicates by tag and treats untagged emails as new", async () => {
     const EmailTags = [{ Name: "mail", Value: "m-1" }];
     const { MessageId } = await ses.send(aMail({ EmailTags }));
     expect((await ses.send(aMail({ EmailTags }))).MessageId).toBe(MessageId);
@@ -132,19 +132,19 @@ describe("the embedded SES", () => {
     expect(await mail.list()).toHaveLength(3);
   });
 
-  it("shows nothing of a mail that was cut off while it was written", async () => {
+  it("ignores a partly written email", async () => {
     await sendAsProduct(ses, "hoa@kontum.example", "m-1");
-    const [kept = ""] = await readdir(folder);
+    const [stored = ""] = await readdir(folder);
     await stop();
-    await rename(join(folder, kept), join(folder, `${kept}.draft`));
+    await rename(join(folder, stored), join(folder, `${stored}.draft`));
     await start();
     expect(await mail.list()).toEqual([]);
     await sendAsProduct(ses, "hoa@kontum.example", "m-1");
     expect(await mail.list()).toHaveLength(1);
   });
 
-  it("does not let a function without the grant send", async () => {
-    const reader = sesAt(mail.url, access.keysOf("Reader"));
+  it("denies a function without the mail grant", async () => {
+    const reader = createSesClient(mail.url, access.credentialsFor("Reader"));
     await expect(reader.send(aMail())).rejects.toMatchObject({
       name: "AccessDeniedException",
       $metadata: { httpStatusCode: 403 },
@@ -194,7 +194,7 @@ describe("the embedded SES", () => {
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it("takes ten megabytes and not one byte more", async () => {
+  it("accepts exactly 10 MB and no more", async () => {
     const head = "From: a@b.example\r\nTo: c@d.example\r\n\r\n";
     const line = `${"x".repeat(70)}\r\n`;
     const limit = 10 * 1024 * 1024;

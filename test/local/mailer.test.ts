@@ -10,41 +10,43 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { dynamoLinks } from "../../functions/adapters/dynamodb/dynamo-links.ts";
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
 import {
-  kmsEllipticCheck,
-  kmsEllipticSigner,
+  kmsRecordVerifierLoader,
+  kmsRecordSigner,
 } from "../../functions/adapters/kms/kms-elliptic-key.ts";
-import { mailWrites } from "../../functions/adapters/dynamodb/kept-mail.ts";
+import { buildOutboxWrites } from "../../functions/adapters/dynamodb/kept-mail.ts";
 import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
-import type { Write } from "../../functions/adapters/dynamodb/table-writes.ts";
+import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { keys } from "../../functions/adapters/dynamodb/keys.ts";
 import { Unavailable } from "../../functions/platform/pure/errors.ts";
 import type { Mailer } from "../../functions/ports/mail.ts";
-import { accessFor } from "../../infra/local/access.ts";
-import { virtualClock } from "../../infra/local/clock.ts";
+import { createAccess } from "../../infra/local/access.ts";
+import { createVirtualClock } from "../../infra/local/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
-import { product } from "../../infra/local/product.ts";
-import { linkPlace, MailRecord, type Mail } from "../../schemas/mail.ts";
+import { localConfig } from "../../infra/local/product.ts";
+import { linkTokenPlaceholder, MailRecord, type Mail } from "../../schemas/mail.ts";
 import { captureLog } from "../support/captured-log.ts";
-import { embeddedStores } from "../support/embedded-stores.ts";
+import { startEmbeddedStores } from "../support/embedded-stores.ts";
 
-const clock = virtualClock(0);
-/** Requests to the mail service; itself it takes the same mail for one, which SES does not. */
+const clock = createVirtualClock(0);
+/**
+ * Counts requests to the mail service, because the emulator deduplicates emails and SES does not.
+ */
 let asked = 0;
 const count = (message: unknown) => {
   const { request } = message as { readonly request: ClientRequest };
   if (request.getHeader("host") === new URL(mail.url).host) asked += 1;
 };
 let folder: string;
-let stores: Awaited<ReturnType<typeof embeddedStores>>;
+let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 let mail: Awaited<ReturnType<typeof startMail>>;
 let mailer: Mailer;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "mailer-"));
-  stores = await embeddedStores();
-  mail = await startMail({ folder, clock, access: accessFor("a secret") });
+  stores = await startEmbeddedStores();
+  mail = await startMail({ folder, clock, access: createAccess("a secret") });
   process.env["AWS_ENDPOINT_URL_SESV2"] = mail.url;
   subscribe("http.client.request.start", count);
   mailer = mailerAt(() => "2022-10-10T01:00:00.000Z");
@@ -69,93 +71,103 @@ const aMail = (id: string, more: Partial<Mail["to"]> & { subject?: string } = {}
     about: [],
   };
 };
-/** Everything is still wanted as it was written. */
-const asWritten = (one: Mail) => Promise.resolve(one);
-const arrived = async (to: string) => (await mail.list({ to })).map(({ subject }) => subject);
+/** A refresh callback that keeps every queued email unchanged. */
+const keepUnchanged = (one: Mail) => Promise.resolve(one);
+const deliveredSubjects = async (to: string) =>
+  (await mail.list({ to })).map(({ subject }) => subject);
 
-const stamp = (link: object) => kmsEllipticSigner(product.keys.access)(link);
-const linksThere = () =>
-  dynamoLinks(dynamoWorkTable(stores.tableName), kmsEllipticCheck(product.keys.access));
+const signLink = (link: object) => kmsRecordSigner(localConfig.keys.access)(link);
+const linkStore = () =>
+  dynamoLinks(dynamoWorkTable(stores.tableName), kmsRecordVerifierLoader(localConfig.keys.access));
 
-/** The product's mailer, as another process would have it. */
+/** Creates a separate instance of the product's mailer with its own clock. */
 const mailerAt = (now: () => string) =>
   sesMailer(
     dynamoWorkTable(stores.tableName),
-    { clock: { now }, random: systemRandom, stamp },
+    { clock: { now }, random: systemRandom, stamp: signLink },
     { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024" },
   );
 
-/** Does something while the mail service does not answer. */
-const whileAway = async (work: () => Promise<void>) => {
+/** Runs `work` while the mail service is unreachable. */
+const duringOutage = async (work: () => Promise<void>) => {
   const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
   process.env["AWS_ENDPOINT_URL_SESV2"] = "http://127.0.0.1:1";
   await work();
   process.env["AWS_ENDPOINT_URL_SESV2"] = url;
 };
-const sendInVainAt = (now: string, ...unsent: Mail[]) =>
-  whileAway(() => mailerAt(() => now).send(...unsent));
-const sendInVain = (...unsent: Mail[]) => sendInVainAt("2022-10-10T01:00:00.000Z", ...unsent);
+const sendDuringOutageAt = (now: string, ...unsent: Mail[]) =>
+  duringOutage(() => mailerAt(() => now).send(...unsent));
+const sendDuringOutage = (...unsent: Mail[]) =>
+  sendDuringOutageAt("2022-10-10T01:00:00.000Z", ...unsent);
 
 const recordOf = (id: string) => dynamoWorkTable(stores.tableName).get(MailRecord, keys.mail(id));
 
 describe("the mailer", () => {
-  it("sends a mail once, however often it is told to", async () => {
+  it("sends an email once, however often it is asked to", async () => {
     const once = aMail("review-asked-1");
     expect(await mailer.has(once.id)).toBe(false);
     for (let time = 1; time <= 3; time += 1) await mailer.send(once);
     expect(await mailer.has(once.id)).toBe(true);
-    expect(await arrived("lan@kon-tum.example")).toEqual(["Cần ý kiến"]);
+    expect(await deliveredSubjects("lan@kon-tum.example")).toEqual(["Cần ý kiến"]);
     expect(asked).toBe(1);
   });
 
-  it("sends the mail of a day once, though many steps write it at the same moment", async () => {
+  it("sends a daily digest once when several steps send it concurrently", async () => {
     const of = aMail("daily-hoa-20221010", { email: "hoa@kon-tum.example" });
     const daily = { ...of, kind: "daily" as const };
     await Promise.all(Array.from({ length: 8 }, () => mailer.send(daily)));
-    expect(await arrived("hoa@kon-tum.example")).toEqual(["Cần ý kiến"]);
+    expect(await deliveredSubjects("hoa@kon-tum.example")).toEqual(["Cần ý kiến"]);
   });
 
-  it("keeps what the service did not take, and sends it once when the service is back", async () => {
+  it("queues emails during an outage and sends each once afterwards", async () => {
     const late = ["one", "two", "three"].map((name) =>
       aMail(`late-mail-${name}`, { email: `${name}@kon-tum.example` }),
     );
-    await sendInVain(...late);
+    await sendDuringOutage(...late);
     expect(await mailer.has("late-mail-one")).toBe(true);
-    expect(await mailer.sendWaiting(asWritten), "whoever wrote it may still be at it").toBe(0);
-    expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").sendWaiting(asWritten)).toBe(3);
-    expect(await mailerAt(() => "2022-10-13T02:00:00.000Z").sendWaiting(asWritten)).toBe(0);
+    expect(
+      await mailer.retryPending(keepUnchanged),
+      "the original sender may still be sending it",
+    ).toBe(0);
+    expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(keepUnchanged)).toBe(3);
+    expect(await mailerAt(() => "2022-10-13T02:00:00.000Z").retryPending(keepUnchanged)).toBe(0);
     await mailer.send(...late);
-    for (const { to } of late) expect(await arrived(to.email)).toEqual(["Cần ý kiến"]);
+    for (const { to } of late) expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
   });
 
-  it("keeps what may wait for the mail of the day, which then has its words", async () => {
+  it("holds non-urgent emails for the daily digest", async () => {
     const to = { email: "an@kon-tum.example", personId: "an" };
-    const told = ["one", "two"].map((name) => ({
+    const results = ["one", "two"].map((name) => ({
       ...aMail(`result-told-${name}`, { ...to, subject: `Kết quả ${name}` }),
       mayWait: true as const,
     }));
-    await mailer.send(...told);
+    await mailer.send(...results);
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    const held = await records.held("an");
-    expect([held.length, (await records.held("a")).length]).toEqual([2, 0]);
-    expect((await records.inVain("2022-10-12T01:00:00.000Z")).has("an")).toBe(false);
-    expect(await arrived(to.email)).toEqual([]);
+    const held = await records.listHeldForDigest("an");
+    expect([held.length, (await records.listHeldForDigest("a")).length]).toEqual([2, 0]);
+    expect((await records.listUndelivered("2022-10-12T01:00:00.000Z")).has("an")).toBe(false);
+    expect(await deliveredSubjects(to.email)).toEqual([]);
     const daily = (day: number) => ({
       ...aMail(`daily-an-202210${day}`, to),
       kind: "daily" as const,
     });
-    await whileAway(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendFor(held, daily(10)));
-    expect(await records.held("an")).toHaveLength(2);
-    expect(await records.readers()).toEqual(["an"]);
-    for (let time = 1; time <= 2; time += 1) await mailer.sendFor(held, daily(11));
-    expect(await arrived(to.email)).toEqual(["Cần ý kiến"]);
-    expect([await records.held("an"), await records.readers()]).toEqual([[], []]);
+    await duringOutage(() =>
+      mailerAt(() => "2022-10-10T01:00:00.000Z").sendDigest(held, daily(10)),
+    );
+    expect(await records.listHeldForDigest("an")).toHaveLength(2);
+    expect(await records.listDigestRecipients()).toEqual(["an"]);
+    for (let time = 1; time <= 2; time += 1) await mailer.sendDigest(held, daily(11));
+    expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
+    expect([await records.listHeldForDigest("an"), await records.listDigestRecipients()]).toEqual([
+      [],
+      [],
+    ]);
     expect(await recordOf("result-told-one")).toMatchObject({ state: "joined" });
     const dropped = () => Promise.resolve(undefined);
-    expect(await mailerAt(() => "2022-10-11T01:00:00.000Z").sendWaiting(dropped)).toBe(1);
+    expect(await mailerAt(() => "2022-10-11T01:00:00.000Z").retryPending(dropped)).toBe(1);
   });
 
-  it("sends a reminder on its day, unless what it asks for is done, and the first mail before", async () => {
+  it("sends a scheduled reminder on its day unless it is obsolete, after the original email", async () => {
     const to = { email: "thue@kon-tum.example", personId: "office-1" };
     const asked = aMail("office-asked-1", to);
     const reminders = [1, 2].map((number) => ({
@@ -164,37 +176,38 @@ describe("the mailer", () => {
     }));
     const [first, ...others] = reminders;
     const table = dynamoWorkTable(stores.tableName);
-    await table.write(mailWrites([asked, ...others], "2022-10-10T01:00:00.000Z"));
+    await table.write(buildOutboxWrites([asked, ...others], "2022-10-10T01:00:00.000Z"));
     await mailer.send(first!);
     const sendOn = (day: number) =>
-      mailerAt(() => `2022-10-${day}T02:00:00.000Z`).sendWaiting((one) =>
+      mailerAt(() => `2022-10-${day}T02:00:00.000Z`).retryPending((one) =>
         Promise.resolve(one.id.includes("-2-") ? undefined : one),
       );
-    expect([await sendOn(11), await arrived(to.email)]).toEqual([1, ["Cần ý kiến"]]);
+    expect([await sendOn(11), await deliveredSubjects(to.email)]).toEqual([1, ["Cần ý kiến"]]);
     expect([await sendOn(19), await sendOn(20), await sendOn(21)]).toEqual([0, 2, 0]);
-    expect(await arrived(to.email)).toEqual(["Nhắc 1", "Cần ý kiến"]);
+    expect(await deliveredSubjects(to.email)).toEqual(["Nhắc 1", "Cần ý kiến"]);
   });
 
-  it("forgets that a mail came back once a later one has arrived, about the same or as the mail of a day", async () => {
+  it("clears a bounce once a later email on the same record, or a digest, reaches that person", async () => {
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    const lost = async () => [...(await records.inVain("2022-10-10T01:30:00.000Z")).keys()].sort();
+    const lost = async () =>
+      [...(await records.listUndelivered("2022-10-10T01:30:00.000Z")).keys()].sort();
     const send = async (hour: number, id: string, personId: string, about = personId) => {
       const one = { ...aMail(id, { personId }), about: [about] };
       await mailerAt(() => `2022-10-10T0${hour}:00:00.000Z`).send(one);
       return id;
     };
     for (const reader of ["binh", "chi", "dung"])
-      await records.bounced(await send(1, `lost-${reader}`, reader, `about-${reader}`));
-    await records.makeGood();
+      await records.markBounced(await send(1, `lost-${reader}`, reader, `about-${reader}`));
+    await records.resolveBounces();
     expect(await lost()).toEqual(expect.arrayContaining(["about-binh", "about-chi", "about-dung"]));
     await send(2, "about-the-same", "binh", "about-binh");
     await send(2, "mail-of-a-day", "chi");
     await send(2, "to-somebody-else", "binh", "about-dung");
-    await records.makeGood();
+    await records.resolveBounces();
     expect((await lost()).filter((one) => one.startsWith("about-"))).toEqual(["about-dung"]);
   });
 
-  it("lets a record that cannot be read keep none of the others waiting", async () => {
+  it("skips an unreadable record without blocking the queue", async () => {
     await dynamoWorkTable(stores.tableName).write([
       {
         put: {
@@ -207,29 +220,33 @@ describe("the mailer", () => {
         },
       },
     ]);
-    await sendInVain(aMail("behind-unreadable", { email: "unread@kon-tum.example" }));
-    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
-    expect(await arrived("unread@kon-tum.example")).toHaveLength(1);
+    await sendDuringOutage(aMail("behind-unreadable", { email: "unread@kon-tum.example" }));
+    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
+    expect(await deliveredSubjects("unread@kon-tum.example")).toHaveLength(1);
   });
 
-  it("knows a mail that came back before it was noted that it had left", async () => {
+  it("keeps a bounce that arrives before the email is marked as sent", async () => {
     const table = dynamoWorkTable(stores.tableName);
-    const swift = {
+    const bouncingTable = {
       ...table,
-      write: async (writes: readonly Write[]) => {
+      write: async (writes: readonly TableWrite[]) => {
         const left = writes.some((write) => "put" in write && write.put["state"] === "sent");
-        if (left) await dynamoMailRecords(table).bounced("swift-bounce");
+        if (left) await dynamoMailRecords(table).markBounced("swift-bounce");
         return table.write(writes);
       },
     };
-    const world = { clock: { now: () => "2022-10-10T01:00:00.000Z" }, random: systemRandom, stamp };
+    const deps = {
+      clock: { now: () => "2022-10-10T01:00:00.000Z" },
+      random: systemRandom,
+      stamp: signLink,
+    };
     const from = { from: "suy-ton@vca.example", helpLine: "024" };
-    await sesMailer(swift, world, from).send(aMail("swift-bounce"));
+    await sesMailer(bouncingTable, deps, from).send(aMail("swift-bounce"));
     expect(await recordOf("swift-bounce")).toMatchObject({ state: "bounced" });
-    expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").sendWaiting(asWritten)).toBe(0);
+    expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(keepUnchanged)).toBe(0);
   });
 
-  it("keeps a mail for later when the service takes the call and says nothing", async () => {
+  it("queues an email when the service hangs", async () => {
     const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
     const silent = createServer(() => undefined).listen(0, "127.0.0.1");
     await once(silent, "listening");
@@ -239,13 +256,13 @@ describe("the mailer", () => {
     process.env["AWS_ENDPOINT_URL_SESV2"] = url;
     silent.closeAllConnections();
     silent.close();
-    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
+    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
     expect(await recordOf("unanswered-mail")).toMatchObject({ state: "sent" });
   });
 
   it("logs and counts a rejected email by its record, without the recipient", async () => {
     const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
-    const refused = await refusingSes(url!, () => "MessageRejected");
+    const refused = await startRejectingSes(url!, () => "MessageRejected");
     const lines = captureLog();
     const about = ["y-lan", "n-0123456789abcdef"];
     process.env["AWS_ENDPOINT_URL_SESV2"] = refused.url;
@@ -257,12 +274,12 @@ describe("the mailer", () => {
       { MailFailures: 1 },
     ]);
     expect(JSON.stringify(lines)).not.toMatch(/y-lan|Y Lan|kon-tum/u);
-    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
+    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
   });
 
-  it("lets a mail that nobody takes keep none of the others waiting, and gives up in the end", async () => {
+  it("does not let a rejected email block the queue, and eventually marks it as bounced", async () => {
     const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
-    const refused = await refusingSes(url!, (sent) =>
+    const refused = await startRejectingSes(url!, (sent) =>
       sent.includes("nobody@kon-tum.example") ? "MessageRejected" : undefined,
     );
     process.env["AWS_ENDPOINT_URL_SESV2"] = refused.url;
@@ -274,9 +291,9 @@ describe("the mailer", () => {
       aMail("behind-refused", { email: "behind@kon-tum.example" }),
     );
     process.env["AWS_ENDPOINT_URL_SESV2"] = refused.url;
-    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
-    expect(await arrived("behind@kon-tum.example")).toHaveLength(1);
-    expect(await mailerAt(() => "2022-10-25T02:00:00.000Z").sendWaiting(asWritten)).toBe(1);
+    expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
+    expect(await deliveredSubjects("behind@kon-tum.example")).toHaveLength(1);
+    expect(await mailerAt(() => "2022-10-25T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
     const record = await recordOf("refused-mail");
     expect(record).toMatchObject({ state: "bounced" });
     expect(record?.waiting).toBeUndefined();
@@ -284,10 +301,10 @@ describe("the mailer", () => {
     refused.close();
   });
 
-  it("waits a moment, and not for the sweep, where the service takes only so many a second", async () => {
+  it("retries after a short delay when throttled, without waiting for the sweep", async () => {
     const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
-    let full = 5; // Each try of ours is two of the SDK.
-    const busy = await refusingSes(url!, () =>
+    let full = 5; // Each of our attempts makes two SDK attempts.
+    const busy = await startRejectingSes(url!, () =>
       full-- > 0 ? "TooManyRequestsException" : undefined,
     );
     process.env["AWS_ENDPOINT_URL_SESV2"] = busy.url;
@@ -297,25 +314,25 @@ describe("the mailer", () => {
     await mailerAt(() => "2022-10-10T01:00:00.000Z").send(...many);
     process.env["AWS_ENDPOINT_URL_SESV2"] = url;
     busy.close();
-    for (const { to } of many) expect(await arrived(to.email)).toHaveLength(1);
+    for (const { to } of many) expect(await deliveredSubjects(to.email)).toHaveLength(1);
   });
 
   it.each([
     ["a name", { name: "Y Lan\r\nBcc: evil@evil.example" }],
     ["a name with an address", { name: '"Y Lan" <evil@evil.example>, evil@evil.example' }],
     ["a subject", { subject: "Cần ý kiến\r\nBcc: evil@evil.example\r\n\r\n<b>evil</b>" }],
-  ])("lets no header and no other reader in by %s", async (what, more) => {
+  ])("prevents header and recipient injection through %s", async (what, more) => {
     const email = `${what.replaceAll(" ", "-")}@kon-tum.example`;
     await mailer.send(aMail(`review-asked-${email.length}`, { ...more, email }));
-    expect(await arrived(email)).toHaveLength(1);
-    expect(await arrived("evil@evil.example")).toEqual([]);
+    expect(await deliveredSubjects(email)).toHaveLength(1);
+    expect(await deliveredSubjects("evil@evil.example")).toEqual([]);
   });
 });
 
-describe("a mailed link", () => {
-  const asking = (id: string, occasion = 1, subjectId = "n-0000000000000001"): Mail => ({
+describe("an emailed link", () => {
+  const mailWithLink = (id: string, occasion = 1, subjectId = "n-0000000000000001"): Mail => ({
     ...aMail(id, { email: `${id}@kon-tum.example` }),
-    text: `Mở hồ sơ:\nhttps://x.example/review/${linkPlace}`,
+    text: `Mở hồ sơ:\nhttps://x.example/review/${linkTokenPlaceholder}`,
     link: {
       purpose: "question",
       subjectId,
@@ -327,77 +344,85 @@ describe("a mailed link", () => {
       expires: "2022-12-31T00:00:00.000Z",
     },
   });
-  /** Why the link in the mail that arrived is void; nothing while it works. */
-  const why = async (id: string) => {
+  /** Returns why the link in the delivered email was revoked, or undefined if it still works. */
+  const revocationReason = async (id: string) => {
     const [one] = await mail.list({ to: `${id}@kon-tum.example` });
     const token = /review\/([\w-]{43})/.exec(one?.text ?? "")?.[1] ?? "";
-    const link = await linksThere().find(token);
+    const link = await linkStore().find(token);
     expect(link).toBeDefined();
     return link?.void;
   };
 
-  it("works until the mail with the next one has left", async () => {
-    await mailer.send(asking("first-link"));
-    await sendInVain(asking("second-link"));
-    expect(await why("first-link")).toBeUndefined();
-    await mailer.send(asking("second-link"));
-    expect([await why("first-link"), await why("second-link")]).toEqual(["resent", undefined]);
+  it("works until the email with its replacement is sent", async () => {
+    await mailer.send(mailWithLink("first-link"));
+    await sendDuringOutage(mailWithLink("second-link"));
+    expect(await revocationReason("first-link")).toBeUndefined();
+    await mailer.send(mailWithLink("second-link"));
+    expect([await revocationReason("first-link"), await revocationReason("second-link")]).toEqual([
+      "resent",
+      undefined,
+    ]);
   });
 
-  it("keeps an earlier mail that was held up from leaving after it", async () => {
-    const held = asking("held-up-link", 2, "n-0000000000000002");
-    await sendInVain(held);
-    const later = asking("later-link", 3, "n-0000000000000002");
+  it("drops a delayed email whose link was already replaced", async () => {
+    const held = mailWithLink("held-up-link", 2, "n-0000000000000002");
+    await sendDuringOutage(held);
+    const later = mailWithLink("later-link", 3, "n-0000000000000002");
     await mailerAt(() => "2022-10-10T05:00:00.000Z").send(later);
-    expect(await mailerAt(() => "2022-10-11T01:00:00.000Z").sendWaiting(asWritten)).toBe(1);
-    expect(await arrived(held.to.email)).toEqual([]);
-    expect(await why("later-link")).toBeUndefined();
+    expect(await mailerAt(() => "2022-10-11T01:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
+    expect(await deliveredSubjects(held.to.email)).toEqual([]);
+    expect(await revocationReason("later-link")).toBeUndefined();
   });
 
-  it("leaves once where two mails with it were held up, and not where it is of no use now", async () => {
+  it("is sent once when two emails with it were queued, and not at all when obsolete", async () => {
     const asked = ["asked-first", "asked-again", "asked-in-vain"].map((id) =>
-      asking(id, 1, `n-000000000000000${id === "asked-in-vain" ? 4 : 3}`),
+      mailWithLink(id, 1, `n-000000000000000${id === "asked-in-vain" ? 4 : 3}`),
     );
-    await sendInVain(asked[0]!, asked[2]!);
-    await sendInVainAt("2022-10-11T01:00:00.000Z", asked[1]!);
+    await sendDuringOutage(asked[0]!, asked[2]!);
+    await sendDuringOutageAt("2022-10-11T01:00:00.000Z", asked[1]!);
     const wanted = (one: Mail) => Promise.resolve(one.id === "asked-in-vain" ? undefined : one);
-    expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").sendWaiting(wanted)).toBe(3);
-    const came = await Promise.all(asked.map(async ({ to }) => (await arrived(to.email)).length));
+    expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(wanted)).toBe(3);
+    const came = await Promise.all(
+      asked.map(async ({ to }) => (await deliveredSubjects(to.email)).length),
+    );
     expect(came).toEqual([0, 1, 0]);
     expect(await recordOf("asked-in-vain")).toMatchObject({ state: "dropped" });
   });
 
-  it("works whichever copy arrives of a mail whose sending was cut off", async () => {
+  it("works in either copy of an email whose sending was interrupted", async () => {
     const table = dynamoWorkTable(stores.tableName);
     const cutOff = {
       ...table,
-      write: (writes: readonly Write[]) =>
+      write: (writes: readonly TableWrite[]) =>
         writes.some((write) => "put" in write && write.put["state"] === "sent")
           ? Promise.reject(new Unavailable("table"))
           : table.write(writes),
     };
     const clockThen = { now: () => "2022-10-10T01:00:00.000Z" };
-    const world = { clock: clockThen, random: systemRandom, stamp };
+    const deps = { clock: clockThen, random: systemRandom, stamp: signLink };
     const from = { from: "suy-ton@vca.example", helpLine: "024" };
-    await expect(sesMailer(cutOff, world, from).send(asking("cut-off-link"))).rejects.toThrow(
+    await expect(sesMailer(cutOff, deps, from).send(mailWithLink("cut-off-link"))).rejects.toThrow(
       Unavailable,
     );
-    await mailer.send(asking("cut-off-link"));
-    expect(await why("cut-off-link")).toBeUndefined();
+    await mailer.send(mailWithLink("cut-off-link"));
+    expect(await revocationReason("cut-off-link")).toBeUndefined();
   });
 
-  it("is never kept", async () => {
-    await sendInVain(asking("kept-link"));
+  it("is never stored with its token", async () => {
+    await sendDuringOutage(mailWithLink("kept-link"));
     const record = await recordOf("kept-link");
-    expect(record?.waiting?.text).toContain(`/review/${linkPlace}`);
-    await mailer.send(asking("kept-link"));
+    expect(record?.waiting?.text).toContain(`/review/${linkTokenPlaceholder}`);
+    await mailer.send(mailWithLink("kept-link"));
     const sent = await recordOf("kept-link");
     expect(JSON.stringify(sent)).not.toContain("/review/");
   });
 });
 
-/** The mail service, which does not take every mail: by the name of its refusal. */
-const refusingSes = async (url: string, refusal: (mail: string) => string | undefined) => {
+/**
+ * Starts a proxy to the mail service that rejects an email with the error name that `refusal`
+ * returns.
+ */
+const startRejectingSes = async (url: string, refusal: (mail: string) => string | undefined) => {
   const server = createServer((request, response) => {
     void (async () => {
       const body = await buffer(request);

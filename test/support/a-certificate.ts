@@ -27,50 +27,50 @@ import {
   Time,
 } from "pkijs";
 
-/** A certificate with its key, as an authority of the tests gives it. */
-export type Certified = KeyPairKeyObjectResult & {
+/** A test X.509 certificate with its key pair. */
+export type TestCertificate = KeyPairKeyObjectResult & {
   readonly der: Uint8Array;
   readonly name: string;
 };
 
-type Wish = {
+type CertificateOptions = {
   readonly name: string;
-  /** Left out, it signs itself. */
-  readonly by?: Certified;
+  /** The issuer. If omitted, the certificate is self-signed. */
+  readonly by?: TestCertificate;
   readonly authority?: boolean;
   readonly key?: KeyPairKeyObjectResult;
   readonly from?: string;
   readonly to?: string;
-  /** The one extended purpose, as an object identifier. */
+  /** The extended key usage, as an OID. */
   readonly purpose?: string;
-  /** Bits of the key's use, the first byte. */
+  /** The first byte of the key usage bits. */
   readonly use?: number;
 };
 
-/** A fresh key on the curve that is quickest. */
+/** Generates a P-256 key pair, which is fast. */
 export const aKey = () => generateKeyPairSync("ec", { namedCurve: "P-256" });
 
-/** An RSA key, as KMS keeps the organisation's. */
+/** Generates an RSA key pair like the organisation's KMS signing key. */
 export const anRsaKey = () => generateKeyPairSync("rsa", { modulusLength: 2048 });
 
-/** Makes a certificate as one is wished for. */
-export const aCertificate = (wish: Wish): Certified => {
-  const { name, by, authority = false, from = "2020-01-01", to = "2040-01-01", purpose } = wish;
-  const { publicKey, privateKey } = wish.key ?? aKey();
+/** Builds a test X.509 certificate. */
+export const aCertificate = (options: CertificateOptions): TestCertificate => {
+  const { name, by, authority = false, from = "2020-01-01", to = "2040-01-01", purpose } = options;
+  const { publicKey, privateKey } = options.key ?? aKey();
   const certificate = new Certificate();
   certificate.version = 2;
   const serial = Uint8Array.from(randomBytes(12));
   serial[0] = 0x51;
   certificate.serialNumber = new Integer({ valueHex: serial.buffer });
-  certificate.issuer = nameOf(by?.name ?? name);
-  certificate.subject = nameOf(name);
+  certificate.issuer = distinguishedName(by?.name ?? name);
+  certificate.subject = distinguishedName(name);
   certificate.notBefore = new Time({ value: new Date(from) });
   certificate.notAfter = new Time({ value: new Date(to) });
   const spki = Uint8Array.from(publicKey.export({ type: "spki", format: "der" }));
   certificate.subjectPublicKeyInfo = new PublicKeyInfo({ schema: fromBER(spki).result });
   certificate.extensions = [
     extension("2.5.29.19", new BasicConstraints({ cA: authority }).toSchema().toBER()),
-    extension("2.5.29.15", bits(wish.use ?? (authority ? 0x06 : 0xc0))),
+    extension("2.5.29.15", keyUsageBits(options.use ?? (authority ? 0x06 : 0xc0))),
     ...(purpose === undefined
       ? []
       : [extension("2.5.29.37", new ExtKeyUsage({ keyPurposes: [purpose] }).toSchema().toBER())]),
@@ -79,8 +79,8 @@ export const aCertificate = (wish: Wish): Certified => {
   const algorithm = () =>
     new AlgorithmIdentifier({
       ...(signing.asymmetricKeyType === "ec"
-        ? { algorithmId: ecdsa }
-        : { algorithmId: rsa, algorithmParams: new Null() }),
+        ? { algorithmId: ecdsaOid }
+        : { algorithmId: rsaOid, algorithmParams: new Null() }),
     });
   certificate.signature = algorithm();
   certificate.signatureAlgorithm = algorithm();
@@ -89,28 +89,29 @@ export const aCertificate = (wish: Wish): Certified => {
   return { name, publicKey, privateKey, der: new Uint8Array(certificate.toSchema(true).toBER()) };
 };
 
-/** A certificate in the form that files carry. */
-export const asPem = (...ders: readonly Uint8Array[]) =>
+/** Encodes DER certificates as PEM. */
+export const certificatesToPem = (...ders: readonly Uint8Array[]) =>
   ders
     .map((der) => Buffer.from(der).toString("base64").replace(/.{64}/gu, "$&\n"))
     .map((text) => `-----BEGIN CERTIFICATE-----\n${text}\n-----END CERTIFICATE-----\n`)
     .join("");
 
-/** A private key in the form that files carry. */
-export const keyPem = (key: KeyObject) => key.export({ type: "pkcs8", format: "pem" }).toString();
+/** Encodes a private key as PKCS #8 PEM. */
+export const privateKeyToPem = (key: KeyObject) =>
+  key.export({ type: "pkcs8", format: "pem" }).toString();
 
-const ecdsa = "1.2.840.10045.4.3.2";
-const rsa = "1.2.840.113549.1.1.11";
+const ecdsaOid = "1.2.840.10045.4.3.2";
+const rsaOid = "1.2.840.113549.1.1.11";
 
 const extension = (extnID: string, extnValue: ArrayBuffer) =>
   new Extension({ extnID, critical: true, extnValue });
 
-const bits = (first: number) => {
+const keyUsageBits = (first: number) => {
   const unusedBits = Math.clz32(first & -first) === 32 ? 0 : 31 - Math.clz32(first & -first);
   return new BitString({ valueHex: new Uint8Array([first]).buffer, unusedBits }).toBER();
 };
 
-const nameOf = (common: string) => {
+const distinguishedName = (commonName: string) => {
   const part = (type: string, value: Utf8String | PrintableString) =>
     new Set({ value: [new Sequence({ value: [new ObjectIdentifier({ value: type }), value] })] });
   const name = new Sequence({
@@ -118,7 +119,7 @@ const nameOf = (common: string) => {
       part("2.5.4.6", new PrintableString({ value: "VN" })),
       part("2.5.4.7", new Utf8String({ value: "Hà Nội" })),
       part("2.5.4.10", new Utf8String({ value: "LIÊN MINH HỢP TÁC XÃ VIỆT NAM" })),
-      part("2.5.4.3", new Utf8String({ value: common })),
+      part("2.5.4.3", new Utf8String({ value: commonName })),
     ],
   });
   return new RelativeDistinguishedNames({ schema: fromBER(name.toBER()).result });

@@ -1,32 +1,35 @@
-import type { World } from "../../functions/ports/deps.ts";
+import type { Deps } from "../../functions/ports/deps.ts";
 
-/** What a test gives of the world; of a part, only what the act under test should touch. */
-export type Given = {
-  readonly [Part in keyof World]?: World[Part] extends Callable
-    ? World[Part]
-    : Partial<World[Part]>;
+/**
+ * The dependencies that a test supplies, each with only the methods that the code under test should
+ * call.
+ */
+export type PartialDeps = {
+  readonly [Part in keyof Deps]?: Deps[Part] extends Callable ? Deps[Part] : Partial<Deps[Part]>;
 };
-type Callable = (...given: never[]) => unknown;
+type Callable = (...args: never[]) => unknown;
 
-/** A world of these parts alone: touching anything else fails the test, and says what was missing. */
-export const aWorld = (given: Given): World =>
-  guarded(
-    "world",
+/**
+ * Builds `Deps` from partial stubs. Accessing anything not supplied throws an error that names it.
+ */
+export const stubDeps = (stubs: PartialDeps): Deps =>
+  strictProxy(
+    "deps",
     Object.fromEntries(
-      Object.entries(given).map(([name, part]) => [
+      Object.entries(stubs).map(([name, part]) => [
         name,
-        typeof part === "object" ? guarded(`world.${name}`, part) : part,
+        typeof part === "object" ? strictProxy(`deps.${name}`, part) : part,
       ]),
     ),
-  ) as World;
+  ) as Deps;
 
-const guarded = (name: string, parts: object): object =>
+const strictProxy = (name: string, parts: object): object =>
   new Proxy(parts, {
-    get: (all, asked) => {
-      // Awaiting a thing asks whether it is a promise; symbols are asked for by whoever prints it.
-      if (typeof asked === "symbol" || asked === "then" || asked in all) {
-        return Reflect.get(all, asked) as unknown;
+    get: (target, key) => {
+      // `await` reads `then`, and printing an object reads symbols.
+      if (typeof key === "symbol" || key === "then" || key in target) {
+        return Reflect.get(target, key) as unknown;
       }
-      throw new Error(`the test's ${name} has no ${asked}`);
+      throw new Error(`The test did not stub ${name}.${key}`);
     },
   });

@@ -1,4 +1,4 @@
-import { chainStart } from "../../schemas/values/audit-chain.ts";
+import { genesisHash } from "../../schemas/values/audit-chain.ts";
 import type { Slot } from "../../schemas/catalogue/slots.ts";
 import type { AcceptedFile } from "../../schemas/dossier.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
@@ -7,8 +7,8 @@ import { anId } from "./a-session.ts";
 
 const at = "2022-10-03T02:00:00.000Z";
 
-/** A draft for a flag, as the form makes it. */
-export const aDraft = (more: Partial<Nomination> = {}): Nomination => ({
+/** Builds a draft nomination for an emulation flag. */
+export const aDraft = (overrides: Partial<Nomination> = {}): Nomination => ({
   id: anId("n", 1),
   seasonId: "nam-2022",
   award: "FLAG_VCA",
@@ -30,15 +30,15 @@ export const aDraft = (more: Partial<Nomination> = {}): Nomination => ({
   updatedAt: at,
   version: 0,
   eventCount: 0,
-  chainHead: chainStart,
-  ...more,
+  chainHead: genesisHash,
+  ...overrides,
 });
 
-/** A nomination that stands in the first of these stages since a moment, before its holder. */
-export const aWaiting = (
+/** Builds a nomination that has been waiting in the first of `stages` since the given time. */
+export const aNominationInStage = (
   since: string,
   stages: readonly StageRecord["stage"][],
-  more: Partial<Nomination>,
+  overrides: Partial<Nomination>,
 ): Nomination =>
   aDraft({
     state: "in-stage",
@@ -50,11 +50,11 @@ export const aWaiting = (
     achievements: "Doanh thu tăng 20 %.",
     dossierVersion: 1,
     dossierHash: "e".repeat(64),
-    ...more,
+    ...overrides,
   });
 
-/** The wait of a nomination in its stage, for which its workflow gave a token. */
-export const itsStage = (
+/** Builds the record of a nomination's current stage, with a task token. */
+export const stageRecordFor = (
   { id, visit, route, current, holder, since, due }: Nomination,
   kind: StageRecord["kind"],
 ): StageRecord => ({
@@ -70,8 +70,8 @@ export const itsStage = (
   taskToken: `token of ${id}`,
 });
 
-/** The five papers that a flag needs. */
-export const flagPapers: readonly Slot[] = [
+/** The five dossier slots that an emulation flag requires. */
+export const requiredFlagSlots: readonly Slot[] = [
   "submission-letter",
   "achievement-report",
   "minutes",
@@ -81,11 +81,11 @@ export const flagPapers: readonly Slot[] = [
 
 let fileNumber = 0;
 
-/** A file that passed its check. */
+/** Builds a dossier file that passed the file check. */
 export const anAcceptedFile = (
   nominationId: string,
   slot: Slot,
-  { id = anId("f", (fileNumber += 1)), ...more }: Partial<AcceptedFile> = {},
+  { id = anId("f", (fileNumber += 1)), ...overrides }: Partial<AcceptedFile> = {},
 ): AcceptedFile => ({
   id,
   nominationId,
@@ -101,5 +101,5 @@ export const anAcceptedFile = (
   versionId: "v1",
   removed: false,
   key: `dossiers/${nominationId}/${id}`,
-  ...more,
+  ...overrides,
 });

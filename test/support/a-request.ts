@@ -1,11 +1,11 @@
-import type { SignedInVisit, Visit } from "../../functions/platform/page.ts";
+import type { SignedInRequest, PageRequest } from "../../functions/platform/page.ts";
 import type { Viewer } from "../../functions/platform/pure/page-context.ts";
-import type { Asked } from "../../functions/platform/request.ts";
+import type { ParsedRequest } from "../../functions/platform/request.ts";
 import type { LinkPurpose } from "../../schemas/link.ts";
 import type { RoleName } from "../../schemas/registry.ts";
 
-/** A request for the first page, or what a test says instead. */
-export const aRequest = (more: Partial<Asked> = {}): Asked => ({
+/** Builds a parsed request, by default a GET of the home page. */
+export const aRequest = (overrides: Partial<ParsedRequest> = {}): ParsedRequest => ({
   method: "GET",
   path: "/",
   params: {},
@@ -16,10 +16,10 @@ export const aRequest = (more: Partial<Asked> = {}): Asked => ({
   network: "192.0.2.1",
   language: "vi",
   wantsJson: false,
-  ...more,
+  ...overrides,
 });
 
-/** Y Hoa of Kon Tum, holding these roles. */
+/** Builds a signed-in viewer, Y Hoa of Kon Tum, with the given roles. */
 export const aViewer = (...roles: readonly RoleName[]): Viewer => ({
   person: { id: "y-hoa", name: "Y Hoa", email: "hoa@kontum.vn" },
   seats: roles.map((role) => ({
@@ -30,28 +30,41 @@ export const aViewer = (...roles: readonly RoleName[]): Viewer => ({
   })),
 });
 
-/** A visit by a viewer, or by a stranger. */
-export const aVisit = (more: Partial<Asked> = {}, viewer?: Viewer): Visit => {
-  const request = aRequest(more);
-  const frame = { language: request.language, path: request.path, nonce: "n0nce", mock: false };
-  return { ...request, frame: { ...frame, ...(viewer && { viewer }) } };
+/** Builds a page request, signed out unless `viewer` is given. */
+export const aPageRequest = (
+  overrides: Partial<ParsedRequest> = {},
+  viewer?: Viewer,
+): PageRequest => {
+  const request = aRequest(overrides);
+  const pageContext = {
+    language: request.language,
+    path: request.path,
+    csrfToken: "n0nce",
+    mock: false,
+  };
+  return { ...request, pageContext: { ...pageContext, ...(viewer && { viewer }) } };
 };
 
-/** A visit by somebody who is signed in. */
-export const visitBy = (viewer: Viewer, more: Partial<Asked> = {}): SignedInVisit => ({
-  ...aVisit(more, viewer),
+/** Builds a page request from a signed-in viewer. */
+export const aSignedInRequest = (
+  viewer: Viewer,
+  overrides: Partial<ParsedRequest> = {},
+): SignedInRequest => ({
+  ...aPageRequest(overrides, viewer),
   viewer,
 });
 
-/** Visits by mailed links to a page: a GET, or a POST of these fields. */
-export const visitByLink =
+/**
+ * Returns a builder of requests through an emailed link: a GET, or a POST if `fields` are given.
+ */
+export const linkRequestBuilder =
   (page: LinkPurpose) =>
   (
     token: string,
     fields?: Readonly<Record<string, string>> | [string, string][] | URLSearchParams,
     params: Readonly<Record<string, string>> = {},
   ) => ({
-    ...aVisit({
+    ...aPageRequest({
       path: `/${page}/${token}`,
       method: fields === undefined ? "GET" : "POST",
       form: new URLSearchParams(fields),
@@ -60,20 +73,22 @@ export const visitByLink =
     token,
   });
 
-/** A visit by the link to a ballot that was mailed: a GET, or a POST of these fields. */
-export const linkVisit = visitByLink("ballot");
+/** Builds a request through a ballot link: a GET, or a POST if `fields` are given. */
+export const aBallotRequest = linkRequestBuilder("ballot");
 
-/** The same to a review, by the link to its reader's list and its place there, as an address has them. */
-export const reviewVisit = (
+/**
+ * Builds a request for one review. `address` is the path after `/review/`: `token/nomination/seen`.
+ */
+export const aReviewRequest = (
   address: string,
-  fields?: Parameters<ReturnType<typeof visitByLink>>[1],
+  fields?: Parameters<ReturnType<typeof linkRequestBuilder>>[1],
   params: Readonly<Record<string, string>> = {},
 ) => {
   const [token = "", nomination = "", seen = ""] = address.split("/");
-  const visit = visitByLink("review")(token, fields, { nomination, seen, ...params });
+  const request = linkRequestBuilder("review")(token, fields, { nomination, seen, ...params });
   const path = `/review/${address}`;
-  return { ...visit, path, frame: { ...visit.frame, path } };
+  return { ...request, path, pageContext: { ...request.pageContext, path } };
 };
 
-/** The same by the link to a proposal that a seat changes hands. */
-export const seatVisit = visitByLink("seat");
+/** Builds a request through a seat proposal link: a GET, or a POST if `fields` are given. */
+export const aSeatRequest = linkRequestBuilder("seat");

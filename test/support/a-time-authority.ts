@@ -24,45 +24,53 @@ import {
   TimeStampReq,
   TimeStampResp,
 } from "pkijs";
-import { aCertificate, asPem, keyPem, type Certified } from "./a-certificate.ts";
+import {
+  aCertificate,
+  certificatesToPem,
+  privateKeyToPem,
+  type TestCertificate,
+} from "./a-certificate.ts";
 
-const timeStamping = "1.3.6.1.5.5.7.3.8";
+const timeStampingOid = "1.3.6.1.5.5.7.3.8";
 
-/** A root, and an authority for the time below it. */
-export const timeCertificates = () => {
+/** Builds a root certificate and a timestamp authority's certificate issued by it. */
+export const timestampCertificates = () => {
   const root = aCertificate({ name: "Gốc thời gian", authority: true });
   const own = aCertificate({
     name: "Dịch vụ cấp dấu thời gian (thử)",
     by: root,
     use: 0xc0,
-    purpose: timeStamping,
+    purpose: timeStampingOid,
   });
   return { root, own };
 };
 
-/** Answers a query of RFC 3161 with a response, both in DER. */
-export type Responder = (query: Uint8Array) => Uint8Array | Promise<Uint8Array>;
+/** Answers an RFC 3161 request with a response, both in DER. */
+export type TimestampResponder = (query: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
-/** What an authority of ours does otherwise than it should. */
-export type Twist = {
+/** Faults that the fake timestamp authority injects into its response. */
+export type TimestampFaults = {
   readonly at?: Date;
   readonly imprint?: Uint8Array;
   readonly nonce?: Uint8Array;
   readonly refuses?: boolean;
 };
 
-/** An authority made here, which runs on every machine. */
-export const ownResponder =
-  ({ own, root }: { readonly own: Certified; readonly root: Certified }, twist: Twist = {}) =>
+/** Creates an in-process RFC 3161 timestamp authority that needs no external tools. */
+export const fakeTimestampResponder =
+  (
+    { own, root }: { readonly own: TestCertificate; readonly root: TestCertificate },
+    faults: TimestampFaults = {},
+  ) =>
   (query: Uint8Array): Uint8Array => {
     const { messageImprint, nonce } = new TimeStampReq({
       schema: fromBER(Uint8Array.from(query)).result,
     });
-    if (twist.refuses === true) {
+    if (faults.refuses === true) {
       const status = new PKIStatusInfo({ status: PKIStatus.rejection });
       return new Uint8Array(new TimeStampResp({ status }).toSchema().toBER());
     }
-    const imprint = twist.imprint ?? new Uint8Array(messageImprint.hashedMessage.getValue());
+    const imprint = faults.imprint ?? new Uint8Array(messageImprint.hashedMessage.getValue());
     const body = new Uint8Array(
       new TSTInfo({
         version: 1,
@@ -72,26 +80,29 @@ export const ownResponder =
           hashedMessage: new OctetString({ valueHex: Uint8Array.from(imprint).buffer }),
         }),
         serialNumber: new Integer({ value: 7 }),
-        genTime: twist.at ?? new Date(),
-        ...(twist.nonce
-          ? { nonce: new Integer({ valueHex: Uint8Array.from(twist.nonce).buffer }) }
+        genTime: faults.at ?? new Date(),
+        ...(faults.nonce
+          ? { nonce: new Integer({ valueHex: Uint8Array.from(faults.nonce).buffer }) }
           : nonce && { nonce }),
       })
         .toSchema()
         .toBER(),
     );
     const status = new PKIStatusInfo({ status: PKIStatus.granted });
-    const timeStampToken = tokenOver(body, own, root);
+    const timeStampToken = signTimestampToken(body, own, root);
     return new Uint8Array(new TimeStampResp({ status, timeStampToken }).toSchema().toBER());
   };
 
-/** `openssl ts`, where the machine has it: another's implementation of the whole. */
+/**
+ * Creates a timestamp authority backed by `openssl ts`, as an independent implementation. Needs
+ * OpenSSL.
+ */
 export const opensslResponder = ({
   own,
   root,
 }: {
-  readonly own: Certified;
-  readonly root: Certified;
+  readonly own: TestCertificate;
+  readonly root: TestCertificate;
 }) => {
   const folder = mkdtempSync(join(tmpdir(), "time-authority-"));
   const file = (name: string, text = "") => {
@@ -100,9 +111,9 @@ export const opensslResponder = ({
     return path;
   };
   const paths = {
-    own: file("own.pem", asPem(own.der)),
-    root: file("root.pem", asPem(root.der)),
-    key: file("key.pem", keyPem(own.privateKey)),
+    own: file("own.pem", certificatesToPem(own.der)),
+    root: file("root.pem", certificatesToPem(root.der)),
+    key: file("key.pem", privateKeyToPem(own.privateKey)),
     serial: file("serial", "01\n"),
   };
   const config = file(
@@ -114,20 +125,20 @@ ess_cert_id_alg = sha256\n`,
   );
   return {
     respond: (query: Uint8Array): Uint8Array => {
-      const [asked, answer] = [join(folder, "query"), join(folder, "answer")];
-      writeFileSync(asked, query);
+      const [queryPath, responsePath] = [join(folder, "query"), join(folder, "answer")];
+      writeFileSync(queryPath, query);
       const { status, stderr } = spawnSync("openssl", [
         "ts",
         "-reply",
         "-config",
         config,
         "-queryfile",
-        asked,
+        queryPath,
         "-out",
-        answer,
+        responsePath,
       ]);
       if (status !== 0) throw new Error(stderr.toString());
-      return new Uint8Array(readFileSync(answer));
+      return new Uint8Array(readFileSync(responsePath));
     },
     remove: () => {
       rmSync(folder, { recursive: true });
@@ -135,14 +146,14 @@ ess_cert_id_alg = sha256\n`,
   };
 };
 
-/** Serves a responder over HTTP; `asked` counts the questions. */
-export const serveTime = async (respond: Responder) => {
-  let asked = 0;
+/** Serves a timestamp responder over HTTP on localhost and counts its requests. */
+export const startTimestampServer = async (respond: TimestampResponder) => {
+  let requestCount = 0;
   const server = createServer((request, response) => {
     const parts: Buffer[] = [];
     request.on("data", (part: Buffer) => parts.push(part));
     request.on("end", () => {
-      asked += 1;
+      requestCount += 1;
       void Promise.resolve()
         .then(() => respond(Buffer.concat(parts)))
         .then(
@@ -158,7 +169,7 @@ export const serveTime = async (respond: Responder) => {
   const { port } = server.address() as AddressInfo;
   return {
     url: `http://127.0.0.1:${port}/`,
-    asked: () => asked,
+    requestCount: () => requestCount,
     close: async () => {
       server.closeAllConnections();
       server.close();
@@ -175,8 +186,12 @@ const sha256 = () =>
 
 const octets = (bytes: Uint8Array) => new OctetString({ valueHex: Uint8Array.from(bytes).buffer });
 
-const tokenOver = (body: Uint8Array, own: Certified, root: Certified): ContentInfo => {
-  const [certificate, above] = [own, root].map(
+const signTimestampToken = (
+  body: Uint8Array,
+  own: TestCertificate,
+  root: TestCertificate,
+): ContentInfo => {
+  const [certificate, rootCertificate] = [own, root].map(
     ({ der }) => new Certificate({ schema: fromBER(Uint8Array.from(der)).result }),
   );
   const ess = new Sequence({ value: [octets(createHash("sha256").update(own.der).digest())] });
@@ -202,7 +217,7 @@ const tokenOver = (body: Uint8Array, own: Certified, root: Certified): ContentIn
       eContentType: "1.2.840.113549.1.9.16.1.4",
       eContent: octets(body),
     }),
-    certificates: [certificate!, above!],
+    certificates: [certificate!, rootCertificate!],
     signerInfos: [
       new SignerInfo({
         version: 1,

@@ -1,6 +1,9 @@
 import { createHash, generateKeyPairSync, randomBytes, sign } from "node:crypto";
 
-/** A phone that holds a passkey for a site, and answers as a browser writes it down. */
+/**
+ * Creates a fake WebAuthn authenticator with one passkey. Its responses are serialised as a browser
+ * sends them.
+ */
 export const anAuthenticator = (site = "https://suyton.example") => {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const { x = "", y = "" } = publicKey.export({ format: "jwk" });
@@ -9,13 +12,13 @@ export const anAuthenticator = (site = "https://suyton.example") => {
 
   const clientData = (type: string, challenge: string, origin: string) =>
     Buffer.from(JSON.stringify({ type, challenge: base64(challenge), origin, crossOrigin: false }));
-  /** 1: somebody was there; 4: and was recognised; 64: a new key follows. */
+  /** Flags: 1 is user present, 4 user verified, and 64 attested credential data included. */
   const authenticatorData = (flags: number) => {
     const count = Buffer.alloc(4);
     count.writeUInt32BE((counter += 1));
     return Buffer.concat([sha256(new URL(site).hostname), Buffer.from([flags]), count]);
   };
-  const written = (response: Readonly<Record<string, Buffer>>) =>
+  const serialise = (response: Readonly<Record<string, Buffer>>) =>
     JSON.stringify({
       id: base64(id),
       rawId: base64(id),
@@ -28,7 +31,7 @@ export const anAuthenticator = (site = "https://suyton.example") => {
 
   return {
     id: base64(id),
-    makes: (challenge: string, origin = site): string => {
+    register: (challenge: string, origin = site): string => {
       const data = Buffer.concat([
         authenticatorData(0x45),
         Buffer.alloc(16),
@@ -40,7 +43,7 @@ export const anAuthenticator = (site = "https://suyton.example") => {
         Buffer.from([0x22, 0x58, 32]),
         Buffer.from(y, "base64url"),
       ]);
-      return written({
+      return serialise({
         clientDataJSON: clientData("webauthn.create", challenge, origin),
         // {"fmt": "none", "attStmt": {}, "authData": data}
         attestationObject: Buffer.concat([
@@ -57,16 +60,19 @@ export const anAuthenticator = (site = "https://suyton.example") => {
         ]),
       });
     },
-    /** `owner`: the person for whom it was made, where it is asked to say so. */
-    answers: (challenge: string, origin = site, owner?: string): string => {
+    /** `owner` is returned as the user handle, for a discoverable credential. */
+    authenticate: (challenge: string, origin = site, owner?: string): string => {
       const clientDataJSON = clientData("webauthn.get", challenge, origin);
       const data = authenticatorData(0x05);
       const signature = sign("sha256", Buffer.concat([data, sha256(clientDataJSON)]), privateKey);
-      const said = { clientDataJSON, authenticatorData: data, signature };
-      return written({ ...said, ...(owner !== undefined && { userHandle: Buffer.from(owner) }) });
+      const assertion = { clientDataJSON, authenticatorData: data, signature };
+      return serialise({
+        ...assertion,
+        ...(owner !== undefined && { userHandle: Buffer.from(owner) }),
+      });
     },
   };
 };
 
-const sha256 = (what: string | Buffer) => createHash("sha256").update(what).digest();
-const base64 = (what: string | Buffer) => Buffer.from(what).toString("base64url");
+const sha256 = (data: string | Buffer) => createHash("sha256").update(data).digest();
+const base64 = (data: string | Buffer) => Buffer.from(data).toString("base64url");

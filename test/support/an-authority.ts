@@ -1,16 +1,19 @@
-import { aCertificate, anRsaKey, type Certified } from "./a-certificate.ts";
+import { aCertificate, anRsaKey, type TestCertificate } from "./a-certificate.ts";
 
 let count = 0;
 
-/** A root, an authority below it, and an organisation below that, with every letter of its name. */
-export const anAuthority = (
+/**
+ * Builds a certificate chain of root, intermediate and organisation. The default name includes
+ * diacritics and special characters.
+ */
+export const aCertificateChain = (
   name = "LIÊN MINH HỢP TÁC XÃ VIỆT NAM, “Đoàn kết” + Đổi mới",
 ): {
-  readonly root: Certified;
-  readonly middle: Certified;
-  readonly own: Certified;
+  readonly root: TestCertificate;
+  readonly middle: TestCertificate;
+  readonly own: TestCertificate;
 } => {
-  count += 1; // Programs find issuers by name, so two roots must not have the same.
+  count += 1; // Verifiers find issuers by name, so every root needs a unique one.
   const root = aCertificate({ name: `Chứng thực số quốc gia (thử ${count})`, authority: true });
   const middle = aCertificate({
     name: `Chứng thực chuyên dùng (thử ${count})`,

@@ -1,53 +1,56 @@
 import { StaleWrite, Unavailable } from "../../functions/platform/pure/errors.ts";
-import { seeded } from "../../infra/local/faults/seeded.ts";
-import { type Ports, through } from "./faulty.ts";
+import { createSeededRandom } from "../../infra/local/faults/seeded.ts";
+import { type Ports, interceptPorts } from "./faulty.ts";
 
-/** Lets a call happen when it is its turn. */
-type Turn = (work: () => unknown) => Promise<unknown>;
+/** Runs a call when the scheduler picks it. */
+type Schedule = (work: () => unknown) => Promise<unknown>;
 
-/** How often an act is done again that was told that somebody else was faster, as its workflow or a person would. */
-const tries = 4;
+/** Attempts per action after a conflict or outage, as its workflow or user would retry. */
+const maxAttempts = 4;
 
 /**
- * Lets acts happen at once, their calls mixed in so many ways, each time from the same beginning. The answer is what
- * `look` found after each.
+ * Runs actions concurrently in several seeded interleavings of their port calls, each from the same
+ * initial state. Returns what `inspect` found after each run.
  */
-export const atOnce = async <Of extends Ports, Subject, Found>(
-  world: Of & { readonly keep: () => () => void },
-  ways: number,
+export const runInterleavings = async <TestDeps extends Ports, Subject, Found>(
+  deps: TestDeps & { readonly keep: () => () => void },
+  runs: number,
   prepare: () => Promise<Subject>,
-  acts: readonly ((world: Of, subject: Subject) => Promise<unknown>)[],
-  look: (subject: Subject) => Promise<Found>,
+  actions: readonly ((deps: TestDeps, subject: Subject) => Promise<unknown>)[],
+  inspect: (subject: Subject) => Promise<Found>,
 ): Promise<Found[]> => {
   const subject = await prepare();
-  const begin = world.keep();
-  const found: Found[] = [];
-  for (let way = 1; way <= ways; way += 1) {
-    await inTurns(
-      way,
-      acts.map((act) => (turn) => {
-        // Whatever calls back does so within its own turn, and would wait for itself.
-        const own = through(world, (_name, work, values) =>
+  const restore = deps.keep();
+  const results: Found[] = [];
+  for (let run = 1; run <= runs; run += 1) {
+    await runScheduled(
+      run,
+      actions.map((action) => (turn) => {
+        // A call with a callback makes nested calls, which would deadlock if it held the turn.
+        const scheduledDeps = interceptPorts(deps, (_name, work, values) =>
           values.some((value) => typeof value === "function")
             ? Promise.resolve(work())
             : turn(work),
         );
-        return act(own, subject);
+        return action(scheduledDeps, subject);
       }),
     );
-    found.push(await look(subject));
-    begin();
+    results.push(await inspect(subject));
+    restore();
   }
-  return found;
+  return results;
 };
 
-/** One call is let through at a time, whichever the seed says. */
-const inTurns = async (seed: number, acts: readonly ((turn: Turn) => Promise<unknown>)[]) => {
-  const random = seeded(seed);
-  // The first numbers of neighbouring seeds are alike.
+/** Runs the actions, letting one call through at a time in an order that the seed determines. */
+const runScheduled = async (
+  seed: number,
+  actions: readonly ((turn: Schedule) => Promise<unknown>)[],
+) => {
+  const random = createSeededRandom(seed);
+  // The first numbers of neighbouring seeds are similar.
   for (let skipped = 0; skipped < 5; skipped += 1) random();
   const waiting: (() => Promise<unknown>)[] = [];
-  const turn: Turn = (work) => {
+  const turn: Schedule = (work) => {
     const { promise, resolve } = Promise.withResolvers<unknown>();
     waiting.push(async () => {
       const done = Promise.resolve().then(work);
@@ -56,28 +59,31 @@ const inTurns = async (seed: number, acts: readonly ((turn: Turn) => Promise<unk
     });
     return promise;
   };
-  const done = async (act: (typeof acts)[number], left = tries): Promise<unknown> => {
+  const done = async (
+    action: (typeof actions)[number],
+    attemptsLeft = maxAttempts,
+  ): Promise<unknown> => {
     try {
-      return await act(turn);
+      return await action(turn);
     } catch (error) {
-      const isLate = error instanceof StaleWrite || error instanceof Unavailable;
-      if (!isLate || left === 1) throw error;
-      return done(act, left - 1);
+      const isRetryable = error instanceof StaleWrite || error instanceof Unavailable;
+      if (!isRetryable || attemptsLeft === 1) throw error;
+      return done(action, attemptsLeft - 1);
     }
   };
   let ended = 0;
-  const playing = Promise.allSettled(
-    acts.map((act) =>
-      done(act).finally(() => {
+  const outcomes = Promise.allSettled(
+    actions.map((action) =>
+      done(action).finally(() => {
         ended += 1;
       }),
     ),
   );
-  while (ended < acts.length) {
-    // Whatever goes on without a call has come to its next one by then.
+  while (ended < actions.length) {
+    // After one macrotask, every action has reached its next call.
     await new Promise((idle) => setTimeout(idle, 0));
     const [next] = waiting.splice(Math.floor(random() * waiting.length), 1);
     await next?.();
   }
-  for (const one of await playing) if (one.status === "rejected") throw one.reason;
+  for (const outcome of await outcomes) if (outcome.status === "rejected") throw outcome.reason;
 };

@@ -1,37 +1,40 @@
 import { openStage } from "../../functions/nominations/stages/open-stage.ts";
-import { placeOfReview } from "../../functions/nominations/waiting/waiting.rules.ts";
-import { dossierHash } from "../../functions/nominations/submit/submission.rules.ts";
+import { buildReviewPath } from "../../functions/nominations/waiting/waiting.rules.ts";
+import { hashDossier } from "../../functions/nominations/submit/submission.rules.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { RegistryFile } from "../../schemas/registry-file.ts";
-import { anAcceptedFile, aWaiting } from "./a-nomination.ts";
+import { anAcceptedFile, aNominationInStage } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
-import type { Through } from "./embedded-stores.ts";
-import { storedWorld } from "./stored-fixture.ts";
+import type { DatabaseInterceptor } from "./embedded-stores.ts";
+import { storedFixture } from "./stored-fixture.ts";
 
-/** Reviews, the desk and the registry joined as the functions join them, over the embedded database. */
-export const deskWorld = async (registry?: RegistryFile, through?: Through) => {
-  const world = await storedWorld(registry, through);
-  /** Where reviews lie below the lists of their readers, as they stand now. */
-  const places = new Map<string, string>();
-  const save: typeof world.nominations.save = async (change) => {
+/**
+ * Creates a fixture over the embedded database with helpers for testing reviews, the desk and the
+ * registry.
+ */
+export const deskFixture = async (registry?: RegistryFile, intercept?: DatabaseInterceptor) => {
+  const deps = await storedFixture(registry, intercept);
+  /** The current path of each nomination's review, below its reviewer's link. */
+  const reviewPaths = new Map<string, string>();
+  const save: typeof deps.nominations.save = async (change) => {
     const saved = await nominations.save(change);
-    places.set(saved.id, placeOfReview(saved));
+    reviewPaths.set(saved.id, buildReviewPath(saved));
     return saved;
   };
-  const { nominations } = world;
+  const { nominations } = deps;
 
   const nomination = async (number: number): Promise<Nomination> =>
-    (await world.nominations.find(anId("n", number)))!;
+    (await deps.nominations.find(anId("n", number)))!;
 
-  return Object.assign(world, {
+  return Object.assign(deps, {
     nominations: { ...nominations, save },
     nomination,
     stage: async (number: number, visit = 1) =>
-      (await world.nominations.stage(anId("n", number), visit))!,
-    /** Sends a dossier of one page in and opens its stage, which asks whoever holds it. */
-    nominate: async (number: number, more: Partial<Nomination> = {}) => {
+      (await deps.nominations.findStage(anId("n", number), visit))!,
+    /** Submits a dossier with one file and opens its stage, which emails the holder. */
+    nominate: async (number: number, overrides: Partial<Nomination> = {}) => {
       const id = anId("n", number);
-      const now = world.clock.now();
+      const now = deps.clock.now();
       const file = anAcceptedFile(id, "submission-letter", {
         id: anId("f", number),
         name: "to-trinh.pdf",
@@ -45,31 +48,31 @@ export const deskWorld = async (registry?: RegistryFile, through?: Through) => {
         achievements: "Doanh thu tăng 20 %.",
         earlierAwards: "",
       };
-      const hash = dossierHash({ ...content, files: [file] }, world.digester);
-      await world.nominations.save({
-        after: aWaiting(now, ["province-review", "appraisal", "decision"], {
+      const hash = hashDossier({ ...content, files: [file] }, deps.digester);
+      await deps.nominations.save({
+        after: aNominationInStage(now, ["province-review", "appraisal", "decision"], {
           id,
           seasonId: "dot-xuat",
           award: "MERIT_CHAIR",
           visit: 0,
           dossierHash: hash,
-          ...more,
+          ...overrides,
         }),
         events: [],
         files: [file],
         dossier: { ...content, hash, fileIds: [file.id], submittedAt: now },
       });
-      world.sentBefore.add(`submitted-${id}-1-hoa`);
-      const current = more.current ?? 0;
-      await openStage(world)({ nominationId: id, current, visit: 1, taskToken: `token of ${id}` });
+      deps.sentBefore.add(`submitted-${id}-1-hoa`);
+      const current = overrides.current ?? 0;
+      await openStage(deps)({ nominationId: id, current, visit: 1, taskToken: `token of ${id}` });
       return nomination(number);
     },
-    /** The addresses of a review by each link that somebody was mailed, oldest first, as it stands now. */
+    /** Returns the review's current path under each link emailed to a person, oldest first. */
     tokens: (personId: string, number = 1) =>
-      world
+      deps
         .mailedTokens("review", personId)
-        .map((token) => `${token}/${places.get(anId("n", number)) ?? ""}`),
+        .map((token) => `${token}/${reviewPaths.get(anId("n", number)) ?? ""}`),
     kinds: async (number: number) =>
-      (await world.nominations.events(anId("n", number))).map(({ kind }) => kind),
+      (await deps.nominations.listEvents(anId("n", number))).map(({ kind }) => kind),
   });
 };

@@ -1,7 +1,7 @@
 import { SFNClient } from "@aws-sdk/client-sfn";
 import type { Access, AccessKeys } from "../../infra/local/access.ts";
 import type { VirtualClock } from "../../infra/local/clock.ts";
-import type { Invoke } from "../../infra/local/states/invoke.ts";
+import type { InvokeTask } from "../../infra/local/states/invoke.ts";
 import { startStates } from "../../infra/local/states/start-states.ts";
 import { frozenClock } from "./frozen-clock.ts";
 
@@ -9,11 +9,11 @@ type Options = {
   readonly file?: string;
   readonly clock?: VirtualClock;
   readonly access?: Access;
-  readonly invoke?: Invoke;
+  readonly invoke?: InvokeTask;
 };
 
-/** The embedded Step Functions on a free port, and the SDK's clients for it. */
-export const embeddedStates = async (options: Options = {}) => {
+/** Starts the Step Functions emulator on a free port, with a factory of SDK clients for it. */
+export const startEmbeddedStates = async (options: Options = {}) => {
   const {
     file = ":memory:",
     clock = frozenClock(),
@@ -40,6 +40,6 @@ export const embeddedStates = async (options: Options = {}) => {
   };
 };
 
-/** A client that asks once: a refusal is what the test wants to see. */
+/** Creates a Step Functions client without retries, so that tests see errors at once. */
 export const sfnClient = (endpoint: string, credentials: AccessKeys): SFNClient =>
   new SFNClient({ endpoint, region: "ap-southeast-1", credentials, maxAttempts: 1 });

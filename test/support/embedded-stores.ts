@@ -4,61 +4,63 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { json } from "node:stream/consumers";
-import { accessFor, operator } from "../../infra/local/access.ts";
-import type { AskDatabase } from "../../infra/local/emulators/dynamodb/gate.ts";
-import { placeOfDatabase } from "../../infra/local/emulators/dynamodb/near-client.ts";
+import { createAccess, operator } from "../../infra/local/access.ts";
+import type { SendDynamodbRequest } from "../../infra/local/emulators/dynamodb/gate.ts";
+import { databaseGlobalKey } from "../../infra/local/emulators/dynamodb/near-client.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
-import { listening } from "../../infra/local/emulators/emulator.ts";
+import { startLoopbackServer } from "../../infra/local/emulators/emulator.ts";
 import { startKms } from "../../infra/local/emulators/kms/start-kms.ts";
-import { product } from "../../infra/local/product.ts";
-import { tables } from "../../infra/local/tables.ts";
+import { localConfig } from "../../infra/local/product.ts";
+import { tableDefinitions } from "../../infra/local/tables.ts";
 
 /**
- * The embedded database and keys with the product's own tables, and the surroundings in which an
- * adapter finds them. `close` puts the surroundings back; the next to ask gets the same stores, empty.
+ * Starts the embedded DynamoDB and KMS with the product's tables, and points the environment at
+ * them. `close` restores the environment and empties the stores for reuse.
  */
-export const embeddedStores = async (through: Through = (ask) => ask) => {
+export const startEmbeddedStores = async (
+  intercept: DatabaseInterceptor = (callDatabase) => callDatabase,
+) => {
   const stores = idle.pop() ?? (await startStores());
   const { dynamodb, kms, keys, file } = stores;
-  const before = { ...process.env };
-  const ask = dynamodb.as({ name: operator, grants: "everything" });
+  const originalEnv = { ...process.env };
+  const callDatabase = dynamodb.clientFor({ name: operator, grants: "everything" });
   const usesAwsSdk = process.env["TEST_DYNAMODB_CLIENT"] === "aws-sdk";
-  const endpoint = usesAwsSdk ? await serveOverHttp(through(ask)) : undefined;
+  const endpoint = usesAwsSdk ? await serveOverHttp(intercept(callDatabase)) : undefined;
   // Left unset for the SDK, so that an adapter that still got the in-process client fails.
-  Reflect.set(globalThis, placeOfDatabase, usesAwsSdk ? undefined : through(ask));
+  Reflect.set(globalThis, databaseGlobalKey, usesAwsSdk ? undefined : intercept(callDatabase));
   Object.assign(process.env, {
-    AWS_REGION: product.region,
+    AWS_REGION: localConfig.region,
     AWS_ACCESS_KEY_ID: keys.accessKeyId,
     AWS_SECRET_ACCESS_KEY: keys.secretAccessKey,
     AWS_ENDPOINT_URL_DYNAMODB: endpoint?.url ?? dynamodb.url,
     AWS_ENDPOINT_URL_KMS: kms.url,
   });
   return {
-    tableName: product.tables.work,
-    ballotTableName: product.tables.ballots,
-    ballotKey: product.keys.ballots,
+    tableName: localConfig.tables.work,
+    ballotTableName: localConfig.tables.ballots,
+    ballotKey: localConfig.keys.ballots,
     dynamodbUrl: dynamodb.url,
     databaseFile: file,
-    /** Fills the tables, or copies what the same filling left before. */
-    fill: async (named: string, filling: () => Promise<void>) => {
-      const earlier = filled.get(named);
+    /** Seeds the tables, or restores the cached result of an earlier seeding with the same key. */
+    fill: async (cacheKey: string, seed: () => Promise<void>) => {
+      const earlier = seededSnapshots.get(cacheKey);
       if (earlier !== undefined) {
-        become(file, earlier);
+        restoreSnapshot(file, earlier);
         return;
       }
-      await filling();
-      filled.set(named, copyOf(stores));
+      await seed();
+      seededSnapshots.set(cacheKey, takeSnapshot(stores));
     },
-    /** Copies all rows; the answer puts them back. */
+    /** Takes a snapshot of all rows and returns a function that restores it. */
     keep: () => {
-      const copy = copyOf(stores);
+      const copy = takeSnapshot(stores);
       return () => {
-        become(file, copy);
+        restoreSnapshot(file, copy);
       };
     },
     close: async (): Promise<void> => {
-      process.env = before;
-      become(file);
+      process.env = originalEnv;
+      restoreSnapshot(file);
       idle.push(stores);
       await endpoint?.close();
     },
@@ -66,10 +68,10 @@ export const embeddedStores = async (through: Through = (ask) => ask) => {
 };
 
 /** Puts a test's interceptor behind an endpoint that the AWS SDK can call. */
-const serveOverHttp = (ask: AskDatabase) =>
-  listening(async (request, response) => {
+const serveOverHttp = (callDatabase: SendDynamodbRequest) =>
+  startLoopbackServer(async (request, response) => {
     const [, operation = ""] = String(request.headers["x-amz-target"]).split(".");
-    const { status, body } = await ask(operation, await json(request));
+    const { status, body } = await callDatabase(operation, await json(request));
     response.writeHead(status, { "content-type": "application/x-amz-json-1.0" });
     response.end(JSON.stringify(body));
   });
@@ -82,47 +84,52 @@ export const stopIdleStores = async (): Promise<void> => {
   await Promise.all(idle.splice(0).flatMap(({ dynamodb, kms }) => [dynamodb.close(), kms.close()]));
 };
 
-/** Stands between the adapters and their database, to count what is asked or to get in its way. */
-export type Through = (ask: AskDatabase) => AskDatabase;
+/** Wraps the adapters' database calls, to count them or inject failures. */
+export type DatabaseInterceptor = (callDatabase: SendDynamodbRequest) => SendDynamodbRequest;
 
 type Stores = Awaited<ReturnType<typeof startStores>>;
 
-// Whoever runs the tests ends a process by this signal, which alone would leave the database behind.
+// The test runner stops workers with SIGTERM, which by default skips the exit handlers that delete
+// the database.
 process.once("SIGTERM", () => process.exit());
 
 const idle: Stores[] = [];
-const filled = new Map<string, string>();
+const seededSnapshots = new Map<string, string>();
 let copies = 0;
 
 const startStores = async () => {
   const folder = await mkdtemp(join(tmpdir(), "stores-"));
-  const access = accessFor("a secret");
-  const dynamodb = await startDynamodb({ folder: join(folder, "dynamodb"), access, tables });
+  const access = createAccess("a secret");
+  const dynamodb = await startDynamodb({
+    folder: join(folder, "dynamodb"),
+    access,
+    tables: tableDefinitions,
+  });
   const kms = await startKms({ folder: join(folder, "kms"), access });
   process.once("exit", () => {
     rmSync(folder, { recursive: true, force: true });
   });
   const file = join(folder, "dynamodb/tables.sqlite");
-  return { dynamodb, kms, keys: access.keysOf(operator), folder, file };
+  return { dynamodb, kms, keys: access.credentialsFor(operator), folder, file };
 };
 
-const copyOf = ({ folder, file }: Stores): string => {
+const takeSnapshot = ({ folder, file }: Stores): string => {
   copies += 1;
   const copy = join(folder, `copy-${copies}.sqlite`);
-  onFile(file, (database) => database.prepare("VACUUM INTO ?").run(copy));
+  withDatabase(file, (database) => database.prepare("VACUUM INTO ?").run(copy));
   return copy;
 };
 
-/** Gives the tables the rows of a copy, or none. */
-const become = (file: string, copy?: string): void => {
-  onFile(file, (database) => {
+/** Replaces the tables' rows with those of a snapshot, or empties them. */
+const restoreSnapshot = (file: string, copy?: string): void => {
+  withDatabase(file, (database) => {
     database.exec("PRAGMA synchronous = OFF");
     if (copy !== undefined) database.prepare("ATTACH ? AS filled").run(copy);
-    const named = database.prepare(
+    const listTables = database.prepare(
       "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE ?",
     );
     database.exec("BEGIN IMMEDIATE");
-    for (const { name } of named.all(`${product.tables.work}%`)) {
+    for (const { name } of listTables.all(`${localConfig.tables.work}%`)) {
       database.exec(`DELETE FROM main."${String(name)}"`);
       if (copy !== undefined)
         database.exec(`INSERT INTO main."${String(name)}" SELECT * FROM filled."${String(name)}"`);
@@ -131,10 +138,10 @@ const become = (file: string, copy?: string): void => {
   });
 };
 
-const onFile = (file: string, act: (database: DatabaseSync) => void): void => {
+const withDatabase = (file: string, action: (database: DatabaseSync) => void): void => {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
-    act(database);
+    action(database);
   } finally {
     database.close();
   }

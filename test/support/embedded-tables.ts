@@ -6,16 +6,16 @@ const keys = {
     { AttributeName: "sk", KeyType: "RANGE" as const },
   ],
 };
-const strings = (...names: string[]) =>
+const stringAttributes = (...names: string[]) =>
   names.map((name) => ({ AttributeName: name, AttributeType: "S" as const }));
 
-/** Two small tables, one with an index. */
+/** Two small table definitions for emulator tests, one with an index. */
 export const tables = {
   work: {
     ...keys,
     BillingMode: "PAY_PER_REQUEST" as const,
     TableName: "work",
-    AttributeDefinitions: strings("pk", "sk", "holder"),
+    AttributeDefinitions: stringAttributes("pk", "sk", "holder"),
     GlobalSecondaryIndexes: [
       {
         IndexName: "byHolder",
@@ -28,11 +28,11 @@ export const tables = {
     ...keys,
     BillingMode: "PAY_PER_REQUEST" as const,
     TableName: "ballots",
-    AttributeDefinitions: strings("pk", "sk"),
+    AttributeDefinitions: stringAttributes("pk", "sk"),
   },
 };
 
-/** A function that exists for its grants alone. */
+/** Builds a function spec of which only the grants matter. */
 export const aFunction = (grants: Grants): FunctionSpec => ({
   entry: "functions/none.ts",
   on: "task",

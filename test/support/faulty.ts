@@ -1,13 +1,13 @@
 import { Unavailable } from "../../functions/platform/pure/errors.ts";
 
-/** What an act is given to work with. */
+/** The dependencies of a use case, by name. */
 export type Ports = Readonly<Record<string, unknown>>;
 
-/** Where a call of a port is to fail: the how-manieth, and on which side of its work. */
+/** Which port call fails (counted from 1), and whether before or after it takes effect. */
 export type Fault = { readonly call: number; readonly side: "before" | "after" };
 
-/** Calls that change nothing: an answer that is lost is then the same as a refusal. */
-const questions = new Set([
+/** Read-only calls, for which a lost response is the same as a failed request. */
+const readOnlyCalls = new Set([
   "all",
   "deputy",
   "events",
@@ -28,84 +28,86 @@ const questions = new Set([
   "tookPart",
 ]);
 
-/** Clock, chance and digests are no calls of anything: nothing can come between. */
-const pure = new Set(["clock", "digester", "publicUrl", "mode", "random", "ballotSealer"]);
+/** Local dependencies that cannot fail or be interleaved. */
+const localPorts = new Set(["clock", "digester", "publicUrl", "mode", "random", "ballotSealer"]);
 
-/** The same ports, each call of which goes through `pass`. */
-export const through = <Of extends Ports>(
-  world: Of,
-  pass: (name: string, work: () => unknown, values: readonly unknown[]) => Promise<unknown>,
-): Of => {
-  const passing =
+/** Returns a copy of the ports that routes every call through `interceptor`. */
+export const interceptPorts = <TestDeps extends Ports>(
+  deps: TestDeps,
+  interceptor: (name: string, work: () => unknown, values: readonly unknown[]) => Promise<unknown>,
+): TestDeps => {
+  const intercept =
     (name: string, work: (...values: unknown[]) => unknown) =>
     (...values: unknown[]): Promise<unknown> =>
-      pass(name, () => work(...values), values);
-  const wrapped = Object.entries(world).map(([name, port]) => {
-    if (pure.has(name)) return [name, port];
-    if (typeof port === "function") return [name, passing(name, port as () => unknown)];
+      interceptor(name, () => work(...values), values);
+  const wrapped = Object.entries(deps).map(([name, port]) => {
+    if (localPorts.has(name)) return [name, port];
+    if (typeof port === "function") return [name, intercept(name, port as () => unknown)];
     return [
       name,
       Object.fromEntries(
         Object.entries(port as Ports).map(([method, work]) => [
           method,
-          passing(method, work as () => unknown),
+          intercept(method, work as () => unknown),
         ]),
       ),
     ];
   });
-  return Object.fromEntries(wrapped) as Of;
+  return Object.fromEntries(wrapped) as TestDeps;
 };
 
 /**
- * The same ports, one call of which fails once: before it did its work, or after, when the answer is
- * lost. `struck` names that call, if there was one.
+ * Wraps ports so that one call fails once, either before it takes effect or afterwards as a lost
+ * response. `failedCall` returns that call's name, if it was reached.
  */
-export const faulty = <Of extends Ports>(world: Of, { call, side }: Fault) => {
+export const injectFault = <TestDeps extends Ports>(deps: TestDeps, { call, side }: Fault) => {
   let calls = 0;
-  let struck: string | undefined;
-  const failing = through(world, async (name, work) => {
+  let failedCall: string | undefined;
+  const failing = interceptPorts(deps, async (name, work) => {
     calls += 1;
     const fails = calls === call;
-    if (fails) struck = name;
+    if (fails) failedCall = name;
     if (fails && side === "before") throw new Unavailable("injected before");
-    const answer = await work();
+    const result = await work();
     if (fails) throw new Unavailable("injected after");
-    return answer;
+    return result;
   });
-  return { world: failing, struck: () => struck };
+  return { deps: failing, failedCall: () => failedCall };
 };
 
 /**
- * Runs a step with a fault at each of its calls in turn, each time from the same beginning, repeating it as
- * its workflow would.
+ * Runs a step once per possible fault, each time from the same initial state, and retries it as its
+ * workflow would. Returns the number of faults injected.
  */
-export const withEveryFault = async <Of extends Ports, Subject>(
-  world: Of & { readonly keep: () => () => void },
+export const withEveryFault = async <TestDeps extends Ports, Subject>(
+  deps: TestDeps & { readonly keep: () => () => void },
   prepare: () => Promise<Subject>,
-  run: (world: Of, subject: Subject) => Promise<unknown>,
+  run: (deps: TestDeps, subject: Subject) => Promise<unknown>,
   check: (subject: Subject, fault: Fault) => Promise<void>,
 ): Promise<number> => {
-  const struck: string[] = [];
+  const callNames: string[] = [];
   const subject = await prepare();
-  const begin = world.keep();
-  const strike = async (fault: Fault) => {
-    begin();
-    const once = faulty(world, fault);
+  const restore = deps.keep();
+  const runWithFault = async (fault: Fault) => {
+    restore();
+    const injected = injectFault(deps, fault);
     try {
-      await run(once.world, subject);
+      await run(injected.deps, subject);
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;
-      await run(world, subject);
+      await run(deps, subject);
     }
-    if (once.struck() !== undefined) await check(subject, fault);
-    return once.struck();
+    if (injected.failedCall() !== undefined) await check(subject, fault);
+    return injected.failedCall();
   };
   for (let call = 1; ; call += 1) {
-    const name = await strike({ call, side: "before" });
+    const name = await runWithFault({ call, side: "before" });
     if (name === undefined) break;
-    struck.push(name);
+    callNames.push(name);
   }
-  const lost = struck.flatMap((name, at) => (questions.has(name) ? [] : [at + 1]));
-  for (const call of lost) await strike({ call, side: "after" });
-  return struck.length + lost.length;
+  const writeCalls = callNames.flatMap((name, index) =>
+    readOnlyCalls.has(name) ? [] : [index + 1],
+  );
+  for (const call of writeCalls) await runWithFault({ call, side: "after" });
+  return callNames.length + writeCalls.length;
 };

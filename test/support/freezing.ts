@@ -1,5 +1,5 @@
-import { markFreeze } from "../../functions/desk/freeze/mark-freeze.ts";
-import type { World } from "../../functions/ports/deps.ts";
+import { saveFreezeAction } from "../../functions/desk/freeze/mark-freeze.ts";
+import type { Deps } from "../../functions/ports/deps.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 
@@ -10,35 +10,35 @@ const seat: PersonRole = {
   from: "2020-01-01",
 };
 
-/** What only the desk may read of a mark made here. */
+/** A freeze note that only the desk may read. */
 export const secretNote = "Người tố cáo: bà H.";
 
-/** Freezes a nomination as the desk does. */
-export const freezeNow = (
-  world: Pick<World, "clock" | "decisions" | "mailer" | "nominations">,
+/** Freezes a nomination as the desk. */
+export const freezeAsDesk = (
+  deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
   nominationId: string,
   note = secretNote,
 ) =>
-  markFreeze(world)({
+  saveFreezeAction(deps)({
     nominationId,
     seat,
     shown: 999,
-    tell: () => Promise.resolve([]),
-    wanted: {
+    buildEmails: () => Promise.resolve([]),
+    action: {
       act: "freeze",
       mark: { kind: "complaint", paper: "Đơn đề ngày 01/10/2022", note },
     },
   });
 
-/** Lets a frozen nomination go on as the desk does. */
-export const liftNow = (
-  world: Pick<World, "clock" | "decisions" | "mailer" | "nominations">,
+/** Unfreezes a nomination as the desk. */
+export const unfreezeAsDesk = (
+  deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
   nominationId: string,
 ) =>
-  markFreeze(world)({
+  saveFreezeAction(deps)({
     nominationId,
     seat,
     shown: 999,
-    tell: () => Promise.resolve([]),
-    wanted: { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." },
+    buildEmails: () => Promise.resolve([]),
+    action: { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." },
   });

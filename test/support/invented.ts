@@ -17,7 +17,7 @@ const cooperative = (id: string, name: string, province: string) => ({
   from,
 });
 
-/** The provinces of the one cluster, by the part of an id that stands for them. */
+/** The provinces of the sample cluster, by the slug used in ids. */
 export const provinces: Readonly<Record<string, string>> = {
   "kon-tum": "Kon Tum",
   "gia-lai": "Gia Lai",
@@ -26,14 +26,15 @@ export const provinces: Readonly<Record<string, string>> = {
   "lam-dong": "Lâm Đồng",
 };
 const everyProvince = Object.entries(provinces);
-const council = [1, 2, 3, 4, 5].map((at) => `council-${at}`);
+const council = [1, 2, 3, 4, 5].map((index) => `council-${index}`);
 
 /**
- * Who there is in tests. Each province has an alliance with a voter (`an-kon-tum` of `lm-kon-tum`) and a
- * cooperative (`htx-kon-tum`). Hoa is the officer of HTX Pô Kô in Kon Tum; Lan reviews there, Bình in
- * Gia Lai. The national alliance has its chairman, its desk, an administrator and a council of five.
+ * The fictional registry used in tests. Each province has an alliance with a voter (`an-kon-tum` of
+ * `lm-kon-tum`) and a cooperative (`htx-kon-tum`). Hoa is the officer of HTX Pô Kô in Kon Tum; Lan
+ * reviews there and Bình in Gia Lai. The national alliance has a chairman, a desk, an administrator
+ * and a council of five.
  */
-export const invented = RegistryFile.parse({
+export const sampleRegistry = RegistryFile.parse({
   organisations: [
     {
       id: nationalAllianceId,
@@ -63,7 +64,11 @@ export const invented = RegistryFile.parse({
       name: `An ${id}`,
       email: `an@${id}.example`,
     })),
-    ...council.map((id, at) => ({ id, name: `Ủy viên ${at + 1}`, email: `${id}@vca.example` })),
+    ...council.map((id, index) => ({
+      id,
+      name: `Ủy viên ${index + 1}`,
+      email: `${id}@vca.example`,
+    })),
     { id: "lan", name: "Y Lan", email: "lan@kontum.example" },
     { id: "binh", name: "Rơ Châm Bình", email: "binh@gialai.example" },
     { id: "hoa", name: "Y Hoa", email: "hoa@poko.example" },
@@ -74,8 +79,8 @@ export const invented = RegistryFile.parse({
   ],
   roles: [
     ...everyProvince.map(([id]) => seat("cluster-voter", `lm-${id}`, `an-${id}`)),
-    ...council.map((id, at) =>
-      seat(at === 0 ? "council-chair" : "council-member", nationalAllianceId, id),
+    ...council.map((id, index) =>
+      seat(index === 0 ? "council-chair" : "council-member", nationalAllianceId, id),
     ),
     seat("reviewer", "lm-kon-tum", "lan"),
     seat("reviewer", "lm-gia-lai", "binh"),
@@ -124,8 +129,8 @@ export const invented = RegistryFile.parse({
   ],
 });
 
-/** Somebody of them, signed in. */
-export const signedIn = (id: string): Viewer => ({
-  person: invented.people.find((one) => one.id === id)!,
-  seats: invented.roles.filter(({ personId }) => personId === id),
+/** Returns a person of the sample registry as a signed-in viewer. */
+export const signedInAs = (id: string): Viewer => ({
+  person: sampleRegistry.people.find((person) => person.id === id)!,
+  seats: sampleRegistry.roles.filter(({ personId }) => personId === id),
 });

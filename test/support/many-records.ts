@@ -1,26 +1,34 @@
 import { DatabaseSync } from "node:sqlite";
-import { product } from "../../infra/local/product.ts";
-
-/** Nominations to one of each. All that is there is looked through for every copy, so the most come last. */
-const nominationsToOne = { ORG: 10 / 3, SESSION: 100, DECISION: 100, NOMINATION: 1 } as const;
+import { localConfig } from "../../infra/local/product.ts";
 
 /**
- * Fills a database file with so many nominations, and cooperatives, sessions and decisions to match: copies of those
- * that are there, under the keys that the product gave them and with what it lists or reads beside them. Their events,
- * mails and links stay single. May be called again for more.
+ * Nominations per record of each kind. Every copy scans the existing rows, so the most numerous
+ * kind comes last.
  */
-export const storeMany = (file: string, nominations: number): void => {
+const nominationsPerRecord = { ORG: 10 / 3, SESSION: 100, DECISION: 100, NOMINATION: 1 } as const;
+
+/**
+ * Fills a database file with about this many nominations, and cooperatives, sessions and decisions
+ * in proportion, by copying existing records with their index rows. Events, emails and links are
+ * not copied. May be called again with a larger number.
+ */
+export const cloneRecords = (file: string, nominations: number): void => {
   const database = new DatabaseSync(file, { timeout: 30_000 });
   try {
     database.exec("PRAGMA synchronous = OFF; PRAGMA cache_size = -100000; BEGIN IMMEDIATE");
-    for (const [kind, toOne] of Object.entries(nominationsToOne)) {
-      const ids = idsOf(database, kind);
-      const copies = BigInt(Math.ceil(nominations / toOne / Math.max(1, ids.length)));
-      for (const table of tablesOf(database)) {
-        const insert = copying(database, table, kind);
-        for (const [at, id] of ids.entries()) {
-          const copy = id.slice(0, 2) + String(at).padStart(4, "0");
-          insert.run({ $id: id, $copy: copy, $first: first + 1n, $last: first + copies });
+    for (const [kind, ratio] of Object.entries(nominationsPerRecord)) {
+      const ids = listOriginalIds(database, kind);
+      const copies = BigInt(Math.ceil(nominations / ratio / Math.max(1, ids.length)));
+      for (const table of listTables(database)) {
+        const insert = prepareCopy(database, table, kind);
+        for (const [index, id] of ids.entries()) {
+          const copy = id.slice(0, 2) + String(index).padStart(4, "0");
+          insert.run({
+            $id: id,
+            $copy: copy,
+            $first: firstCopyNumber + 1n,
+            $last: firstCopyNumber + copies,
+          });
         }
       }
     }
@@ -30,19 +38,24 @@ export const storeMany = (file: string, nominations: number): void => {
   }
 };
 
-/** Twelve digits: with the four before them, an id is as long as it has to be. */
-const first = 100_000_000_000n;
-/** Of organisations, the cooperatives: a province has one alliance. */
-const isOriginal = /^htx-|^[nsd]-(?!\d{4}1\d{11}$)/;
+/** Twelve digits, which with the four-digit prefix give an id its required length. */
+const firstCopyNumber = 100_000_000_000n;
+/**
+ * Matches records to copy. Of organisations only cooperatives match, because a province has one
+ * alliance.
+ */
+const originalIdPattern = /^htx-|^[nsd]-(?!\d{4}1\d{11}$)/;
 
-const idsOf = (database: DatabaseSync, kind: string): string[] =>
+const listOriginalIds = (database: DatabaseSync, kind: string): string[] =>
   database
-    .prepare(`SELECT substr(pk, ?) AS id FROM "${product.tables.work}" WHERE sk = ? AND pk LIKE ?`)
+    .prepare(
+      `SELECT substr(pk, ?) AS id FROM "${localConfig.tables.work}" WHERE sk = ? AND pk LIKE ?`,
+    )
     .all(kind.length + 4, `S:${kind}`, `S:${kind}#%`)
     .map(({ id }) => String(id))
-    .filter((id) => isOriginal.test(id));
+    .filter((id) => originalIdPattern.test(id));
 
-const copying = (database: DatabaseSync, table: string, kind: string) => {
+const prepareCopy = (database: DatabaseSync, table: string, kind: string) => {
   const columns = database
     .prepare("SELECT name FROM pragma_table_info(?)")
     .all(table)
@@ -62,8 +75,8 @@ const copying = (database: DatabaseSync, table: string, kind: string) => {
     FROM originals, numbers`);
 };
 
-const tablesOf = (database: DatabaseSync): string[] =>
+const listTables = (database: DatabaseSync): string[] =>
   database
     .prepare("SELECT name FROM sqlite_master WHERE type = 'table' AND (name = ? OR name LIKE ?)")
-    .all(product.tables.work, `${product.tables.work}::%`)
+    .all(localConfig.tables.work, `${localConfig.tables.work}::%`)
     .map(({ name }) => String(name));

@@ -1,32 +1,34 @@
-import { digest } from "../../functions/adapters/dynamodb/keys.ts";
-import { linked } from "../../schemas/values/audit-chain.ts";
+import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
+import { chainEvents } from "../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../functions/platform/pure/errors.ts";
-import type { Links } from "../../functions/ports/auth.ts";
-import type { DossierFiles } from "../../functions/ports/files.ts";
-import type { Nominations } from "../../functions/ports/nominations.ts";
+import type { LinkStore } from "../../functions/ports/auth.ts";
+import type { DossierFileStore } from "../../functions/ports/files.ts";
+import type { NominationStore } from "../../functions/ports/nominations.ts";
 import type { Slot } from "../../schemas/catalogue/slots.ts";
 import type { DossierFile, DossierVersion } from "../../schemas/dossier.ts";
 import type { NominationEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { StageRecord } from "../../schemas/stage.ts";
-import { parseUploadKey, uploadKey } from "../../schemas/upload-key.ts";
+import { parseUploadKey, buildUploadKey } from "../../schemas/upload-key.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
-import { aWorld } from "./a-fixture.ts";
-import { invented } from "./invented.ts";
-import { outbox } from "./outbox.ts";
+import { stubDeps } from "./a-fixture.ts";
+import { sampleRegistry } from "./invented.ts";
+import { fakeOutbox } from "./outbox.ts";
 import { registryInMemory } from "./registry-in-memory.ts";
 
 const isOpen = ({ state, holder }: Nomination) => state !== "closed" && holder !== undefined;
 
-/** A cooperative of Kon Tum, its alliance, one season of 2022 and whatever sits around them. */
-export const officerWorld = () => {
+/**
+ * Creates an in-memory fixture with a Kon Tum cooperative, its alliance and the 2022 annual season.
+ */
+export const officerFixture = () => {
   let now = "2022-10-03T02:00:00.000Z";
   let ids = 0;
   const nominations = nominationsInMemory();
   const registry = registryInMemory({
-    ...invented,
-    seasons: invented.seasons
+    ...sampleRegistry,
+    seasons: sampleRegistry.seasons
       .filter(({ kind }) => kind === "annual")
       .map((season) => ({ ...season, opens: "2022-09-01", closes: "2022-12-15" })),
     pastAwards: [
@@ -35,42 +37,42 @@ export const officerWorld = () => {
     ],
   });
   const clock = { now: () => now };
-  const { parts, ...seen } = outbox(clock);
+  const { parts, ...outboxState } = fakeOutbox(clock);
   const voided: { subject: string; reason: string }[] = [];
-  const links: Links = {
+  const links: LinkStore = {
     find: () => Promise.resolve(undefined),
-    open: () => Promise.resolve([]),
-    void: (subject, reason) => {
+    listUnrevoked: () => Promise.resolve([]),
+    revoke: (subject, reason) => {
       voided.push({ subject, reason });
       return Promise.resolve();
     },
   };
-  const files = filesOnPaper();
-  const world = aWorld({
+  const files = filesInMemory();
+  const deps = stubDeps({
     clock,
     nominations,
     registry,
     links,
-    digester: digest,
+    digester: sha256Hex,
     ...parts,
-    // Nothing here has come as far as a decision.
+    // No nomination in this fixture reaches a decision.
     decisions: {
       find: () => Promise.resolve(undefined),
-      saveTogether: () => Promise.reject(new Error("no decision")),
+      saveMany: () => Promise.reject(new Error("no decision")),
     },
     random: { id: (kind: string) => anId(kind, (ids += 1)) },
     publicUrl: "http://suy-ton.example",
     sessions: { find: () => Promise.resolve(undefined) },
-    opinionScans: { of: () => Promise.resolve([]), keep: () => Promise.resolve() },
+    opinionScans: { listByMember: () => Promise.resolve([]), save: () => Promise.resolve() },
     files,
   });
-  return Object.assign(world, seen, {
+  return Object.assign(deps, outboxState, {
     uploads: files.uploads,
     voided,
     setNow: (instant: string) => {
       now = instant;
     },
-    /** Puts an accepted file into each of these slots. */
+    /** Adds an accepted file to each of the given slots. */
     fill: async (id: string, ...slots: readonly Slot[]) => {
       const nomination = (await nominations.find(id))!;
       const files = slots.map((slot) => anAcceptedFile(id, slot));
@@ -79,39 +81,45 @@ export const officerWorld = () => {
   });
 };
 
-/** A store of uploads in memory: what was put under a key and version can be received. */
-export const filesOnPaper = () => {
+/**
+ * Creates an in-memory file store. `receive` returns what a test put in `uploads` under a key and
+ * version.
+ */
+export const filesInMemory = () => {
   const uploads = new Map<string, { bytes: Uint8Array; name: string } | "too-large">();
   const kept: string[] = [];
-  const files: DossierFiles = {
-    uploadForm: (nominationId, slot, returnTo, replaces) =>
+  const files: DossierFileStore = {
+    createUploadForm: (nominationId, slot, returnTo, replaces) =>
       Promise.resolve({
         url: "http://store.example/uploads",
         fields: {
-          key: uploadKey({ nominationId, slot, formId: anId("f", 1), replaces }),
+          key: buildUploadKey({ nominationId, slot, formId: anId("f", 1), replaces }),
           success_action_redirect: returnTo,
         },
-        largest: 20,
+        maxBytes: 20,
       }),
-    placeOf: parseUploadKey,
-    opinionForm: () => Promise.reject(new Error("no session here")),
-    opinionPlaceOf: () => undefined,
-    receive: (key, version) => {
+    parseUploadKey,
+    createOpinionUploadForm: () => Promise.reject(new Error("no session here")),
+    parseOpinionKey: () => undefined,
+    download: (key, version) => {
       const found = uploads.get(`${key} ${version}`);
       return Promise.resolve(typeof found === "object" ? { ...found, declaredType: "" } : found);
     },
-    keep: (nominationId, fileId) => {
+    save: (nominationId, fileId) => {
       kept.push(fileId);
       return Promise.resolve({ key: `dossiers/${nominationId}/${fileId}`, versionId: "kept" });
     },
-    digestOf: () => Promise.reject(new Error("nothing is proved here")),
-    viewUrl: (file) =>
+    computeHash: () => Promise.reject(new Error("nothing is proved here")),
+    createViewUrl: (file) =>
       Promise.resolve(`http://store.example/${file.key}?version=${file.versionId}`),
   };
   return { ...files, uploads, kept };
 };
 
-/** Nominations in maps, with the store's own conditions: a version that moved on is `StaleWrite`. */
+/**
+ * Creates an in-memory nomination store with the real store's optimistic locking: a version
+ * mismatch throws `StaleWrite`.
+ */
 export const nominationsInMemory = () => {
   const nominations = new Map<string, Nomination>();
   const events: NominationEvent[] = [];
@@ -121,19 +129,19 @@ export const nominationsInMemory = () => {
   const listed = (fits: (nomination: Nomination) => boolean) =>
     Promise.resolve({ items: [...nominations.values()].filter(fits) });
 
-  const store: Nominations = {
+  const store: NominationStore = {
     find: (id) => Promise.resolve(nominations.get(id)),
     findMany: (ids) => Promise.resolve(ids.flatMap((id) => nominations.get(id) ?? [])),
-    save: ({ before, after, events: news, stage, files: changed = [], dossier }) => {
-      const stands = nominations.get(after.id);
+    save: ({ before, after, events: newEvents, stage, files: changed = [], dossier }) => {
+      const stored = nominations.get(after.id);
       const stageKey = `${after.id} ${stage?.visit ?? 0}`;
-      const stageMoved =
+      const stageChanged =
         stage !== undefined && (stages.get(stageKey)?.version ?? 0) !== stage.version;
-      const sealedBefore =
+      const dossierExists =
         dossier !== undefined && dossiers.has(`${dossier.nominationId} ${dossier.number}`);
-      const stale = stands?.version !== before?.version || stageMoved || sealedBefore;
+      const stale = stored?.version !== before?.version || stageChanged || dossierExists;
       if (stale) return Promise.reject(new StaleWrite(after.id));
-      const chained = linked(after, news, digest);
+      const chained = chainEvents(after, newEvents, sha256Hex);
       events.push(...chained);
       const saved = {
         ...after,
@@ -147,33 +155,34 @@ export const nominationsInMemory = () => {
       if (dossier) dossiers.set(`${dossier.nominationId} ${dossier.number}`, dossier);
       return Promise.resolve(saved);
     },
-    stage: (id, visit) => Promise.resolve(stages.get(`${id} ${visit}`)),
-    stagesOf: (open) =>
+    findStage: (id, visit) => Promise.resolve(stages.get(`${id} ${visit}`)),
+    findCurrentStages: (open) =>
       Promise.resolve(open.flatMap(({ id, visit }) => stages.get(`${id} ${visit}`) ?? [])),
-    events: (id) => Promise.resolve(events.filter(({ nominationId }) => nominationId === id)),
-    files: (id) =>
+    listEvents: (id) => Promise.resolve(events.filter(({ nominationId }) => nominationId === id)),
+    listFiles: (id) =>
       Promise.resolve([...files.values()].filter(({ nominationId }) => nominationId === id)),
-    objections: () => Promise.resolve([]),
-    openObjections: () => Promise.resolve([]),
-    published: () => Promise.resolve({ items: [] }),
-    dossier: (id, version) => Promise.resolve(dossiers.get(`${id} ${version}`)),
-    ofOwner: (ownerId) => listed((nomination) => nomination.ownerId === ownerId),
-    begunBy: async (ownerId) =>
+    listObjections: () => Promise.resolve([]),
+    listOpenObjections: () => Promise.resolve([]),
+    listPublished: () => Promise.resolve({ items: [] }),
+    findDossier: (id, version) => Promise.resolve(dossiers.get(`${id} ${version}`)),
+    listByOwner: (ownerId) => listed((nomination) => nomination.ownerId === ownerId),
+    listCreatedSince: async (ownerId) =>
       (await listed((nomination) => nomination.ownerId === ownerId)).items,
-    writtenBy: () => Promise.resolve([]),
-    heldBy: ({ role, organisationId }) =>
+    listDraftsByWriter: () => Promise.resolve([]),
+    listByHolder: ({ role, organisationId }) =>
       listed(
         ({ holder, state }) =>
           state !== "closed" && holder?.role === role && holder.organisationId === organisationId,
       ),
-    inStage: (seasonId, stage) =>
+    listByStage: (seasonId, stage) =>
       listed(
         (nomination) =>
           nomination.seasonId === seasonId && nomination.route[nomination.current]?.name === stage,
       ),
-    open: (_cursor, { fits = () => true } = {}) => listed((one) => isOpen(one) && fits(one)),
-    sweep: async (look) => {
-      await look([...nominations.values()].filter(isOpen), { isFirst: true, isLast: true });
+    listOpen: (_cursor, { matches = () => true } = {}) =>
+      listed((nomination) => isOpen(nomination) && matches(nomination)),
+    sweep: async (visitBatch) => {
+      await visitBatch([...nominations.values()].filter(isOpen), { isFirst: true, isLast: true });
     },
   };
   return store;

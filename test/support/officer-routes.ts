@@ -9,19 +9,19 @@ import { startNomination } from "../../functions/nominations/start/start-nominat
 import { submitNomination } from "../../functions/nominations/submit/submit-nomination.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import { aDraft } from "./a-nomination.ts";
-import { visitBy } from "./a-request.ts";
+import { aSignedInRequest } from "./a-request.ts";
 import { anId } from "./a-session.ts";
-import { signedIn } from "./invented.ts";
-import { officerWorld } from "./officer-fixture.ts";
-import { pageOf } from "./page-reader.ts";
+import { signedInAs } from "./invented.ts";
+import { officerFixture } from "./officer-fixture.ts";
+import { parsePage } from "./page-reader.ts";
 
-/** The nomination that stands in the world of the routes. */
+/** The id of the draft that `officerRoutes` creates. */
 export const draftId = anId("n", 1);
 
-/** The routes of an officer over one world with one draft, asked by somebody. */
-export const officerRoutes = async (more: Partial<Nomination> = {}) => {
-  const officer = officerWorld();
-  await officer.nominations.save({ after: aDraft(more), events: [] });
+/** Creates an in-memory fixture with one draft and a helper that requests the officer's routes. */
+export const officerRoutes = async (overrides: Partial<Nomination> = {}) => {
+  const officer = officerFixture();
+  await officer.nominations.save({ after: aDraft(overrides), events: [] });
   const routes = {
     list: listNominations(officer),
     start: startNomination(officer),
@@ -35,15 +35,15 @@ export const officerRoutes = async (more: Partial<Nomination> = {}) => {
   const ask = async (
     route: keyof typeof routes,
     {
-      by = signedIn("hoa"),
+      by = signedInAs("hoa"),
       form,
       query = "",
       file = "",
     }: { by?: Viewer; form?: Record<string, string>; query?: string; file?: string } = {},
   ) =>
-    pageOf(
+    parsePage(
       await routes[route](
-        visitBy(by, {
+        aSignedInRequest(by, {
           method: form ? "POST" : "GET",
           path: `/nominations/${draftId}`,
           params: { id: draftId, file },

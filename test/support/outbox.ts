@@ -1,51 +1,54 @@
-import { withSecret } from "../../functions/adapters/dynamodb/dynamo-links.ts";
-import type { Mailer, MailRecords } from "../../functions/ports/mail.ts";
+import { insertMailSecret } from "../../functions/adapters/dynamodb/dynamo-links.ts";
+import type { Mailer, MailRecordStore } from "../../functions/ports/mail.ts";
 import type { Clock } from "../../functions/ports/system.ts";
-import type { Executions } from "../../functions/ports/workflows.ts";
+import type { WorkflowClient } from "../../functions/ports/workflows.ts";
 import type { Mail } from "../../schemas/mail.ts";
 
-/** Mails and workflows that go nowhere, and what the acts under test did with them. */
-export const outbox = (
+/**
+ * Creates a fake mailer and workflow client that record what the code under test sent, started and
+ * resumed.
+ */
+export const fakeOutbox = (
   clock: Clock,
-  /** Puts its link into a mail that leaves. */
-  leave: (mail: Mail) => Promise<Mail> = (mail) => Promise.resolve(mail),
+  /** Inserts the link token into an email as it is sent. */
+  prepareMail: (mail: Mail) => Promise<Mail> = (mail) => Promise.resolve(mail),
 ) => {
   const mails: Mail[] = [];
   const sentAt = new Map<string, string>();
   const bounced = new Set<string>();
-  /** Ids of mails that went out before the test looks: they are not sent again. */
+  /** Ids of emails that count as already sent, and so are not sent again. */
   const sentBefore = new Set<string>();
   const started: { id: string; seconds: number }[] = [];
   const resumed: { token: string; result: unknown }[] = [];
   const engine = {
-    /** Whether a workflow can be told an answer. */
-    hears: true,
-    /** Whether the mail service takes what cannot be sent later. */
+    /** If false, resuming a workflow fails. */
+    acceptsResume: true,
+    /** If false, sending an email with a one-time code fails. */
     mails: true,
-    /** What became of a workflow, when it is not running. */
+    /** The state of each workflow that is not running. */
     states: new Map<string, "ended" | "absent">(),
   };
 
   const mailer: Mailer = {
-    send: async (...written) => {
-      for (const mail of written) {
+    send: async (...outgoing) => {
+      for (const mail of outgoing) {
         if (mail.notBefore !== undefined && mail.notBefore > clock.now()) continue;
         if (sentBefore.has(mail.id) || mails.some(({ id }) => id === mail.id)) continue;
-        mails.push(await leave(mail));
+        mails.push(await prepareMail(mail));
         sentAt.set(mail.id, clock.now());
       }
     },
-    sendFor: (_held, mail) => mailer.send(mail),
-    sendWritten: async (...written) => {
-      await mailer.send(...written);
+    sendDigest: (_held, mail) => mailer.send(mail),
+    sendQueued: async (...outgoing) => {
+      await mailer.send(...outgoing);
       return true;
     },
     sendSecret: (mail, secret) => {
       if (!engine.mails) return Promise.resolve(false);
-      mails.push(withSecret(mail, secret));
+      mails.push(insertMailSecret(mail, secret));
       return Promise.resolve(true);
     },
-    sendWaiting: () => Promise.resolve(0),
+    retryPending: () => Promise.resolve(0),
     has: (id) => Promise.resolve(mails.some((mail) => mail.id === id)),
   };
   const recordOf = (mail: Mail) => ({
@@ -58,57 +61,59 @@ export const outbox = (
     at: sentAt.get(mail.id) ?? clock.now(),
     state: bounced.has(mail.id) ? ("bounced" as const) : ("sent" as const),
   });
-  const mailRecords: MailRecords = {
-    about: (id) => Promise.resolve(mails.filter(({ about }) => about.includes(id)).map(recordOf)),
-    inVain: () => {
+  const mailRecords: MailRecordStore = {
+    listBySubject: (id) =>
+      Promise.resolve(mails.filter(({ about }) => about.includes(id)).map(recordOf)),
+    listUndelivered: () => {
       const records = mails.map(recordOf);
-      const vain = records.filter(
-        ({ state, kind, personId }, at) =>
+      const undelivered = records.filter(
+        ({ state, kind, personId }, index) =>
           kind === "review-recused" ||
           (state === "bounced" &&
             !records.some(
-              (one, of) => of > at && one.personId === personId && one.state === "sent",
+              (other, otherIndex) =>
+                otherIndex > index && other.personId === personId && other.state === "sent",
             )),
       );
-      return Promise.resolve(Map.groupBy(vain, ({ about }) => about[0] ?? ""));
+      return Promise.resolve(Map.groupBy(undelivered, ({ about }) => about[0] ?? ""));
     },
-    makeGood: () => Promise.resolve(),
-    // Here everything leaves at once.
-    held: () => Promise.resolve([]),
-    readers: () => Promise.resolve([]),
-    many: (ids) => Promise.resolve(mails.filter(({ id }) => ids.includes(id)).map(recordOf)),
-    bounced: (id) => {
+    resolveBounces: () => Promise.resolve(),
+    // This fake never holds emails back.
+    listHeldForDigest: () => Promise.resolve([]),
+    listDigestRecipients: () => Promise.resolve([]),
+    findMany: (ids) => Promise.resolve(mails.filter(({ id }) => ids.includes(id)).map(recordOf)),
+    markBounced: (id) => {
       bounced.add(id);
-      const mail = mails.find((one) => one.id === id);
+      const mail = mails.find((other) => other.id === id);
       return Promise.resolve(mail && recordOf(mail));
     },
   };
 
-  const begin = (id: string, seconds = 0) => {
-    if (!started.some((one) => one.id === id)) started.push({ id, seconds });
+  const recordStart = (id: string, seconds = 0) => {
+    if (!started.some((other) => other.id === id)) started.push({ id, seconds });
     return Promise.resolve();
   };
-  const executions: Executions = {
-    startNomination: ({ id }) => begin(id),
-    startSession: ({ id }, seconds) => begin(id, seconds),
-    startDecision: ({ id }) => begin(id),
+  const executions: WorkflowClient = {
+    startNomination: ({ id }) => recordStart(id),
+    startSession: ({ id }, seconds) => recordStart(id, seconds),
+    startDecision: ({ id }) => recordStart(id),
     resume: (token, result) => {
-      if (!engine.hears) return Promise.reject(new Error("no answer"));
-      // As the engine does: a token is good for one answer.
-      if (resumed.some((one) => one.token === token)) return Promise.resolve("already-gone");
+      if (!engine.acceptsResume) return Promise.reject(new Error("no answer"));
+      // As in Step Functions, a task token can be used only once.
+      if (resumed.some((other) => other.token === token)) return Promise.resolve("already-gone");
       resumed.push({ token, result });
       return Promise.resolve("resumed");
     },
-    gaveUp: () => Promise.resolve(({ id }) => engine.states.get(id) === "ended"),
-    look: (_machine, { id }) => Promise.resolve(engine.states.get(id) ?? "running"),
+    loadFailureCheck: () => Promise.resolve(({ id }) => engine.states.get(id) === "ended"),
+    getStatus: (_machine, { id }) => Promise.resolve(engine.states.get(id) ?? "running"),
   };
   const lists = [mails, started, resumed];
   return {
-    /** Notes what has left so far; the answer forgets what left since. */
+    /** Takes a snapshot of what was recorded and returns a function that restores it. */
     keep: () => {
       const lengths = lists.map(({ length }) => length);
       return () => {
-        for (const [at, list] of lists.entries()) list.length = lengths[at] ?? 0;
+        for (const [index, list] of lists.entries()) list.length = lengths[index] ?? 0;
       };
     },
     parts: { mailer, mailRecords, executions },

@@ -1,88 +1,90 @@
 import { request as ask, type IncomingMessage } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
-import type { AskDatabase } from "../../infra/local/emulators/dynamodb/gate.ts";
-import { listening } from "../../infra/local/emulators/emulator.ts";
-import type { Through } from "./embedded-stores.ts";
+import type { SendDynamodbRequest } from "../../infra/local/emulators/dynamodb/gate.ts";
+import { startLoopbackServer } from "../../infra/local/emulators/emulator.ts";
+import type { DatabaseInterceptor } from "./embedded-stores.ts";
 
-/** What one page asked of the database. */
-export type Reads = {
+/** The database reads that one page made. */
+export type ReadMetrics = {
   readonly requests: number;
-  /** Requests that waited for one another: the most of them in a row. */
+  /** The longest sequence of requests that waited for one another. */
   readonly chain: number;
   readonly items: number;
   readonly kilobytes: number;
 };
 
-/** When it began and ended, in milliseconds or in turns. */
-type Request = { readonly began: number; readonly ended: number; readonly answer: Buffer };
+/** One database request. Times are in milliseconds or in batch numbers. */
+type RecordedRequest = { readonly began: number; readonly ended: number; readonly answer: Buffer };
 
-/** Answers are held back so long that what was asked side by side is seen to be. */
-const held = 25;
+/** Responses are delayed so that concurrent requests measurably overlap. */
+const responseDelayMs = 25;
 
-/** Keeps what is asked while something runs. */
-const noting = () => {
-  let seen: Request[] | undefined;
+/** Records database requests while a function runs. */
+const createRecorder = () => {
+  let recording: RecordedRequest[] | undefined;
   return {
-    found: () => seen,
-    measure: async (run: () => Promise<unknown>): Promise<Reads> => {
-      const found: Request[] = [];
-      seen = found;
+    found: () => recording,
+    measure: async (run: () => Promise<unknown>): Promise<ReadMetrics> => {
+      const found: RecordedRequest[] = [];
+      recording = found;
       await run();
-      seen = undefined;
-      return readsOf(found);
+      recording = undefined;
+      return summariseReads(found);
     },
   };
 };
 
-/** Stands before the database of a host, and tells what is asked of it while something runs. */
-export const readMeter = async (database: string) => {
-  const { found, measure } = noting();
-  const door = await listening(async (request, response) => {
-    const sent = await buffer(request);
+/**
+ * Starts a proxy in front of a host's database that measures the reads made while a function runs.
+ */
+export const startReadMeter = async (database: string) => {
+  const { found, measure } = createRecorder();
+  const proxy = await startLoopbackServer(async (request, response) => {
+    const requestBody = await buffer(request);
     const { method, url, headers } = request;
     const requests = found();
     const began = performance.now();
     const answered = Promise.withResolvers<IncomingMessage>();
     ask(new URL(url ?? "/", database), { method, headers }, answered.resolve)
       .once("error", answered.reject)
-      .end(sent);
-    const from = await answered.promise;
-    const answer = await buffer(from);
+      .end(requestBody);
+    const upstream = await answered.promise;
+    const answer = await buffer(upstream);
     if (requests) {
-      await pause(held);
+      await pause(responseDelayMs);
       requests.push({ began, ended: performance.now(), answer });
     }
-    response.writeHead(from.statusCode ?? 502, from.headers).end(answer);
+    response.writeHead(upstream.statusCode ?? 502, upstream.headers).end(answer);
   });
-  return { ...door, measure };
+  return { ...proxy, measure };
 };
 
 /**
- * The same before the database that the stores of a test ask without a socket. What is asked at one time is answered
- * at one time, so that no other load on the machine makes a chain longer.
+ * Measures the reads of stores that call the embedded database in process. Concurrent requests are
+ * answered as one batch, so that machine load cannot lengthen a chain.
  */
-export const nearMeter = () => {
-  const { found, measure } = noting();
-  let turn = 0;
-  let together: ReturnType<typeof begin> | undefined;
-  const begin = () => {
-    const asking: (() => ReturnType<AskDatabase>)[] = [];
-    const answered = pause(held).then(async () => {
-      together = undefined;
-      turn += 1;
-      const answers = asking.map((one) => one());
+export const inProcessReadMeter = () => {
+  const { found, measure } = createRecorder();
+  let batchNumber = 0;
+  let batch: ReturnType<typeof startBatch> | undefined;
+  const startBatch = () => {
+    const queued: (() => ReturnType<SendDynamodbRequest>)[] = [];
+    const answered = pause(responseDelayMs).then(async () => {
+      batch = undefined;
+      batchNumber += 1;
+      const answers = queued.map((send) => send());
       await Promise.allSettled(answers);
       return answers;
     });
-    return { asking, answered, number: turn };
+    return { asking: queued, answered, number: batchNumber };
   };
-  const through: Through = (database) => async (operation, input) => {
+  const through: DatabaseInterceptor = (database) => async (operation, input) => {
     const requests = found();
     if (!requests) return database(operation, input);
-    const { asking, answered, number } = (together ??= begin());
-    const place = asking.push(() => database(operation, input)) - 1;
-    const answer = await (await answered)[place]!;
+    const { asking: queued, answered, number } = (batch ??= startBatch());
+    const index = queued.push(() => database(operation, input)) - 1;
+    const answer = await (await answered)[index]!;
     const bytes = Buffer.from(JSON.stringify(answer.body));
     requests.push({ began: number, ended: number + 1, answer: bytes });
     return answer;
@@ -90,24 +92,26 @@ export const nearMeter = () => {
   return { through, measure };
 };
 
-const readsOf = (requests: readonly Request[]): Reads => {
+const summariseReads = (requests: readonly RecordedRequest[]): ReadMetrics => {
   const depths: { readonly ended: number; readonly depth: number }[] = [];
-  for (const { began, ended } of requests.toSorted((one, two) => one.began - two.began)) {
-    const before = depths.filter((one) => one.ended <= began).map(({ depth }) => depth);
+  for (const { began, ended } of requests.toSorted((a, b) => a.began - b.began)) {
+    const before = depths.filter((a) => a.ended <= began).map(({ depth }) => depth);
     depths.push({ ended, depth: 1 + Math.max(0, ...before) });
   }
   return {
     requests: requests.length,
     chain: Math.max(0, ...depths.map(({ depth }) => depth)),
-    items: requests.reduce((sum, { answer }) => sum + itemsIn(answer), 0),
+    items: requests.reduce((sum, { answer }) => sum + countItems(answer), 0),
     kilobytes: requests.reduce((sum, { answer }) => sum + answer.length, 0) / 1024,
   };
 };
 
-/** A list says how many it brings; every other item of ours has its partition key in it, once. */
-const itemsIn = (answer: Buffer): number => {
+/**
+ * A query reports its count. In other responses, each item contains its partition key exactly once.
+ */
+const countItems = (answer: Buffer): number => {
   const text = answer.toString("latin1");
-  // Only counted, where they lie.
+  // A count-only query returns no items.
   if (text.includes('"ScannedCount":') && !text.includes('"Items":')) return 0;
   return Number(/"Count":(\d+)/.exec(text)?.[1] ?? text.split('"PK":{').length - 1);
 };

@@ -1,46 +1,57 @@
 import { expect } from "vitest";
-import { asOneVisit } from "../../functions/platform/once.ts";
+import { withRequestCache } from "../../functions/platform/once.ts";
 import type { Reply } from "../../functions/platform/reply.ts";
-import { storeMany } from "./many-records.ts";
-import type { nearMeter, Reads } from "./read-meter.ts";
-import type { StoredWorld } from "./stored-fixture.ts";
+import { cloneRecords } from "./many-records.ts";
+import type { inProcessReadMeter, ReadMetrics } from "./read-meter.ts";
+import type { StoredFixture } from "./stored-fixture.ts";
 
-/** The twelve requests and four turns of a page, without the request that tells who looks. */
-const ofPages = { requests: 11, chain: 4, items: 500, kilobytes: 500 } as const satisfies Reads;
+/**
+ * A page's budget is twelve requests, four in sequence. The session lookup takes one and is not
+ * measured here.
+ */
+const pageReadBudget = {
+  requests: 11,
+  chain: 4,
+  items: 500,
+  kilobytes: 500,
+} as const satisfies ReadMetrics;
 
-type Limits = Partial<Reads> & {
+type Limits = Partial<ReadMetrics> & {
   /** The exact number of sequential requests, by page, where it exceeds the `chain` limit. */
   readonly longerChains?: Readonly<Record<string, number>>;
 };
 
-/** Expects that each page asks the database seldom, and as often with ten times as much stored. */
+/**
+ * Asserts that each page stays within its read budget, and makes about as many requests with ten
+ * times the data.
+ */
 export const expectFewReads = async (
-  world: Pick<StoredWorld, "databaseFile" | "keep">,
-  meter: ReturnType<typeof nearMeter>,
-  looks: Readonly<Record<string, () => Promise<Partial<Reply>>>>,
-  { longerChains = {}, ...more }: Limits = {},
+  deps: Pick<StoredFixture, "databaseFile" | "keep">,
+  meter: ReturnType<typeof inProcessReadMeter>,
+  pages: Readonly<Record<string, () => Promise<Partial<Reply>>>>,
+  { longerChains = {}, ...overrides }: Limits = {},
 ): Promise<void> => {
-  const most = { ...ofPages, ...more };
-  const back = world.keep();
-  const measured: Record<string, Reads>[] = [];
+  const limits = { ...pageReadBudget, ...overrides };
+  const restore = deps.keep();
+  const measured: Record<string, ReadMetrics>[] = [];
   for (const stored of [40, 400]) {
-    storeMany(world.databaseFile, stored);
-    const reads: Record<string, Reads> = {};
-    for (const [name, look] of Object.entries(looks))
+    cloneRecords(deps.databaseFile, stored);
+    const reads: Record<string, ReadMetrics> = {};
+    for (const [name, loadPage] of Object.entries(pages))
       reads[name] = await meter.measure(async () => {
-        const reply = await asOneVisit(look);
-        // A page that fails reads little.
+        const reply = await withRequestCache(loadPage);
+        // A failing page reads little and would pass by accident.
         expect([name, reply.status ?? 200]).toEqual([name, 200]);
       });
     measured.push(reads);
   }
-  back();
+  restore();
   const [few = {}, many = {}] = measured;
   for (const [name, reads] of Object.entries(many)) {
-    expectChain(name, reads.chain, most.chain, longerChains);
+    expectChain(name, reads.chain, limits.chain, longerChains);
     for (const figure of ["requests", "items", "kilobytes"] as const)
-      expect.soft(reads[figure], `${name}: ${figure}`).toBeLessThanOrEqual(most[figure]);
-    // What is asked a moment later comes by a request of its own.
+      expect.soft(reads[figure], `${name}: ${figure}`).toBeLessThanOrEqual(limits[figure]);
+    // Allows for timing: a read that just misses a batch becomes a separate request.
     expect(Math.abs(reads.requests - few[name]!.requests), name).toBeLessThanOrEqual(3);
   }
 };

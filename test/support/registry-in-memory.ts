@@ -1,101 +1,106 @@
 import type * as z from "zod";
-import { inForce } from "../../schemas/values/dates.ts";
+import { isInForce } from "../../schemas/values/dates.ts";
 import type { Registry } from "../../functions/ports/registry.ts";
 import { RegistryFile } from "../../schemas/registry-file.ts";
 
-/** A registry that holds what a data file says; what is written to it is refused. */
+/** Creates a read-only in-memory registry from the contents of a data file. Writes are rejected. */
 export const registryInMemory = (content: z.input<typeof RegistryFile>): Registry => {
   const { organisations, people, roles, clusters, campaigns, seasons, pastAwards } =
     RegistryFile.parse(content);
-  const refused = () => Promise.reject(new Error("this registry is for reading"));
+  const unsupported = () => Promise.reject(new Error("this registry is for reading"));
   const withPeople = (found: typeof roles) =>
     found.flatMap((role) => {
       const person = people.find(({ id }) => id === role.personId);
       return person ? [{ person, role }] : [];
     });
   const officesOn = (day: string) =>
-    roles.filter((seat) => seat.role !== "officer" && inForce(seat, day));
+    roles.filter((seat) => seat.role !== "officer" && isInForce(seat, day));
   return {
-    organisation: (id) => Promise.resolve(organisations.find((one) => one.id === id)),
-    organisations: (ids) => Promise.resolve(organisations.filter(({ id }) => ids.includes(id))),
-    alliances: () =>
+    findOrganisation: (id) => Promise.resolve(organisations.find((item) => item.id === id)),
+    findOrganisations: (ids) => Promise.resolve(organisations.filter(({ id }) => ids.includes(id))),
+    listAlliances: () =>
       Promise.resolve(organisations.filter(({ kind }) => kind === "provincial-alliance")),
-    organisationsOf: (province, day) =>
+    listOrganisations: (province, day) =>
       Promise.resolve(
-        organisations.filter((one) => one.province === province && inForce(one, day)),
+        organisations.filter((item) => item.province === province && isInForce(item, day)),
       ),
-    organisationsFrom: refused,
-    unitsIn: refused,
-    unitsNamed: refused,
-    twinOf: refused,
-    everHeld: (role) => Promise.resolve(roles.some((one) => one.role === role)),
-    officersNamed: refused,
-    allianceOf: (province, day) =>
+    listOrganisationsPage: unsupported,
+    countUnits: unsupported,
+    searchUnits: unsupported,
+    findDuplicateUnit: unsupported,
+    wasRoleEverHeld: (role) => Promise.resolve(roles.some((item) => item.role === role)),
+    searchOfficers: unsupported,
+    findAllianceByProvince: (province, day) =>
       Promise.resolve(
         organisations.find(
-          (one) =>
-            one.province === province && one.kind === "provincial-alliance" && inForce(one, day),
+          (item) =>
+            item.province === province &&
+            item.kind === "provincial-alliance" &&
+            isInForce(item, day),
         ),
       ),
-    person: (id) => Promise.resolve(people.find((one) => one.id === id)),
-    people: (ids) => Promise.resolve(people.filter(({ id }) => ids.includes(id))),
-    personByEmail: (email) => Promise.resolve(people.find((one) => one.email === email)),
-    seatsFrom: (personId, day) =>
+    findPerson: (id) => Promise.resolve(people.find((item) => item.id === id)),
+    findPeople: (ids) => Promise.resolve(people.filter(({ id }) => ids.includes(id))),
+    findPersonByEmail: (email) => Promise.resolve(people.find((item) => item.email === email)),
+    listCurrentAndFutureSeats: (personId, day) =>
       Promise.resolve(
         roles.filter((role) => role.personId === personId && (role.until ?? day) >= day),
       ),
-    seatsOf: (personId, day) =>
-      Promise.resolve(roles.filter((seat) => seat.personId === personId && inForce(seat, day))),
-    holdersOf: ({ role, organisationId }, day) =>
+    listSeatsByPerson: (personId, day) =>
+      Promise.resolve(roles.filter((seat) => seat.personId === personId && isInForce(seat, day))),
+    listSeatHolders: ({ role, organisationId }, day) =>
       Promise.resolve(
         withPeople(
           roles.filter(
             (seat) =>
-              seat.role === role && seat.organisationId === organisationId && inForce(seat, day),
+              seat.role === role && seat.organisationId === organisationId && isInForce(seat, day),
           ),
         ),
       ),
-    holdersAt: (id, day) =>
+    listHoldersByOrganisation: (id, day) =>
       Promise.resolve(
-        withPeople(roles.filter((seat) => seat.organisationId === id && inForce(seat, day))),
+        withPeople(roles.filter((seat) => seat.organisationId === id && isInForce(seat, day))),
       ),
-    seatsAt: (id) => Promise.resolve(roles.filter(({ organisationId }) => organisationId === id)),
-    holdersOfRole: (role, day) =>
-      Promise.resolve(withPeople(roles.filter((seat) => seat.role === role && inForce(seat, day)))),
-    offices: (day) => Promise.resolve(officesOn(day)),
-    holdersOfOffice: (day) => Promise.resolve(withPeople(officesOn(day))),
-    cluster: (id, year) =>
-      Promise.resolve(clusters.find((one) => one.id === id && one.year === year)),
-    clusters: (year) => Promise.resolve(clusters.filter((one) => one.year === year)),
-    scale: () => Promise.resolve(undefined),
-    scales: () => Promise.resolve([]),
-    keepScale: refused,
-    useScale: refused,
-    season: (id) => Promise.resolve(seasons.find((one) => one.id === id)),
-    seasons: () => Promise.resolve(seasons),
-    campaign: (id) => Promise.resolve(campaigns.find((one) => one.id === id)),
-    campaignsOf: (of) =>
+    listSeatsByOrganisation: (id) =>
+      Promise.resolve(roles.filter(({ organisationId }) => organisationId === id)),
+    listHoldersByRole: (role, day) =>
+      Promise.resolve(
+        withPeople(roles.filter((seat) => seat.role === role && isInForce(seat, day))),
+      ),
+    listNonOfficerSeats: (day) => Promise.resolve(officesOn(day)),
+    listNonOfficerHolders: (day) => Promise.resolve(withPeople(officesOn(day))),
+    findCluster: (id, year) =>
+      Promise.resolve(clusters.find((item) => item.id === id && item.year === year)),
+    listClusters: (year) => Promise.resolve(clusters.filter((item) => item.year === year)),
+    findScale: () => Promise.resolve(undefined),
+    listScales: () => Promise.resolve([]),
+    saveScale: unsupported,
+    markScaleUsed: unsupported,
+    findSeason: (id) => Promise.resolve(seasons.find((item) => item.id === id)),
+    listSeasons: () => Promise.resolve(seasons),
+    findCampaign: (id) => Promise.resolve(campaigns.find((item) => item.id === id)),
+    findCampaignsForSeasons: (of) =>
       Promise.resolve(campaigns.filter(({ id }) => of.some(({ campaignId }) => campaignId === id))),
-    campaignYears: () => Promise.resolve([]),
-    launch: refused,
-    pledges: () => Promise.resolve([]),
-    keepPledge: refused,
-    pledgesIn: refused,
-    pledgeSums: refused,
-    pastAwards: (id) =>
+    listCampaignYears: () => Promise.resolve([]),
+    launchCampaignYear: unsupported,
+    findPledges: () => Promise.resolve([]),
+    savePledge: unsupported,
+    listPledgesByAlliance: unsupported,
+    listPledgeSums: unsupported,
+    listPastAwards: (id) =>
       Promise.resolve(pastAwards.filter(({ organisationId }) => organisationId === id)),
-    rememberAwards: refused,
-    handOver: refused,
-    endSeat: refused,
-    joining: () => Promise.resolve([]),
-    asking: refused,
-    join: refused,
-    keep: refused,
-    merge: refused,
-    unmerge: refused,
-    regulations: () => Promise.resolve([]),
-    regulate: refused,
-    follow: refused,
-    load: refused,
+    recordAwards: unsupported,
+    handOverSeat: unsupported,
+    endSeat: unsupported,
+    listOpenJoinRequests: () => Promise.resolve([]),
+    listUnansweredJoinRequests: unsupported,
+    saveJoinRequest: unsupported,
+    saveEdit: unsupported,
+    mergeAlliances: unsupported,
+    cancelMerger: unsupported,
+    listRegulations: () => Promise.resolve([]),
+    saveRegulation: unsupported,
+    saveMergerEffects: unsupported,
+    importFile: unsupported,
   };
 };

@@ -1,53 +1,54 @@
-import { functionNameIn } from "../../infra/local/states/invoke.ts";
-import { statesService } from "../../infra/local/states/states-service.ts";
+import { parseFunctionName } from "../../infra/local/states/invoke.ts";
+import { openStatesService } from "../../infra/local/states/states-service.ts";
 import { frozenClock } from "./frozen-clock.ts";
-import { invokeScripted, type Payload, type Task } from "./scripted-tasks.ts";
+import { invokeScripted, type TaskPayload, type ScriptedTask } from "./scripted-tasks.ts";
 
-/** How a run ended. */
-export type RunEnding =
+/** The final status of a workflow execution. */
+export type ExecutionResult =
   | { readonly status: "SUCCEEDED"; readonly output: unknown }
   | { readonly status: string; readonly error?: string; readonly cause?: string };
 
-/** A token that was handed out: which state waits, and what it told the task. */
-export type HandedOut = {
+/** A task token that the workflow issued, with the waiting state and the task's payload. */
+export type IssuedTaskToken = {
   readonly state: string;
   readonly token: string;
-  readonly payload: Payload;
+  readonly payload: TaskPayload;
 };
 
 type Options = {
   readonly input: unknown;
-  /** Steps by their manifest name; one that only hands out a token may be left out. */
-  readonly tasks?: Readonly<Record<string, Task>>;
-  /** Where the clock stands at first, in milliseconds since 1970. */
+  /** Scripted tasks by manifest name. A task that only receives a task token may be omitted. */
+  readonly tasks?: Readonly<Record<string, ScriptedTask>>;
+  /** The clock's start time, in epoch milliseconds. */
   readonly startAt?: number;
   readonly name?: string;
 };
 
 type Event = { readonly type: string; readonly stateEnteredEventDetails?: { name: string } };
-type Described = { status: string; output?: string; error?: string; cause?: string };
+type ExecutionDescription = { status: string; output?: string; error?: string; cause?: string };
 
 /**
- * Runs a definition on the embedded engine with scripted tasks, up to where it waits or ends.
- * `${OpenStageArn}` stands for the task `OpenStage`; time passes by `run.clock.advance` only, and
- * people act by `run.answer` and `run.refuse`.
+ * Runs a state machine on the emulator with scripted tasks until it waits or ends.
+ * `${OpenStageArn}` resolves to the task `OpenStage`. Time passes only through `run.clock.advance`;
+ * `run.answer` and `run.refuse` complete task tokens.
  */
 export const runWorkflow = async (source: string, options: Options) => {
   const { input, tasks = {}, startAt, name = "run" } = options;
   const clock = frozenClock(startAt);
-  const calls: { readonly task: string; readonly payload: Payload }[] = [];
-  const tokens: HandedOut[] = [];
+  const calls: { readonly task: string; readonly payload: TaskPayload }[] = [];
+  const tokens: IssuedTaskToken[] = [];
 
   const scripted = invokeScripted(tasks);
   const invoke: typeof scripted = (functionName, payload) => {
-    const given = payload as Payload | null;
-    calls.push({ task: functionNameIn(functionName), payload: given ?? {} });
-    const token = given?.["taskToken"];
-    if (given && typeof token === "string") tokens.push({ state: state(), token, payload: given });
+    const taskInput = payload as TaskPayload | null;
+    calls.push({ task: parseFunctionName(functionName), payload: taskInput ?? {} });
+    const token = taskInput?.["taskToken"];
+    if (taskInput && typeof token === "string")
+      tokens.push({ state: state(), token, payload: taskInput });
     return scripted(functionName, payload);
   };
 
-  const service = statesService({ file: ":memory:", clock, invoke });
+  const service = openStatesService({ file: ":memory:", clock, invoke });
   const call = (operation: string, request: object): unknown => service.call(operation, request);
   const state = () => service.executions().at(-1)?.currentState ?? "";
 
@@ -73,7 +74,7 @@ export const runWorkflow = async (source: string, options: Options) => {
   };
 
   const send = async (operation: string, stateName: string | undefined, body: object) => {
-    const last = tokens.findLast((one) => stateName === undefined || one.state === stateName);
+    const last = tokens.findLast((issued) => stateName === undefined || issued.state === stateName);
     if (!last) throw new Error(`no token of ${stateName ?? "any state"}; it is in ${state()}`);
     call(operation, { taskToken: last.token, ...body });
     await service.settled();
@@ -90,19 +91,19 @@ export const runWorkflow = async (source: string, options: Options) => {
     calls,
     tokens,
     history,
-    /** Answers the last token of a state (of any, without a name), as a person's act would. */
-    answer: (output: unknown, of?: string) =>
-      send("SendTaskSuccess", of, { output: JSON.stringify(output) }),
-    /** Ends the last token with an error. */
-    refuse: (error: string, cause = "", of?: string) =>
-      send("SendTaskFailure", of, { error, cause }),
+    /** Sends task success for the latest token of the named state, or of any state. */
+    answer: (output: unknown, stateName?: string) =>
+      send("SendTaskSuccess", stateName, { output: JSON.stringify(output) }),
+    /** Sends task failure for the latest token. */
+    refuse: (error: string, cause = "", stateName?: string) =>
+      send("SendTaskFailure", stateName, { error, cause }),
     stop: () => call("StopExecution", { executionArn }),
     close: service.close,
     /** The names of the states entered, in order. */
     get visited(): readonly string[] {
       return history().flatMap((event) => event.stateEnteredEventDetails?.name ?? []);
     },
-    /** The transitions that AWS would bill: states entered, and attempts repeated. */
+    /** The transitions that AWS would bill: states entered plus retries. */
     get transitions(): number {
       const types = history().map(({ type }) => type);
       const attempts = types.filter((type) => type === "TaskScheduled").length;
@@ -110,15 +111,15 @@ export const runWorkflow = async (source: string, options: Options) => {
       const entered = types.filter((type) => type.endsWith("StateEntered")).length;
       return entered + Math.max(0, attempts - tasks);
     },
-    /** The state it is in, or ended in. */
+    /** The current or final state. */
     get state(): string {
       return state();
     },
-    /** How it ended; undefined while it goes on. */
-    get ending(): RunEnding | undefined {
+    /** The final status, or undefined while the execution runs. */
+    get ending(): ExecutionResult | undefined {
       const { status, output, error, cause } = call("DescribeExecution", {
         executionArn,
-      }) as Described;
+      }) as ExecutionDescription;
       if (status === "RUNNING") return undefined;
       if (output !== undefined) return { status: "SUCCEEDED", output: JSON.parse(output) };
       return {

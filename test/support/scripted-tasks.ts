@@ -1,42 +1,47 @@
-import { functionNameIn, type Invocation } from "../../infra/local/states/invoke.ts";
+import { parseFunctionName, type TaskResult } from "../../infra/local/states/invoke.ts";
 
-/** What a step is given. */
-export type Payload = Readonly<Record<string, unknown>>;
+/** The input of a workflow task. */
+export type TaskPayload = Readonly<Record<string, unknown>>;
 
-/** Plays one step of a workflow: answers, or throws as a Lambda fails. */
-export type Task = (payload: Payload) => unknown;
+/** A fake workflow task that returns a result or throws like a Lambda function. */
+export type ScriptedTask = (payload: TaskPayload) => unknown;
 
-/** A task that always answers the same. */
-export const always =
-  (answer: unknown): Task =>
+/** Creates a task that always returns the same result. */
+export const alwaysReturns =
+  (result: unknown): ScriptedTask =>
   () =>
-    answer;
+    result;
 
-/** A task that answers differently each time; an Error among the answers is thrown. */
-export const inTurn = (...answers: readonly unknown[]): Task => {
-  const left = [...answers];
+/** Creates a task that returns the given results in order. A result that is an Error is thrown. */
+export const returnsInOrder = (...results: readonly unknown[]): ScriptedTask => {
+  const remaining = [...results];
   return () => {
-    if (left.length === 0) throw failing("ScriptExhausted", "asked more often than scripted");
-    const answer = left.shift();
-    if (answer instanceof Error) throw answer;
-    return answer;
+    if (remaining.length === 0)
+      throw taskError("ScriptExhausted", "asked more often than scripted");
+    const result = remaining.shift();
+    if (result instanceof Error) throw result;
+    return result;
   };
 };
 
-/** A failure as a function throws it: its name is what Retry and Catch compare. */
-export const failing = (name: string, message = name): Error =>
+/** Creates an error with the given name, which is what Retry and Catch match on. */
+export const taskError = (name: string, message = name): Error =>
   Object.assign(new Error(message), { name });
 
-/** Calls scripted tasks as the engine calls Lambdas; one that hands out a token needs no script. */
+/**
+ * Invokes scripted tasks in place of Lambda functions. A task that receives a task token needs no
+ * script.
+ */
 export const invokeScripted =
-  (tasks: Readonly<Record<string, Task>>) =>
-  async (functionName: string, payload: unknown): Promise<Invocation> => {
-    const given = payload as Payload | null;
-    const task = tasks[functionNameIn(functionName)];
+  (tasks: Readonly<Record<string, ScriptedTask>>) =>
+  async (functionName: string, payload: unknown): Promise<TaskResult> => {
+    const taskInput = payload as TaskPayload | null;
+    const task = tasks[parseFunctionName(functionName)];
     try {
-      if (!task && given?.["taskToken"] === undefined) throw failing("Unscripted", functionName);
-      const answer: unknown = await task?.(given ?? {});
-      return { payload: JSON.parse(JSON.stringify(answer ?? null)) };
+      if (!task && taskInput?.["taskToken"] === undefined)
+        throw taskError("Unscripted", functionName);
+      const result: unknown = await task?.(taskInput ?? {});
+      return { payload: JSON.parse(JSON.stringify(result ?? null)) };
     } catch (thrown) {
       const { name, message } = thrown as Error;
       return { payload: null, error: { errorType: name, errorMessage: message } };

@@ -1,14 +1,14 @@
 import { constants, privateEncrypt, type KeyPairKeyObjectResult } from "node:crypto";
-import type { Signer } from "../../functions/adapters/signature/kms-signer.ts";
-import { anRsaKey, type Certified } from "./a-certificate.ts";
+import type { DigestSigner } from "../../functions/adapters/signature/kms-signer.ts";
+import { anRsaKey, type TestCertificate } from "./a-certificate.ts";
 
 const sha256Prefix = Buffer.from("3031300d060960864801650304020105000420", "hex");
 
-/** A signer over a key pair, which sees digests only, as KMS does. */
-export const signerOver = (
+/** Creates a `DigestSigner` from a local key pair. Like KMS, it signs digests only. */
+export const keyPairSigner = (
   { publicKey, privateKey }: KeyPairKeyObjectResult = anRsaKey(),
-  chain?: readonly Certified[],
-): Signer => {
+  chain?: readonly TestCertificate[],
+): DigestSigner => {
   const der = publicKey.export({ type: "spki", format: "der" });
   const padding = constants.RSA_PKCS1_PADDING;
   return {

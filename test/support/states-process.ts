@@ -6,14 +6,16 @@ import { sfnClient } from "./embedded-states.ts";
 const entry = new URL("../../infra/local/states/serve.ts", import.meta.url).pathname;
 const credentials = { accessKeyId: "any", secretAccessKey: "any" };
 
-/** The states engine in a process of its own, which can be killed as by a power cut. */
-export const statesProcess = async (file: string, lambda: string) => {
+/**
+ * Starts the Step Functions emulator in a child process, which a test can kill to simulate a crash.
+ */
+export const startStatesProcess = async (file: string, lambda: string) => {
   const child = spawn(process.execPath, [entry, file], {
     env: { ...process.env, AWS_ENDPOINT_URL_LAMBDA: lambda },
     stdio: ["ignore", "pipe", "inherit"],
   });
   const exited = once(child, "exit");
-  const url = await firstAddress(child.stdout);
+  const url = await readReadyUrl(child.stdout);
   const sfn = sfnClient(url, credentials);
 
   return {
@@ -26,7 +28,7 @@ export const statesProcess = async (file: string, lambda: string) => {
   };
 };
 
-const firstAddress = async (output: NodeJS.ReadableStream): Promise<string> => {
+const readReadyUrl = async (output: NodeJS.ReadableStream): Promise<string> => {
   for await (const line of createInterface({ input: output })) {
     const url = /^ready (\S+)$/u.exec(line)?.[1];
     if (url !== undefined) return url;

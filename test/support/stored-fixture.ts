@@ -1,12 +1,12 @@
 import { createHash, generateKeyPairSync, randomBytes } from "node:crypto";
 import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
-import { callHook } from "../../functions/adapters/call-hook.ts";
-import { dynamoChanges } from "../../functions/adapters/dynamodb/dynamo-changes.ts";
+import { sendWebhook } from "../../functions/adapters/call-hook.ts";
+import { dynamoChangeFeed } from "../../functions/adapters/dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "../../functions/adapters/dynamodb/dynamo-decisions.ts";
-import { dynamoHooks } from "../../functions/adapters/dynamodb/dynamo-hooks.ts";
-import { dynamoLinks, mailWithLink } from "../../functions/adapters/dynamodb/dynamo-links.ts";
+import { dynamoWebhooks } from "../../functions/adapters/dynamodb/dynamo-hooks.ts";
+import { dynamoLinks, issueMailLink } from "../../functions/adapters/dynamodb/dynamo-links.ts";
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
-import { dynamoMovedHeads } from "../../functions/adapters/dynamodb/dynamo-moved-heads.ts";
+import { dynamoPendingHeads } from "../../functions/adapters/dynamodb/dynamo-moved-heads.ts";
 import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
 import { dynamoOpinionScans } from "../../functions/adapters/dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/dynamo-people-lists.ts";
@@ -15,87 +15,93 @@ import { dynamoRegistrySheets } from "../../functions/adapters/dynamodb/registry
 import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/registry/dynamo-seat-changes.ts";
 import { dynamoSeating } from "../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
-import { dynamoStandings } from "../../functions/adapters/dynamodb/desk/dynamo-standings.ts";
+import { dynamoWaitingCounts } from "../../functions/adapters/dynamodb/desk/dynamo-standings.ts";
 import { dynamoStalls } from "../../functions/adapters/dynamodb/desk/dynamo-stalls.ts";
 import { dynamoWebSessions } from "../../functions/adapters/dynamodb/dynamo-web-sessions.ts";
-import { digest } from "../../functions/adapters/dynamodb/keys.ts";
+import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
 import { dynamoReportSums } from "../../functions/adapters/dynamodb/report-sums.ts";
 import { kmsBallotKeys } from "../../functions/adapters/kms/kms-ballot-keys.ts";
 import {
-  kmsEllipticCheck,
-  kmsEllipticSigner,
+  kmsRecordVerifierLoader,
+  kmsRecordSigner,
 } from "../../functions/adapters/kms/kms-elliptic-key.ts";
 import {
-  ballotId,
-  entryCode,
-  receiptOf,
-  sealBallot,
-  wrapBallot,
+  deriveBallotId,
+  deriveEntryCode,
+  deriveReceipt,
+  encryptBallot,
+  encryptPendingBallot,
 } from "../../functions/adapters/crypto/seal-ballot.ts";
 import type { LockedMarks } from "../../functions/adapters/s3/s3-locked-marks.ts";
-import { readingSealer } from "../../functions/adapters/crypto/seal-reading.ts";
-import { readPaper } from "../../functions/adapters/signature/read-paper.ts";
-import { kmsBallotStamper } from "../../functions/adapters/kms/stamp-ballots.ts";
+import { transcriptionEncryptor } from "../../functions/adapters/crypto/seal-reading.ts";
+import { readDecisionData } from "../../functions/adapters/signature/read-paper.ts";
+import { kmsBallotSigner } from "../../functions/adapters/kms/stamp-ballots.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
 import { webauthnPasskeys } from "../../functions/adapters/webauthn-passkeys.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { once } from "../../functions/platform/once.ts";
 import type { DecisionArchive } from "../../functions/ports/decisions.ts";
-import type { World } from "../../functions/ports/deps.ts";
+import type { Deps } from "../../functions/ports/deps.ts";
 import type { Clock } from "../../functions/ports/system.ts";
-import { product } from "../../infra/local/product.ts";
+import { localConfig } from "../../infra/local/product.ts";
 import type { IssuedFile } from "../../schemas/decision.ts";
 import type { LinkPurpose, NewLink } from "../../schemas/link.ts";
-import { linkPlace, type Mail } from "../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { RegistryFile } from "../../schemas/registry-file.ts";
-import { aWorld } from "./a-fixture.ts";
-import { embeddedStores, type Through } from "./embedded-stores.ts";
-import { invented } from "./invented.ts";
-import { outbox } from "./outbox.ts";
-import { signerOver } from "./signer-over.ts";
+import { stubDeps } from "./a-fixture.ts";
+import { startEmbeddedStores, type DatabaseInterceptor } from "./embedded-stores.ts";
+import { sampleRegistry } from "./invented.ts";
+import { fakeOutbox } from "./outbox.ts";
+import { keyPairSigner } from "./signer-over.ts";
 
-export type StoredWorld = Awaited<ReturnType<typeof storedWorld>>;
+export type StoredFixture = Awaited<ReturnType<typeof storedFixture>>;
 
 /**
- * A world over the embedded database and keys, with the invented people in it. Papers are drawn as the product
- * draws them; mails and workflows go nowhere, and the test sees them.
+ * Creates a fixture over the embedded DynamoDB and KMS, loaded with the sample registry. PDFs are
+ * really rendered; emails and workflows are faked and recorded.
  */
-export const storedWorld = async (registry: RegistryFile = invented, through?: Through) => {
-  const stores = await embeddedStores(through);
+export const storedFixture = async (
+  registry: RegistryFile = sampleRegistry,
+  intercept?: DatabaseInterceptor,
+) => {
+  const stores = await startEmbeddedStores(intercept);
   let now = "2022-10-10T03:00:00.000Z";
   const clock = { now: () => now };
-  const table = dynamoWorkTable(product.tables.work);
-  const making = { clock, random: systemRandom, stamp: kmsEllipticSigner(product.keys.access) };
-  const leave = async (mail: Mail) => {
-    const linked = await mailWithLink(table, making, mail);
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const linkDeps = { clock, random: systemRandom, stamp: kmsRecordSigner(localConfig.keys.access) };
+  const prepareMail = async (mail: Mail) => {
+    const linked = await issueMailLink(table, linkDeps, mail);
     if (!linked) throw new Error("a newer link has arrived");
-    if (linked.replaced.length > 0) await table.write(linked.replaced);
-    return linked.ready;
+    if (linked.revocations.length > 0) await table.write(linked.revocations);
+    return linked.mail;
   };
-  const { parts, keep: keepOutbox, ...seen } = outbox(clock, leave);
+  const { parts, keep: snapshotOutbox, ...outboxState } = fakeOutbox(clock, prepareMail);
   const { archive, kept } = memoryArchive();
-  const world = aWorld({
+  const deps = stubDeps({
     ...realStores(clock),
     ...parts,
     archive,
-    castSeals: { add: () => Promise.resolve(), all: () => Promise.resolve([]) },
+    castSeals: { add: () => Promise.resolve(), listVoterIds: () => Promise.resolve([]) },
     pause: () => Promise.resolve(),
-    ...papers,
+    ...pdfAdapters,
   });
-  await stores.fill(JSON.stringify(registry), () => world.registry.load(registry));
-  return Object.assign(world, seen, {
+  await stores.fill(JSON.stringify(registry), () => deps.registry.importFile(registry));
+  return Object.assign(deps, outboxState, {
     kept,
     databaseFile: stores.databaseFile,
-    setNow: (moment: string) => {
-      now = moment;
+    setNow: (instant: string) => {
+      now = instant;
     },
-    /** The tokens of the links to a page that were mailed, oldest first: all, or those of one person. */
+    /**
+     * Returns the tokens of the emailed links with a purpose, oldest first, optionally for one
+     * person.
+     */
     mailedTokens: (page: LinkPurpose, personId?: string, about = "") =>
-      seen.mails
+      outboxState.mails
         .filter(({ to }) => personId === undefined || to.personId === personId)
         .filter((mail) => about === "" || mail.about.includes(about))
         .flatMap(({ text }) => new RegExp(`/${page}/([\\w-]{43})`).exec(text)?.[1] ?? []),
-    /** The token of a link that was mailed to nobody. */
+    /** Issues a link without sending an email, and returns its token. */
     tokenOf: async (link: NewLink): Promise<string> => {
       const to = { personId: link.personId, name: "", email: link.email };
       const mail: Mail = {
@@ -104,43 +110,43 @@ export const storedWorld = async (registry: RegistryFile = invented, through?: T
         subject: "-",
         about: [],
         to,
-        text: linkPlace,
+        text: linkTokenPlaceholder,
         html: "",
         link,
       };
-      return (await leave(mail)).text;
+      return (await prepareMail(mail)).text;
     },
-    /** Notes how everything stands; the answer brings it back. */
+    /** Takes a snapshot of the whole fixture and returns a function that restores it. */
     keep: () => {
-      const back = [stores.keep(), keepOutbox()];
-      const [files, moment] = [[...kept], now];
+      const restorers = [stores.keep(), snapshotOutbox()];
+      const [files, instant] = [[...kept], now];
       return () => {
-        for (const one of back) one();
+        for (const restore of restorers) restore();
         kept.clear();
         for (const [name, file] of files) kept.set(name, file);
-        now = moment;
+        now = instant;
       };
     },
     close: stores.close,
   });
 };
 
-/** The product's stores and keys, wherever the surroundings say that they are. */
+/** Creates the real DynamoDB and KMS adapters, using the endpoints in the environment. */
 export const realStores = (clock: Clock) => {
-  const table = dynamoWorkTable(product.tables.work);
-  const { ballots } = product.tables;
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const { ballots } = localConfig.tables;
   const access = {
-    stamp: kmsEllipticSigner(product.keys.access),
-    check: kmsEllipticCheck(product.keys.access),
+    stamp: kmsRecordSigner(localConfig.keys.access),
+    check: kmsRecordVerifierLoader(localConfig.keys.access),
   };
   return {
     clock,
     random: systemRandom,
-    digester: digest,
-    callHook,
-    changes: dynamoChanges(table),
-    hooks: dynamoHooks(table),
-    movedHeads: dynamoMovedHeads(table),
+    digester: sha256Hex,
+    callHook: sendWebhook,
+    changes: dynamoChangeFeed(table),
+    hooks: dynamoWebhooks(table),
+    movedHeads: dynamoPendingHeads(table),
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table),
     registry: dynamoRegistry(table, clock),
@@ -148,35 +154,38 @@ export const realStores = (clock: Clock) => {
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),
     stalls: dynamoStalls(table),
-    standings: dynamoStandings(table),
+    standings: dynamoWaitingCounts(table),
     passkeys: webauthnPasskeys(table, clock, "https://suyton.example", {
       ...access,
       removals: marksInMemory(),
     }),
-    links: dynamoLinks(table, kmsEllipticCheck(product.keys.access)),
+    links: dynamoLinks(table, kmsRecordVerifierLoader(localConfig.keys.access)),
     sessions: dynamoSessions(table),
     decisions: dynamoDecisions(table, clock),
     mailRecords: dynamoMailRecords(table),
     opinionScans: dynamoOpinionScans(table),
-    ballotBoxes: dynamoBallotBoxes(ballots, product.tables.work),
-    seating: dynamoSeating(ballots, product.tables.work),
+    ballotBoxes: dynamoBallotBoxes(ballots, localConfig.tables.work),
+    seating: dynamoSeating(ballots, localConfig.tables.work),
     webSessions: dynamoWebSessions(table, clock, systemRandom, access),
-    ballotKeys: kmsBallotKeys(product.keys.ballots, kmsEllipticCheck(product.keys.stamps)),
-    stampBallot: kmsBallotStamper(product.keys.stamps),
+    ballotKeys: kmsBallotKeys(
+      localConfig.keys.ballots,
+      kmsRecordVerifierLoader(localConfig.keys.stamps),
+    ),
+    stampBallot: kmsBallotSigner(localConfig.keys.stamps),
     ballotSealer: {
-      seal: sealBallot,
-      wrap: wrapBallot,
-      receipt: receiptOf,
-      id: ballotId,
-      code: entryCode,
+      encrypt: encryptBallot,
+      encryptPending: encryptPendingBallot,
+      deriveReceipt,
+      deriveBallotId,
+      deriveEntryCode,
     },
-    readingSealer,
+    readingSealer: transcriptionEncryptor,
     mode: "mock" as const,
     publicUrl: "https://suyton.example",
   };
 };
 
-/** What is locked away beside the tables: nobody who writes those reaches it. */
+/** An in-memory version of the write-once markers that are stored outside the tables. */
 const marksInMemory = (): LockedMarks => {
   const marks = new Set<string>();
   return {
@@ -184,18 +193,18 @@ const marksInMemory = (): LockedMarks => {
       marks.add(folder + personId);
       return Promise.resolve();
     },
-    all: ({ folder }) =>
+    listPersonIds: ({ folder }) =>
       Promise.resolve(
-        [...marks].flatMap((one) => (one.startsWith(folder) ? one.slice(folder.length) : [])),
+        [...marks].flatMap((mark) => (mark.startsWith(folder) ? mark.slice(folder.length) : [])),
       ),
   };
 };
 
-const signer = once(() => signerOver(generateKeyPairSync("rsa", { modulusLength: 2048 })));
+const signer = once(() => keyPairSigner(generateKeyPairSync("rsa", { modulusLength: 2048 })));
 
-/** Loaded when a test draws or signs one: few do, and it takes long. */
-const papers: Pick<
-  World,
+/** PDF adapters are imported lazily, because they load slowly and few tests need them. */
+const pdfAdapters: Pick<
+  Deps,
   | "drawCertificates"
   | "drawDecision"
   | "drawLetter"
@@ -207,7 +216,7 @@ const papers: Pick<
 > = {
   sign: async ({ bytes, at, reason }) => {
     const { signPdf } = await import("../../functions/adapters/signature/kms-decision-signer.ts");
-    // Never the same bytes twice, so that a second file would be seen.
+    // Makes every signature differ, so that a test can detect a second file.
     const name = `Liên minh ${randomBytes(8).toString("hex")}`;
     return signPdf({ pdf: bytes, signer: signer(), at, reason, name });
   },
@@ -215,10 +224,10 @@ const papers: Pick<
     createHash("sha256")
       .update(await signer().publicKey())
       .digest("hex"),
-  readPaper,
+  readPaper: readDecisionData,
   readSignature: async (pdf) =>
-    (await import("../../functions/adapters/signature/read-signature.ts")).readSignature(() =>
-      Promise.resolve(undefined),
+    (await import("../../functions/adapters/signature/read-signature.ts")).createSignatureReader(
+      () => Promise.resolve(undefined),
     )(pdf),
   drawCertificates: async (paper) =>
     (await import("../../functions/adapters/pdf/draw-certificates.ts")).drawCertificates(paper),
@@ -230,11 +239,11 @@ const papers: Pick<
     (await import("../../functions/adapters/pdf/draw-minutes.ts")).drawMinutes(paper),
 };
 
-/** An archive of its own: the first file of a name stays. */
+/** Creates an in-memory write-once archive: the first file stored under a name wins. */
 const memoryArchive = () => {
   const kept = new Map<string, { file: IssuedFile; bytes: Uint8Array }>();
   const archive: DecisionArchive = {
-    keep: (name, bytes) => {
+    saveIfAbsent: (name, bytes) => {
       const sha256 = createHash("sha256").update(bytes).digest("hex");
       const file = { key: name, versionId: "v1", sha256, size: bytes.length };
       if (!kept.has(name)) kept.set(name, { file, bytes });
@@ -245,7 +254,7 @@ const memoryArchive = () => {
       if (!found) throw new Error("NoSuchKey");
       return found.bytes;
     },
-    below: (name) =>
+    listByPrefix: (name) =>
       Promise.resolve(
         [...kept.values()].flatMap(({ file }) => (file.key.startsWith(`${name}/`) ? [file] : [])),
       ),

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { machines } from "../../workflows/definitions.ts";
-import { always, inTurn, type Task } from "../support/scripted-tasks.ts";
+import { stateMachines } from "../../workflows/definitions.ts";
+import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
 
 const day = 86_400_000;
 
-const run = (tasks: Readonly<Record<string, Task>> = {}) =>
-  runWorkflow(machines.decision.source, {
+const run = (tasks: Readonly<Record<string, ScriptedTask>> = {}) =>
+  runWorkflow(stateMachines.decision.source, {
     input: { decisionId: "d-1", secondsToAnswer: (10 * day) / 1000 },
     tasks: {
-      IssueDecision: always({ number: "01/QĐ-LMHTXVN" }),
-      PublishDecision: always({ published: 3 }),
+      IssueDecision: alwaysReturns({ number: "01/QĐ-LMHTXVN" }),
+      PublishDecision: alwaysReturns({ published: 3 }),
       ...tasks,
     },
   });
@@ -29,9 +29,9 @@ describe("the decision machine", () => {
     await decision.close();
   });
 
-  it("reminds a silent chairman and waits on, without ever issuing by itself", async () => {
+  it("reminds a chairman who does not answer and never issues without a signature", async () => {
     const decision = await run({
-      EscalateSignature: always({ outcome: "waiting", seconds: day / 1000 }),
+      EscalateSignature: alwaysReturns({ outcome: "waiting", seconds: day / 1000 }),
     });
     await decision.clock.advance(12 * day);
     expect(decision.state).toBe("Request signature");
@@ -41,9 +41,9 @@ describe("the decision machine", () => {
     await decision.close();
   });
 
-  it("issues when the signature came just before the clock ran out", async () => {
+  it("issues when the signature arrived just before the timeout", async () => {
     const decision = await run({
-      EscalateSignature: always({ outcome: "approved", seconds: 1 }),
+      EscalateSignature: alwaysReturns({ outcome: "approved", seconds: 1 }),
     });
     await decision.clock.advance(10 * day);
     expect(decision.ending).toMatchObject({ status: "SUCCEEDED" });
@@ -52,7 +52,7 @@ describe("the decision machine", () => {
 
   it.each([
     ["while it waits", undefined],
-    ["just before the clock ran out", always({ outcome: "cancelled", seconds: 1 })],
+    ["just before the clock ran out", alwaysReturns({ outcome: "cancelled", seconds: 1 })],
   ])("ends without a number when it is cancelled %s", async (_when, escalate) => {
     const decision = await run(escalate && { EscalateSignature: escalate });
     if (escalate) await decision.clock.advance(10 * day);
@@ -63,11 +63,11 @@ describe("the decision machine", () => {
     await decision.close();
   });
 
-  it("issues again after a crash, and publishes again until every nomination is there", async () => {
+  it("retries issuing and publishing after transient failures", async () => {
     const unavailable = Object.assign(new Error("later"), { name: "Unavailable" });
     const decision = await run({
-      IssueDecision: inTurn(unavailable, { number: "01/QĐ-LMHTXVN" }),
-      PublishDecision: inTurn(unavailable, unavailable, { published: 3 }),
+      IssueDecision: returnsInOrder(unavailable, { number: "01/QĐ-LMHTXVN" }),
+      PublishDecision: returnsInOrder(unavailable, unavailable, { published: 3 }),
     });
     await decision.answer({ outcome: "approved" });
     await decision.clock.advance(120_000);

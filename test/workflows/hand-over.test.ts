@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import type * as z from "zod";
 import { StageOutcome } from "../../schemas/nomination.ts";
 import * as schemas from "../../schemas/steps.ts";
-import { machines, type MachineName, type TaskName } from "../../workflows/definitions.ts";
-import { inTurn } from "../support/scripted-tasks.ts";
+import { stateMachines, type MachineName, type TaskName } from "../../workflows/definitions.ts";
+import { returnsInOrder } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
 
 const inputs: Readonly<Record<TaskName, z.ZodType>> = {
@@ -41,12 +41,12 @@ type Samples = {
   readonly [Task in keyof typeof outputs]?: readonly z.input<(typeof outputs)[Task]>[];
 };
 
-type Life = {
+type Scenario = {
   readonly life: string;
   readonly machine: MachineName;
   readonly input: object;
   readonly samples: Samples;
-  /** What people do in turn: answer the token with this, or let the clock run out. */
+  /** What happens at each wait: the task token gets this answer, or times out ("silent"). */
   readonly people: readonly ("silent" | object)[];
 };
 
@@ -59,7 +59,7 @@ const nominationOf = (...stages: readonly object[]) => ({
 });
 const closing = { CloseNomination: [{ ending: "decided" as const }] };
 
-const lives: readonly Life[] = [
+const scenarios: readonly Scenario[] = [
   {
     ...nominationOf(stage, stage),
     life: "advanced twice, after silence and a return",
@@ -77,7 +77,7 @@ const lives: readonly Life[] = [
       { outcome: "advanced" },
     ],
   },
-  ...StageOutcome.options.map((option): Life => {
+  ...StageOutcome.options.map((option): Scenario => {
     const outcome = StageOutcome.parse({
       outcome: option.shape.outcome.value,
       reason: "too late",
@@ -85,7 +85,7 @@ const lives: readonly Life[] = [
     });
     return {
       ...nominationOf(stage),
-      life: `${outcome.outcome} by an answer that came just before the clock`,
+      life: `${outcome.outcome} by an answer that arrived just before the timeout`,
       samples: {
         EscalateStage: [outcome],
         EscalateRevision: [{ outcome: "lapsed" }],
@@ -130,7 +130,7 @@ const lives: readonly Life[] = [
     ],
   },
   {
-    life: "a decision signed at the second asking",
+    life: "a decision signed after a reminder",
     machine: "decision",
     input: { decisionId: "d-0000000000000001", secondsToAnswer: day },
     samples: {
@@ -142,10 +142,10 @@ const lives: readonly Life[] = [
   },
 ];
 
-/** Plays a life to its end. */
-const lived = async ({ machine, input, samples, people }: Life) => {
-  const answers = Object.entries(samples).map(([task, some]) => [task, inTurn(...some)]);
-  const run = await runWorkflow(machines[machine].source, {
+/** Runs a scenario to its end. */
+const runScenario = async ({ machine, input, samples, people }: Scenario) => {
+  const answers = Object.entries(samples).map(([task, some]) => [task, returnsInOrder(...some)]);
+  const run = await runWorkflow(stateMachines[machine].source, {
     input,
     tasks: Object.fromEntries(answers),
   });
@@ -158,24 +158,27 @@ const lived = async ({ machine, input, samples, people }: Life) => {
   return { calls, ending };
 };
 
-describe("what a step hands over", () => {
-  it.each(lives)("is what the next one takes: $life", async (one) => {
-    const { calls, ending } = await lived(one);
+describe("payloads between workflow steps", () => {
+  it.each(scenarios)("match each task's input schema: $life", async (scenario) => {
+    const { calls, ending } = await runScenario(scenario);
     for (const { task, payload } of calls) {
       expect(inputs[task as TaskName].safeParse(payload).error, task).toBeUndefined();
     }
     expect(ending).toMatchObject({ status: "SUCCEEDED" });
   });
 
-  it.each(lives)("is made of samples that its own schema makes: $life", ({ samples }) => {
-    for (const [task, some] of Object.entries(samples)) {
-      const schema = outputs[task as keyof typeof outputs];
-      for (const sample of some) expect(schema.safeParse(sample).error, task).toBeUndefined();
-    }
-  });
+  it.each(scenarios)(
+    "come from samples that match each task's output schema: $life",
+    ({ samples }) => {
+      for (const [task, some] of Object.entries(samples)) {
+        const schema = outputs[task as keyof typeof outputs];
+        for (const sample of some) expect(schema.safeParse(sample).error, task).toBeUndefined();
+      }
+    },
+  );
 
-  it("was seen for every task of every machine", async () => {
-    const called = (await Promise.all(lives.map(lived))).flatMap(({ calls }) =>
+  it("are checked for every task of every machine", async () => {
+    const called = (await Promise.all(scenarios.map(runScenario))).flatMap(({ calls }) =>
       calls.map(({ task }) => task),
     );
     expect([...new Set(called)].sort()).toEqual(Object.keys(inputs).sort());

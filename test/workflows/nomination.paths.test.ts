@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { machines } from "../../workflows/definitions.ts";
-import { always, inTurn, type Task } from "../support/scripted-tasks.ts";
+import { stateMachines } from "../../workflows/definitions.ts";
+import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
 
 const day = 86_400_000;
@@ -15,8 +15,11 @@ const flagRoute = [
 const advanced = { outcome: "advanced" };
 const returned = { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] };
 
-const run = (tasks: Readonly<Record<string, Task>> = {}, stages: readonly object[] = flagRoute) =>
-  runWorkflow(machines.nomination.source, {
+const run = (
+  tasks: Readonly<Record<string, ScriptedTask>> = {},
+  stages: readonly object[] = flagRoute,
+) =>
+  runWorkflow(stateMachines.nomination.source, {
     input: { nominationId: "n-1", stages },
     tasks: {
       CloseNomination: ({ outcome }) => ({ ending: (outcome as { outcome: string }).outcome }),
@@ -46,14 +49,14 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
-  it("walks a route of one stage", async () => {
+  it("completes a route of one stage", async () => {
     const nomination = await run({}, [{ name: "decision", ...fiveDays }]);
     await nomination.answer(advanced);
     expect(nomination.ending).toMatchObject({ status: "SUCCEEDED" });
     await nomination.close();
   });
 
-  it("goes back to the stage that returned the dossier, as a new visit", async () => {
+  it("goes back to the stage that returned the dossier, with a new sequence number", async () => {
     const nomination = await run();
     await nomination.answer(advanced);
     await nomination.answer(returned);
@@ -66,13 +69,13 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
-  it("begins where the nomination stands, when it is started anew", async () => {
-    const standing = { current: 2, visit: 5 };
-    const nomination = await runWorkflow(machines.nomination.source, {
-      input: { nominationId: "n-1", stages: flagRoute, ...standing },
-      tasks: { CloseNomination: always({ ending: "decided" }) },
+  it("resumes at the nomination's current stage when restarted", async () => {
+    const position = { current: 2, visit: 5 };
+    const nomination = await runWorkflow(stateMachines.nomination.source, {
+      input: { nominationId: "n-1", stages: flagRoute, ...position },
+      tasks: { CloseNomination: alwaysReturns({ ending: "decided" }) },
     });
-    expect(nomination.tokens.at(-1)?.payload).toMatchObject(standing);
+    expect(nomination.tokens.at(-1)?.payload).toMatchObject(position);
     await nomination.answer(advanced);
     expect(nomination.tokens.at(-1)?.payload).toMatchObject({ current: 3, visit: 6 });
     await nomination.close();
@@ -95,9 +98,9 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
-  it("asks a silent stage again and again, and never approves by itself", async () => {
+  it("keeps escalating an unanswered stage and never approves automatically", async () => {
     const nomination = await run({
-      EscalateStage: always({ outcome: "waiting", seconds: (2 * day) / 1000 }),
+      EscalateStage: alwaysReturns({ outcome: "waiting", seconds: (2 * day) / 1000 }),
     });
     await nomination.clock.advance(5 * day);
     await nomination.clock.advance(2 * day);
@@ -113,16 +116,16 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
-  it("takes an answer that came just before the clock ran out", async () => {
-    const nomination = await run({ EscalateStage: always(advanced) });
+  it("accepts an answer that arrived just before the timeout", async () => {
+    const nomination = await run({ EscalateStage: alwaysReturns(advanced) });
     await nomination.clock.advance(5 * day);
     expect(nomination.tokens.at(-1)?.payload).toMatchObject({ current: 1, visit: 2 });
     await nomination.close();
   });
 
-  it("lets a late answer meet a token that is gone", async () => {
+  it("issues a new task token after a timeout", async () => {
     const nomination = await run({
-      EscalateStage: always({ outcome: "waiting", seconds: 60 }),
+      EscalateStage: alwaysReturns({ outcome: "waiting", seconds: 60 }),
     });
     const late = nomination.tokens.at(-1);
     await nomination.clock.advance(5 * day);
@@ -130,9 +133,9 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
-  it("reminds a silent cooperative, then lets the nomination lapse", async () => {
+  it("reminds a cooperative that does not answer, then lets the nomination lapse", async () => {
     const nomination = await run({
-      EscalateRevision: inTurn({ outcome: "waiting", seconds: 60 }, { outcome: "lapsed" }),
+      EscalateRevision: returnsInOrder({ outcome: "waiting", seconds: 60 }, { outcome: "lapsed" }),
     });
     await nomination.answer(returned);
     await nomination.clock.advance(5 * day);
@@ -142,17 +145,17 @@ describe("the nomination machine", () => {
     await nomination.close();
   });
 
-  it("repeats a step that failed for a while, and fails on what repeating cannot mend", async () => {
+  it("retries transient errors and fails on permanent ones", async () => {
     const unavailable = Object.assign(new Error("later"), { name: "Unavailable" });
-    const mended = await run({
-      EscalateStage: inTurn(unavailable, unavailable, advanced),
+    const recovered = await run({
+      EscalateStage: returnsInOrder(unavailable, unavailable, advanced),
     });
-    await mended.clock.advance(5 * day + 60_000);
-    expect(mended.tokens.at(-1)?.payload).toMatchObject({ current: 1, visit: 2 });
-    await mended.close();
+    await recovered.clock.advance(5 * day + 60_000);
+    expect(recovered.tokens.at(-1)?.payload).toMatchObject({ current: 1, visit: 2 });
+    await recovered.close();
 
     const broken = await run({
-      EscalateStage: inTurn(Object.assign(new Error("never"), { name: "NotFound" })),
+      EscalateStage: returnsInOrder(Object.assign(new Error("never"), { name: "NotFound" })),
     });
     await broken.clock.advance(5 * day);
     expect(broken.ending).toMatchObject({ status: "FAILED", error: "NotFound" });

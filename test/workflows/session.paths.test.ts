@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { machines } from "../../workflows/definitions.ts";
-import { always, inTurn, type Task } from "../support/scripted-tasks.ts";
+import { stateMachines } from "../../workflows/definitions.ts";
+import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
 
 const day = 86_400_000;
 
-const run = (tasks: Readonly<Record<string, Task>>) =>
-  runWorkflow(machines.session.source, {
+const run = (tasks: Readonly<Record<string, ScriptedTask>>) =>
+  runWorkflow(stateMachines.session.source, {
     input: { sessionId: "s-1", round: 1, secondsToAnswer: (3 * day) / 1000 },
     tasks: {
-      AnnounceResult: always({ chosen: 3 }),
-      DraftDecisions: always({ decisionIds: ["d-1"] }),
+      AnnounceResult: alwaysReturns({ chosen: 3 }),
+      DraftDecisions: alwaysReturns({ decisionIds: ["d-1"] }),
       ...tasks,
     },
   });
@@ -18,8 +18,8 @@ const run = (tasks: Readonly<Record<string, Task>>) =>
 const counted = ["Tally session", "Session counted", "Announce result", "Draft decisions"];
 
 describe("the session machine", () => {
-  it("counts as soon as everyone has voted", async () => {
-    const session = await run({ TallySession: always({ outcome: "final" }) });
+  it("tallies as soon as everyone has voted", async () => {
+    const session = await run({ TallySession: alwaysReturns({ outcome: "final" }) });
     await session.answer({ outcome: "complete" });
     expect(session.visited).toEqual(["Invite voters", "Voting extended", ...counted]);
     expect(session.ending).toEqual({
@@ -29,8 +29,8 @@ describe("the session machine", () => {
     await session.close();
   });
 
-  it("counts at the closing time when somebody stays silent", async () => {
-    const session = await run({ TallySession: always({ outcome: "final" }) });
+  it("tallies at closing time when a voter has not voted", async () => {
+    const session = await run({ TallySession: alwaysReturns({ outcome: "final" }) });
     await session.clock.advance(3 * day - 1);
     expect(session.state).toBe("Invite voters");
     await session.clock.advance(1);
@@ -38,9 +38,9 @@ describe("the session machine", () => {
     await session.close();
   });
 
-  it("holds a second round after a tie, for the time that the count gives", async () => {
+  it("holds a second round after a tie, for the duration that the tally returns", async () => {
     const session = await run({
-      TallySession: inTurn(
+      TallySession: returnsInOrder(
         { outcome: "second-round", round: 2, secondsToAnswer: day / 1000 },
         { outcome: "final" },
       ),
@@ -62,9 +62,9 @@ describe("the session machine", () => {
     await session.close();
   });
 
-  it("waits anew each time the closing is moved, whether it was told or finds it so", async () => {
+  it("waits again after each extension, whether signalled or found by the tally", async () => {
     const session = await run({
-      TallySession: inTurn(
+      TallySession: returnsInOrder(
         { outcome: "extended", round: 1, secondsToAnswer: day / 1000 },
         { outcome: "final" },
       ),
@@ -74,7 +74,7 @@ describe("the session machine", () => {
     await session.clock.advance(5 * day - 1);
     expect(session.state).toBe("Invite voters");
     await session.clock.advance(1);
-    // The count found the box open until tomorrow.
+    // The tally found that the ballot box is open for another day.
     expect(session.state).toBe("Invite voters");
     expect(session.tokens.at(-1)?.payload).toMatchObject({ sessionId: "s-1", round: 1 });
     await session.clock.advance(day);
@@ -93,9 +93,9 @@ describe("the session machine", () => {
 
   it("ends without a second round when the vote was cancelled", async () => {
     const session = await run({
-      TallySession: always({ outcome: "final" }),
-      AnnounceResult: always({ chosen: 0 }),
-      DraftDecisions: always({ decisionIds: [] }),
+      TallySession: alwaysReturns({ outcome: "final" }),
+      AnnounceResult: alwaysReturns({ chosen: 0 }),
+      DraftDecisions: alwaysReturns({ decisionIds: [] }),
     });
     await session.answer({ outcome: "cancelled" });
     expect(session.ending).toEqual({ status: "SUCCEEDED", output: { decisionIds: [] } });
@@ -103,7 +103,7 @@ describe("the session machine", () => {
   });
 
   const tiedTwice = () => ({
-    TallySession: inTurn(
+    TallySession: returnsInOrder(
       { outcome: "second-round", round: 2, secondsToAnswer: day / 1000 },
       { outcome: "tied", secondsToAnswer: (3 * day) / 1000 },
     ),
@@ -126,10 +126,10 @@ describe("the session machine", () => {
     await session.close();
   });
 
-  it("reminds a silent chair, and goes on without one in the end", async () => {
+  it("reminds a chair who does not answer, and eventually continues without one", async () => {
     const session = await run({
       ...tiedTwice(),
-      EscalateChair: inTurn(
+      EscalateChair: returnsInOrder(
         { outcome: "waiting", secondsToAnswer: day / 1000 },
         { outcome: "settled" },
       ),

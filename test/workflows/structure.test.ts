@@ -4,15 +4,15 @@ import { createRequire } from "node:module";
 import { describe, expect, it } from "vitest";
 import * as errors from "../../functions/platform/pure/errors.ts";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { type MachineName, machines } from "../../workflows/definitions.ts";
+import { type MachineName, stateMachines } from "../../workflows/definitions.ts";
 
 const root = new URL("../../", import.meta.url);
 
 type Verdict = { readonly isValid: boolean; readonly errorsText: () => string };
-// The package comes without types.
+// The package has no type declarations.
 const aslValidator = createRequire(import.meta.url)("asl-validator") as (asl: unknown) => Verdict;
 
-const houseRetry = [
+const standardRetry = [
   {
     ErrorEquals: [
       "Lambda.ServiceException",
@@ -32,7 +32,7 @@ const houseRetry = [
   },
 ];
 
-/** A state as its file spells it. */
+/** A state as written in the definition file. */
 type WrittenState = {
   readonly Type: string;
   readonly Resource?: string;
@@ -47,19 +47,18 @@ type WrittenState = {
   readonly Assign?: Readonly<Record<string, unknown>>;
 };
 
-/** A machine as its file spells it. */
+/** A state machine as written in its definition file. */
 type WrittenMachine = {
   readonly QueryLanguage?: string;
   readonly StartAt: string;
   readonly States: Readonly<Record<string, WrittenState>>;
 };
 
-/** The three machines as written, by name. */
-const machineFiles = (Object.keys(machines) as MachineName[]).map((name) => ({
+const machineFiles = (Object.keys(stateMachines) as MachineName[]).map((name) => ({
   name,
-  tasks: machines[name].tasks,
-  source: machines[name].source,
-  machine: JSON.parse(machines[name].source) as WrittenMachine,
+  tasks: stateMachines[name].tasks,
+  source: stateMachines[name].source,
+  machine: JSON.parse(stateMachines[name].source) as WrittenMachine,
 }));
 
 /** Every state of every machine. */
@@ -67,13 +66,13 @@ const writtenStates = machineFiles.flatMap(({ name, machine }) =>
   Object.entries(machine.States).map(([state, written]) => ({ machine: name, state, written })),
 );
 
-/** Where a state may go. */
-const waysOut = ({ Next, Default, Choices = [], Catch = [] }: WrittenState): string[] =>
+/** Returns the states that a state can transition to. */
+const nextStates = ({ Next, Default, Choices = [], Catch = [] }: WrittenState): string[] =>
   [Next, Default, ...Choices.map((one) => one.Next), ...Catch.map((one) => one.Next)].flatMap(
-    (way) => way ?? [],
+    (target) => target ?? [],
   );
 
-/** What stands between `{%` and `%}` anywhere inside a value. */
+/** Returns every JSONata expression (`{% … %}`) nested in a value. */
 const expressionsIn = (value: unknown): string[] => {
   if (typeof value === "string") {
     const expression = /^\{%([\s\S]*)%\}$/u.exec(value)?.[1];
@@ -87,8 +86,10 @@ const expressionsIn = (value: unknown): string[] => {
 const waits = writtenStates.filter(({ written }) => written.Resource?.endsWith("waitForTaskToken"));
 const tasks = writtenStates.filter(({ written }) => written.Type === "Task");
 
-/** `OpenStage` in the spelling of a state (`Open stage`) and of a file (`open-stage`). */
-const spelt = (task: string) => {
+/**
+ * Converts a task name (`OpenStage`) to its state name (`Open stage`) and file name (`open-stage`).
+ */
+const namesOfTask = (task: string) => {
   const words = task.split(/(?=[A-Z])/u).map((word) => word.toLowerCase());
   const [first = "", ...rest] = words;
   const capital = first.charAt(0).toUpperCase() + first.slice(1);
@@ -96,13 +97,13 @@ const spelt = (task: string) => {
 };
 
 describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: named }) => {
-  it("says at the top that it is written in JSONata, and nothing that the top does not take", () => {
+  it("declares JSONata and has no other top-level fields than the expected ones", () => {
     expect(machine.QueryLanguage).toBe("JSONata");
     expect(Object.keys(machine).sort()).toEqual(["Comment", "QueryLanguage", "StartAt", "States"]);
   });
 
-  it("is what an independent validator takes for a state machine", () => {
-    // The validator knows ARNs only, not the placeholders that become ARNs.
+  it("passes an independent ASL validator", () => {
+    // The validator accepts ARNs but not their placeholders.
     const definition: unknown = JSON.parse(
       source.replaceAll(
         /\$\{(\w+)Arn\}/gu,
@@ -114,12 +115,12 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
     expect(isValid).toBe(true);
   });
 
-  it("goes only to states that exist, and reaches every state", () => {
+  it("transitions only to existing states and reaches every state", () => {
     const reached = new Set([machine.StartAt]);
     for (const state of reached) {
       const written = machine.States[state];
       expect(written, `${state} is gone to and is not there`).toBeDefined();
-      for (const way of written ? waysOut(written) : []) reached.add(way);
+      for (const target of written ? nextStates(written) : []) reached.add(target);
     }
     expect([...reached].sort()).toEqual(Object.keys(machine.States).sort());
   });
@@ -133,7 +134,7 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
           !ends.has(name) &&
           (written.End === true ||
             ["Succeed", "Fail"].includes(written.Type) ||
-            waysOut(written).some((way) => ends.has(way))),
+            nextStates(written).some((target) => ends.has(target))),
       );
     for (let found = finishing(); found; found = finishing()) ends.add(found[0]);
     expect([...ends].sort()).toEqual(Object.keys(machine.States).sort());
@@ -157,36 +158,33 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
   });
 });
 
-describe("a wait for people", () => {
-  it("is there in every machine", () => {
+describe("a wait for a task token", () => {
+  it("exists in every machine", () => {
     expect(new Set(waits.map(({ machine }) => machine)).size).toBe(machineFiles.length);
   });
 
-  it.each(waits)("ends in time, and says where to go then: $state", ({ written }) => {
+  it.each(waits)("has a timeout and catches it: $state", ({ written }) => {
     expect(written.TimeoutSeconds).toMatch(/^\{% .+ %\}$/u);
     const caught = (written.Catch ?? []).map(({ ErrorEquals }) => ErrorEquals);
     expect(caught).toContainEqual(["States.Timeout"]);
   });
 
-  it.each(waits)("hands its token to the Lambda: $state", ({ written }) => {
+  it.each(waits)("passes its token to the Lambda: $state", ({ written }) => {
     expect(expressionsIn(written.Arguments)).toContain("$states.context.Task.Token");
   });
 });
 
 describe("a task", () => {
-  it.each(tasks)(
-    "is a Lambda with the house retry, and retries nothing else: $state",
-    ({ written }) => {
-      expect(written.Resource).toMatch(/^arn:aws:states:::lambda:invoke(\.waitForTaskToken)?$/u);
-      expect(written.Retry).toEqual(houseRetry);
-    },
-  );
+  it.each(tasks)("invokes Lambda with exactly the standard retry policy: $state", ({ written }) => {
+    expect(written.Resource).toMatch(/^arn:aws:states:::lambda:invoke(\.waitForTaskToken)?$/u);
+    expect(written.Retry).toEqual(standardRetry);
+  });
 
-  it.each(tasks)("bears one name in every spelling: $state", ({ state, written }) => {
+  it.each(tasks)("has matching state, function and file names: $state", ({ state, written }) => {
     const task = /^\$\{(\w+)Arn\}$/u.exec(written.Arguments?.FunctionName ?? "")?.[1] ?? "";
     const spec = (manifest as Readonly<Record<string, FunctionSpec>>)[task];
-    const { state: inWords, file } = spelt(task);
-    expect(state).toBe(inWords);
+    const { state: stateName, file } = namesOfTask(task);
+    expect(state).toBe(stateName);
     expect(spec?.entry).toMatch(new RegExp(`/${file}\\.ts$`, "u"));
     const entry = new URL(spec?.entry ?? "", root);
     expect(existsSync(entry), `${spec?.entry ?? task} is not there`).toBe(true);
@@ -197,7 +195,9 @@ describe("a task", () => {
     const inManifest = Object.entries<FunctionSpec>(manifest)
       .filter(([, { on }]) => on === "task")
       .map(([name]) => name);
-    const inMachines = Object.values(machines).flatMap((machine): string[] => [...machine.tasks]);
+    const inMachines = Object.values(stateMachines).flatMap((machine): string[] => [
+      ...machine.tasks,
+    ]);
     expect(inMachines.sort()).toEqual(inManifest.sort());
   });
 });
@@ -210,7 +210,7 @@ describe("every state", () => {
   });
 
   it.each(writtenStates)(
-    "names only errors that something throws: $machine, $state",
+    "names only errors that the product or AWS throws: $machine, $state",
     ({ written }) => {
       const names = [...(written.Retry ?? []), ...(written.Catch ?? [])].flatMap(
         ({ ErrorEquals }) => ErrorEquals,

@@ -1,41 +1,47 @@
 import * as z from "zod";
-import { Decision, DecisionHead } from "../../../schemas/decision.ts";
+import { Decision, DecisionReference } from "../../../schemas/decision.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import { Organisation } from "../../../schemas/registry.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { endedDecisionDigest } from "../../../schemas/rules/decision-digest.rules.ts";
-import type { Decisions } from "../../ports/decisions.ts";
+import type { DecisionStore } from "../../ports/decisions.ts";
 import type { Clock } from "../../ports/system.ts";
-import { moved, sealedRecord } from "./dynamo-moved-heads.ts";
-import { digest, keys, lists } from "./keys.ts";
-import { mailWrites } from "./kept-mail.ts";
-import { grantSumWrites } from "./report-sums.ts";
-import type { Write } from "./table-writes.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./dynamo-moved-heads.ts";
+import { sha256Hex, keys, indexPartitions } from "./keys.ts";
+import { buildOutboxWrites } from "./kept-mail.ts";
+import { buildGrantSumWrites } from "./report-sums.ts";
+import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
-/** Every decision of the Alliance counts in one series a year; the type is its abbreviation. */
+/**
+ * All decisions of the Alliance are numbered in one series per year, identified by this
+ * abbreviation.
+ */
 const series = "QĐ-LMHTXVN";
 
 const Counter = z.object({ last: z.int().nonnegative(), version: z.int() });
-const Issued = z.object({ decisionId: Id });
+const DecisionPointer = z.object({ decisionId: Id });
 
-const ended: readonly Decision["state"][] = ["published", "cancelled"];
+const finalStates: readonly Decision["state"][] = ["published", "cancelled"];
 
-const inSeason = (seasonId: string) => ({
+const seasonQuery = (seasonId: string) => ({
   index: "byPlace" as const,
-  partition: lists.placeOfDecisions(seasonId),
+  partition: indexPartitions.placeOfDecisions(seasonId),
   newestFirst: true,
 });
 
-/** The decision, and the way from its file's digest back to it. */
-const writesOf = (decision: Decision): Write[] => [
-  decisionPut(decision),
-  ...sealedRecord(decision.id, endedDecisionDigest(decision, digest)),
+/**
+ * Builds the writes for a decision: its item, its audit heads, and the lookup item for its file
+ * hash.
+ */
+const buildDecisionWrites = (decision: Decision): TableWrite[] => [
+  buildDecisionPut(decision),
+  ...buildFinalHashWrites(decision.id, endedDecisionDigest(decision, sha256Hex)),
   ...(decision.file
     ? [
         { put: { ...keys.issuedFile(decision.file.sha256), decisionId: decision.id } },
-        moved({
+        buildChainHeadWrite({
           kind: "decision",
           id: decision.id,
           count: 1,
@@ -46,13 +52,13 @@ const writesOf = (decision: Decision): Write[] => [
     : []),
 ];
 
-const decisionPut = (decision: Decision): Write => ({
+const buildDecisionPut = (decision: Decision): TableWrite => ({
   put: {
     ...keys.decision(decision.id),
-    placePK: lists.placeOfDecisions(decision.seasonId),
+    placePK: indexPartitions.placeOfDecisions(decision.seasonId),
     placeSK: `${decision.openedAt}#${decision.id}`,
-    ...(!ended.includes(decision.state) && {
-      duePK: lists.dueOf("DECISIONS"),
+    ...(!finalStates.includes(decision.state) && {
+      duePK: indexPartitions.dueOf("DECISIONS"),
       dueSK: `${decision.due ?? "9999"}#${decision.id}`,
     }),
     ...decision,
@@ -61,11 +67,13 @@ const decisionPut = (decision: Decision): Write => ({
   when: decision.version === 0 ? "absent" : { version: decision.version },
 });
 
-/** Decisions, and the series that numbers them without a gap. */
-export const dynamoDecisions = (table: WorkTable, clock: Clock): Decisions => {
+/**
+ * Creates the DynamoDB decision store, including the counter that numbers decisions without gaps.
+ */
+export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore => {
   const find = (id: Id) => table.get(Decision, keys.decision(id));
 
-  const numberOnce = async (decision: Decision, date: string): Promise<Decision> => {
+  const tryAssignNumber = async (decision: Decision, date: string): Promise<Decision> => {
     const year = Number(date.slice(0, 4));
     const counterKey = keys.series(series, year);
     const counter = await table.get(Counter, counterKey);
@@ -78,54 +86,64 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): Decisions => {
         put: { ...counterKey, last: number, version: (counter?.version ?? 0) + 1 },
         when: counter ? { version: counter.version } : "absent",
       },
-      { put: { ...keys.issued(number, year), decisionId: decision.id }, when: "absent" },
-      decisionPut(numbered),
-      ...grantSumWrites(numbered, organisations),
+      { put: { ...keys.issuedNumber(number, year), decisionId: decision.id }, when: "absent" },
+      buildDecisionPut(numbered),
+      ...buildGrantSumWrites(numbered, organisations),
     ]);
     return { ...numbered, version: decision.version + 1 };
   };
 
   return {
     find,
-    byNumber: async (number, year) => {
-      const issued = await table.get(Issued, keys.issued(number, year));
+    findByNumber: async (number, year) => {
+      const issued = await table.get(DecisionPointer, keys.issuedNumber(number, year));
       return issued && find(issued.decisionId);
     },
     save: async (decision, mails = []) => {
-      await table.write([...writesOf(decision), ...mailWrites(mails, clock.now())]);
+      await table.write([
+        ...buildDecisionWrites(decision),
+        ...buildOutboxWrites(mails, clock.now()),
+      ]);
       return { ...decision, version: decision.version + 1 };
     },
-    saveTogether: (decisions) => table.write(decisions.flatMap(writesOf)),
-    byFile: async (sha256) => {
-      const issued = await table.get(Issued, keys.issuedFile(sha256));
+    saveMany: (decisions) => table.write(decisions.flatMap(buildDecisionWrites)),
+    findByFileHash: async (sha256) => {
+      const issued = await table.get(DecisionPointer, keys.issuedFile(sha256));
       return issued && find(issued.decisionId);
     },
-    number: async (decision, date) => {
-      // Others may take a number at the same moment. A change to the decision itself is final.
+    assignNumber: async (decision, date) => {
+      // Retry when another decision took the number, but not when this decision itself changed.
       let hasChanged = false;
       return retryOnConflict(
         async () => {
-          const fresh = (await find(decision.id)) ?? decision;
-          if (fresh.number !== undefined) return fresh;
-          hasChanged = fresh.version !== decision.version;
+          const current = (await find(decision.id)) ?? decision;
+          if (current.number !== undefined) return current;
+          hasChanged = current.version !== decision.version;
           if (hasChanged) throw new StaleWrite(`Decision ${decision.id} changed before numbering`);
-          return numberOnce(fresh, date);
+          return tryAssignNumber(current, date);
         },
         { maxAttempts: 20, shouldRetry: () => !hasChanged },
       );
     },
-    numbered: async (year, last) => {
-      const numbers = Array.from({ length: last }, (_, at) => at + 1);
+    listIdsByNumber: async (year, last) => {
+      const numbers = Array.from({ length: last }, (_, index) => index + 1);
       const issued = await Promise.all(
-        numbers.map((number) => table.get(Issued, keys.issued(number, year))),
+        numbers.map((number) => table.get(DecisionPointer, keys.issuedNumber(number, year))),
       );
-      return issued.map((one) => one?.decisionId);
+      return issued.map((pointer) => pointer?.decisionId);
     },
-    heads: (seasonId) =>
-      table.all(DecisionHead, { ...inSeason(seasonId), only: Object.keys(DecisionHead.shape) }),
-    ofSeasonFrom: (seasonId, limit, cursor) =>
-      table.query(Decision, { ...inSeason(seasonId), limit, cursor }),
-    unfinished: (most) =>
-      table.all(Decision, { index: "byDue", partition: lists.dueOf("DECISIONS") }, most),
+    listSummaries: (seasonId) =>
+      table.queryAll(DecisionReference, {
+        ...seasonQuery(seasonId),
+        projection: Object.keys(DecisionReference.shape),
+      }),
+    listPageBySeason: (seasonId, limit, cursor) =>
+      table.query(Decision, { ...seasonQuery(seasonId), limit, cursor }),
+    listUnfinished: (limit) =>
+      table.queryAll(
+        Decision,
+        { index: "byDue", partition: indexPartitions.dueOf("DECISIONS") },
+        limit,
+      ),
   };
 };

@@ -1,13 +1,13 @@
-import { Hook } from "../../../schemas/hook.ts";
-import type { Hooks } from "../../ports/webhooks.ts";
+import { Webhook } from "../../../schemas/hook.ts";
+import type { WebhookStore } from "../../ports/webhooks.ts";
 import { keys } from "./keys.ts";
 import type { WorkTable } from "./work-table.ts";
 
-/** Who is told of changes; one that was ended stays, unlisted. */
-export const dynamoHooks = (table: WorkTable): Hooks => ({
-  all: async () => {
-    const all = await table.all(Hook, { partition: keys.hook("").PK });
-    return all.filter(({ ended }) => !ended);
+/** Creates the DynamoDB webhook store. Ended webhooks stay in the table but are not listed. */
+export const dynamoWebhooks = (table: WorkTable): WebhookStore => ({
+  listActive: async () => {
+    const hooks = await table.queryAll(Webhook, { partition: keys.hook("").PK });
+    return hooks.filter(({ ended }) => !ended);
   },
   save: (hook) =>
     table.write([

@@ -1,144 +1,161 @@
 import * as z from "zod";
-import { Link, type VoidReason } from "../../../schemas/link.ts";
+import { Link, type LinkVoidReason } from "../../../schemas/link.ts";
 import { Digest } from "../../../schemas/primitives.ts";
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
-import type { Links } from "../../ports/auth.ts";
-import type { World } from "../../ports/deps.ts";
-import { digest, keys } from "./keys.ts";
-import type { EllipticCheck, EllipticSigner } from "../kms/kms-elliptic-key.ts";
-import type { Write } from "./table-writes.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
+import type { LinkStore } from "../../ports/auth.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { sha256Hex, keys } from "./keys.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-elliptic-key.ts";
+import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
-/** A link among those of its subject. */
-const OwnLink = z.object({
+/** The lookup row that lists a link under its subject. */
+const SubjectLinkRow = z.object({
   hash: Digest,
   personId: z.string(),
   purpose: z.string(),
-  /** The mail that it was made for; missing in old ones. */
+  /** The email that the link was created for. Older rows lack it. */
   mailId: z.string().optional(),
 });
 
-const voided = (hash: string, reason: VoidReason): Write => ({
+const buildRevokeWrite = (hash: string, reason: LinkVoidReason): TableWrite => ({
   at: keys.link(hash),
   set: { void: reason },
   when: "present",
 });
 
-/** Everything of a link but whether it was ended. */
-export const stamped = ({ void: _void, stamp: _stamp, ...link }: Link): object => link;
+/** The signed fields of a link: everything except its revocation and the signature itself. */
+export const signedFields = ({ void: _void, stamp: _stamp, ...link }: Link): object => link;
 
-/** A mail as its reader gets it, with what only the reader may know. */
-export const withSecret = (mail: Mail, secret: string): Mail => ({
+/** Returns the email with its link placeholder replaced by the secret token or code. */
+export const insertMailSecret = (mail: Mail, secret: string): Mail => ({
   ...mail,
-  text: mail.text.replaceAll(linkPlace, secret),
-  html: mail.html.replaceAll(linkPlace, secret),
+  text: mail.text.replaceAll(linkTokenPlaceholder, secret),
+  html: mail.html.replaceAll(linkTokenPlaceholder, secret),
 });
 
-/** A mail with its link in it, and what is to be written when it has left. */
-type Ready = { readonly ready: Mail; readonly replaced: Write[] };
+/**
+ * An email with its link inserted, and the writes that revoke older links once it has been sent.
+ */
+type PreparedMail = { readonly mail: Mail; readonly revocations: TableWrite[] };
 
-/** What it takes to make links. */
-export type LinkMaking = Pick<World, "clock" | "random"> & { readonly stamp: EllipticSigner };
+/** The dependencies needed to create and sign links. */
+export type LinkIssuerDeps = Pick<Deps, "clock" | "random"> & { readonly stamp: RecordSigner };
 
 /**
- * Makes the link of a mail that leaves now. It takes the place of those that the same person had for
- * the same thing before, but not earlier than the mail has left: one that never leaves must not cost
- * anybody the link of the one before. Undefined for a mail that was held up, when a newer link has
- * arrived since it was written.
+ * Creates the link for an email that is about to be sent. The returned writes revoke the person's
+ * older links for the same subject and purpose; apply them only after sending, so that a failed
+ * email does not cost the recipient a working link. Returns undefined if a newer link was issued
+ * while this email was queued.
  */
-export const mailWithLink = async (
+export const issueMailLink = async (
   table: WorkTable,
-  { clock, random, stamp }: LinkMaking,
+  { clock, random, stamp }: LinkIssuerDeps,
   mail: Mail,
   writtenAt = clock.now(),
-): Promise<Ready | undefined> => {
+): Promise<PreparedMail | undefined> => {
   const { link } = mail;
-  if (!link) return { ready: mail, replaced: [] };
+  if (!link) return { mail, revocations: [] };
   const { subjectId, purpose, personId } = link;
-  const own = await ownLinks(table, subjectId, { purpose, personId });
-  // Of a mail whose sending was cut off, either copy may be the one that arrives.
-  const earlier = own.filter(({ mailId }) => mailId !== mail.id);
-  const found = await Promise.all(earlier.map(({ hash }) => table.get(Link, keys.link(hash))));
-  const live = found.flatMap((one) => (one && !one.void ? [one] : []));
-  if (live.some((one) => one.issuedAt > writtenAt && one.occasion >= link.occasion)) {
+  const rows = await listSubjectLinks(table, subjectId, { purpose, personId });
+  // If an earlier attempt to send this email was interrupted, either copy may arrive, so both links
+  // stay valid.
+  const earlier = rows.filter(({ mailId }) => mailId !== mail.id);
+  const links = await Promise.all(earlier.map(({ hash }) => table.get(Link, keys.link(hash))));
+  const unrevoked = links.flatMap((candidate) => (candidate && !candidate.void ? [candidate] : []));
+  if (
+    unrevoked.some(
+      (candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion,
+    )
+  ) {
     return undefined;
   }
   const token = random.token();
-  const hash = digest(token);
-  // It opens for the address that it goes to, whatever the record of a waiting mail says.
-  const made = { ...link, email: mail.to.email, hash, issuedAt: clock.now() };
+  const hash = sha256Hex(token);
+  // Bind the link to the address that it is sent to, not to the one in the queued link data.
+  const newLink = { ...link, email: mail.to.email, hash, issuedAt: clock.now() };
   await table.write([
     {
       put: {
-        ...keys.ownLink(subjectId, purpose, personId, hash),
+        ...keys.subjectLink(subjectId, purpose, personId, hash),
         hash,
         personId,
         purpose,
         mailId: mail.id,
       },
     },
-    { put: { ...keys.link(hash), ...made, stamp: await stamp(stamped(made)) }, when: "absent" },
+    {
+      put: { ...keys.link(hash), ...newLink, stamp: await stamp(signedFields(newLink)) },
+      when: "absent",
+    },
   ]);
   return {
-    ready: withSecret(mail, token),
-    replaced: live
-      .toSorted((one, other) => (one.issuedAt < other.issuedAt ? 1 : -1))
-      // Whoever is reading a dossier when the mail of the day leaves goes on by the link of the day before.
+    mail: insertMailSecret(mail, token),
+    revocations: unrevoked
+      .toSorted((candidate, other) => (candidate.issuedAt < other.issuedAt ? 1 : -1))
+      // Keep the previous review link valid: the reviewer may be reading a dossier when the daily
+      // email is sent.
       .slice(purpose === "review" ? 1 : 0)
-      .map((one) => voided(one.hash, "resent")),
+      .map((candidate) => buildRevokeWrite(candidate.hash, "resent")),
   };
 };
 
-/** Those of a subject, of one person or for one purpose where that is asked for. */
-const ownLinks = async (
+/** Lists a subject's link rows, optionally filtered by person and purpose. */
+const listSubjectLinks = async (
   table: WorkTable,
   subjectId: string,
-  only: NonNullable<Parameters<Links["void"]>[2]>,
+  filter: NonNullable<Parameters<LinkStore["revoke"]>[2]>,
 ) => {
-  const own = await table.all(OwnLink, { partition: `LINKS#${subjectId}` });
-  return own.filter(
+  const rows = await table.queryAll(SubjectLinkRow, { partition: `LINKS#${subjectId}` });
+  return rows.filter(
     ({ personId, purpose }) =>
-      (only.personId === undefined || only.personId === personId) &&
-      (only.purpose === undefined || only.purpose === purpose),
+      (filter.personId === undefined || filter.personId === personId) &&
+      (filter.purpose === undefined || filter.purpose === purpose),
   );
 };
 
-/** What one transaction may hold. */
-const mostWrites = 100;
+/** DynamoDB's limit on items per transaction. */
+const maxTransactionItems = 100;
 
-/** Links by the hash of their token, and under their subject, where all of them can be voided. */
-export const dynamoLinks = (table: WorkTable, check: () => Promise<EllipticCheck>): Links => {
-  const isOurs = async (link: Link, hash: string): Promise<boolean> =>
-    link.hash === hash && (await check())(stamped(link), link.stamp ?? "");
-  const live = async (
+/**
+ * Creates the DynamoDB link store. Links are keyed by token hash, and also listed under their
+ * subject so that they can be revoked together.
+ */
+export const dynamoLinks = (
+  table: WorkTable,
+  loadVerifier: () => Promise<RecordVerifier>,
+): LinkStore => {
+  const isAuthentic = async (link: Link, hash: string): Promise<boolean> =>
+    link.hash === hash && (await loadVerifier())(signedFields(link), link.stamp ?? "");
+  const listUnrevoked = async (
     subjectId: string,
-    only: NonNullable<Parameters<Links["void"]>[2]>,
+    filter: NonNullable<Parameters<LinkStore["revoke"]>[2]>,
   ): Promise<Link[]> => {
-    const own = await ownLinks(table, subjectId, only);
-    const found = await table.getMany(
+    const rows = await listSubjectLinks(table, subjectId, filter);
+    const links = await table.getMany(
       Link,
-      own.map(({ hash }) => keys.link(hash)),
+      rows.map(({ hash }) => keys.link(hash)),
     );
-    return found.filter((link) => link.void === undefined);
+    return links.filter((link) => link.void === undefined);
   };
   return {
     find: async (token) => {
-      const hash = digest(token);
+      const hash = sha256Hex(token);
       const link = await table.get(Link, keys.link(hash));
-      return link?.stamp === undefined || (await isOurs(link, hash)) ? link : undefined;
+      return link?.stamp === undefined || (await isAuthentic(link, hash)) ? link : undefined;
     },
 
-    open: async (subjectId, purpose) => {
-      const found = await live(subjectId, { purpose });
-      const ours = await Promise.all(found.map((link) => isOurs(link, link.hash)));
-      return found.filter((_link, at) => ours[at]);
+    listUnrevoked: async (subjectId, purpose) => {
+      const links = await listUnrevoked(subjectId, { purpose });
+      const authentic = await Promise.all(links.map((link) => isAuthentic(link, link.hash)));
+      return links.filter((_link, index) => authentic[index]);
     },
 
-    void: async (subjectId, reason, only = {}) => {
-      const ended = await live(subjectId, only);
-      for (let at = 0; at < ended.length; at += mostWrites) {
-        const part = ended.slice(at, at + mostWrites);
-        await table.write(part.map(({ hash }) => voided(hash, reason)));
+    revoke: async (subjectId, reason, filter = {}) => {
+      const toRevoke = await listUnrevoked(subjectId, filter);
+      for (let index = 0; index < toRevoke.length; index += maxTransactionItems) {
+        const batch = toRevoke.slice(index, index + maxTransactionItems);
+        await table.write(batch.map(({ hash }) => buildRevokeWrite(hash, reason)));
       }
     },
   };

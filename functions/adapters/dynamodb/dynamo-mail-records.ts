@@ -1,13 +1,13 @@
 import { MailRecord } from "../../../schemas/mail.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import type { MailRecords } from "../../ports/mail.ts";
-import { mailPut } from "./kept-mail.ts";
-import { keys, lists } from "./keys.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import type { MailRecordStore } from "../../ports/mail.ts";
+import { buildMailItem } from "./kept-mail.ts";
+import { keys, indexPartitions } from "./keys.ts";
 import type { WorkTable } from "./work-table.ts";
-import { troubles } from "./desk/troubles.ts";
+import { listDeskAlerts } from "./desk/troubles.ts";
 
-const Vain = MailRecord.pick({
+const UndeliveredRow = MailRecord.pick({
   id: true,
   personId: true,
   name: true,
@@ -15,67 +15,76 @@ const Vain = MailRecord.pick({
   at: true,
   state: true,
 });
-const Reader = MailRecord.pick({ personId: true });
+const RecipientRow = MailRecord.pick({ personId: true });
 
-/** They have their words with them. */
-const mostWaiting = 50;
-/** What the write that ends them may change together. */
-const mostHeld = 90;
+/** Kept low because queued records include the email body. */
+const maxQueuedMails = 50;
+/** Held emails are marked as delivered in one transaction, which limits their number. */
+const maxHeldMails = 90;
 
-/** What is kept of the mails that were sent. */
-export const dynamoMailRecords = (table: WorkTable): MailRecords => ({
-  about: mailsAbout(table),
-  inVain: async (now) => {
-    const [vain, waiting] = await Promise.all([
-      troubles(table, Vain, "MAIL"),
-      table.query(Vain, {
+/** Creates the DynamoDB store of email delivery records. */
+export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
+  listBySubject: createListBySubject(table),
+  listUndelivered: async (now) => {
+    const [undelivered, waiting] = await Promise.all([
+      listDeskAlerts(table, UndeliveredRow, "MAIL"),
+      table.query(UndeliveredRow, {
         index: "byDue",
-        partition: lists.dueOf("MAILS"),
-        limit: mostWaiting,
+        partition: indexPartitions.dueOf("MAILS"),
+        limit: maxQueuedMails,
       }),
     ]);
-    const late = waiting.items.filter(({ at }) => after(at, 3_600) <= now);
-    // None is about more than one thing.
-    return Map.groupBy([...vain, ...late], ({ about }) => about[0] ?? "");
+    const late = waiting.items.filter(({ at }) => addSeconds(at, 3_600) <= now);
+    // Each of these emails has at most one subject.
+    return Map.groupBy([...undelivered, ...late], ({ about }) => about[0] ?? "");
   },
-  makeGood: async () => {
-    const vain = (await troubles(table, Vain, "MAIL")).filter(({ state }) => state === "bounced");
-    const good = await fewAtOnce(vain, async ({ id, personId, about, at }) => {
-      const later = await fewAtOnce([...about, personId], mailsAbout(table));
-      const isGood = later
+  resolveBounces: async () => {
+    const undelivered = (await listDeskAlerts(table, UndeliveredRow, "MAIL")).filter(
+      ({ state }) => state === "bounced",
+    );
+    const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
+      const later = await mapInBatches([...about, personId], createListBySubject(table));
+      const isResolved = later
         .flat()
-        .some((one) => one.personId === personId && one.state === "sent" && one.at > at);
-      return isGood ? [keys.mail(id)] : [];
+        .some((mail) => mail.personId === personId && mail.state === "sent" && mail.at > at);
+      return isResolved ? [keys.mail(id)] : [];
     });
-    const records = await table.getMany(MailRecord, good.flat());
-    await fewAtOnce(records, (record) =>
-      table.write([{ put: mailPut({ ...record, madeGood: true }) }]),
+    const records = await table.getMany(MailRecord, resolvedKeys.flat());
+    await mapInBatches(records, (record) =>
+      table.write([{ put: buildMailItem({ ...record, madeGood: true }) }]),
     );
   },
-  held: (personId) =>
-    table.all(
+  listHeldForDigest: (personId) =>
+    table.queryAll(
       MailRecord,
-      { index: "byDue", partition: lists.dueOf("NEWS"), prefix: `${personId}#` },
-      mostHeld,
+      { index: "byDue", partition: indexPartitions.dueOf("NEWS"), prefix: `${personId}#` },
+      maxHeldMails,
     ),
-  readers: async () => {
-    const news = { index: "byDue", partition: lists.dueOf("NEWS"), only: ["personId"] } as const;
-    const listed = await table.all(Reader, news);
+  listDigestRecipients: async () => {
+    const heldQuery = {
+      index: "byDue",
+      partition: indexPartitions.dueOf("NEWS"),
+      projection: ["personId"],
+    } as const;
+    const listed = await table.queryAll(RecipientRow, heldQuery);
     return [...new Set(listed.map(({ personId }) => personId))];
   },
-  many: (mailIds) => table.getMany(MailRecord, mailIds.map(keys.mail)),
-  bounced: async (mailId) => {
+  findMany: (mailIds) => table.getMany(MailRecord, mailIds.map(keys.mail)),
+  markBounced: async (mailId) => {
     const found = await table.get(MailRecord, keys.mail(mailId));
     if (!found) return undefined;
-    // It may come back before whoever sent it has noted that it left.
-    const { waiting: _left, ...kept } = found;
-    const record = { ...kept, state: "bounced" as const };
-    await table.write([{ put: mailPut(record) }]);
+    // A bounce can arrive before the sender has recorded the email as sent.
+    const { waiting: _waiting, ...fields } = found;
+    const record = { ...fields, state: "bounced" as const };
+    await table.write([{ put: buildMailItem(record) }]);
     return record;
   },
 });
 
-const mailsAbout =
-  (table: WorkTable): MailRecords["about"] =>
+const createListBySubject =
+  (table: WorkTable): MailRecordStore["listBySubject"] =>
   (subjectId) =>
-    table.all(MailRecord, { index: "byPlace", partition: lists.placeOfMailAbout(subjectId) });
+    table.queryAll(MailRecord, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfMailAbout(subjectId),
+    });

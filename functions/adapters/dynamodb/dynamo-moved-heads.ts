@@ -1,49 +1,64 @@
-import { Head } from "../../../schemas/checkpoint.ts";
+import { ChainHead } from "../../../schemas/checkpoint.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import type { MovedHeads } from "../../ports/audit.ts";
-import { reasonsOf } from "./ballots/ballot-transaction.ts";
-import { keys, lists } from "./keys.ts";
-import type { Write } from "./table-writes.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import type { PendingHeadStore } from "../../ports/audit.ts";
+import { getCancellationReasons } from "./ballots/ballot-transaction.ts";
+import { keys, indexPartitions } from "./keys.ts";
+import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
-/** Heads that leave the list at once. */
-const together = 50;
+/** Heads removed from the pending list per transaction. */
+const batchSize = 50;
 
-/** Notes where a chain ends now, together with what moved it; listed until a checkpoint holds it. */
-export const moved = (head: Head): Write => ({
-  put: { ...itemOf(head), duePK: lists.dueOf("HEADS"), dueSK: `${head.kind}#${head.id}` },
+/**
+ * Builds the write that records a hash chain's new head. The head stays pending until a checkpoint
+ * includes it.
+ */
+export const buildChainHeadWrite = (head: ChainHead): TableWrite => ({
+  put: {
+    ...buildHeadItem(head),
+    duePK: indexPartitions.dueOf("HEADS"),
+    dueSK: `${head.kind}#${head.id}`,
+  },
 });
 
-/** Notes what a record says now that it has ended; nothing for one that goes on. */
-export const sealedRecord = (id: string, head: string | undefined): Write[] =>
-  head === undefined ? [] : [moved({ kind: "record", id, count: 1, head })];
+/**
+ * Builds the write that queues a finished record's hash for the next checkpoint. Empty if there is
+ * no hash yet.
+ */
+export const buildFinalHashWrites = (id: string, head: string | undefined): TableWrite[] =>
+  head === undefined ? [] : [buildChainHeadWrite({ kind: "record", id, count: 1, head })];
 
-/** Chains that moved since the last checkpoint. */
-export const dynamoMovedHeads = (table: WorkTable): MovedHeads => {
-  const unlist = async (heads: readonly Head[]): Promise<void> => {
+/** Creates the DynamoDB store of chain heads that changed since the last checkpoint. */
+export const dynamoPendingHeads = (table: WorkTable): PendingHeadStore => {
+  const clearPending = async (heads: readonly ChainHead[]): Promise<void> => {
     try {
       await table.write(
-        heads.map((head) => ({ put: itemOf(head), when: { version: head.count } })),
+        heads.map((head) => ({ put: buildHeadItem(head), when: { version: head.count } })),
       );
     } catch (error) {
-      // Those that moved on, or are moving, wait for the next one.
-      const reasons = error instanceof Error ? reasonsOf(error.cause) : [];
+      // Heads that changed, or are being changed, stay pending for the next checkpoint.
+      const reasons = error instanceof Error ? getCancellationReasons(error.cause) : [];
       if (reasons.length === 0 && !(error instanceof StaleWrite)) throw error;
-      const left = heads.filter((_, at) => reasons[at] === "None");
-      if (left.length > 0) await unlist(left);
+      const unchanged = heads.filter((_, index) => reasons[index] === "None");
+      if (unchanged.length > 0) await clearPending(unchanged);
     }
   };
 
   return {
-    all: () => table.all(Head, { index: "byDue", partition: lists.dueOf("HEADS") }),
-    sealed: async (heads) => {
-      const parts = Array.from({ length: Math.ceil(heads.length / together) }, (_, at) =>
-        heads.slice(at * together, (at + 1) * together),
+    listAll: () =>
+      table.queryAll(ChainHead, { index: "byDue", partition: indexPartitions.dueOf("HEADS") }),
+    markCheckpointed: async (heads) => {
+      const batches = Array.from({ length: Math.ceil(heads.length / batchSize) }, (_, index) =>
+        heads.slice(index * batchSize, (index + 1) * batchSize),
       );
-      await fewAtOnce(parts, unlist);
+      await mapInBatches(batches, clearPending);
     },
   };
 };
 
-const itemOf = (head: Head) => ({ ...keys.head(head.kind, head.id), ...head, version: head.count });
+const buildHeadItem = (head: ChainHead) => ({
+  ...keys.chainHead(head.kind, head.id),
+  ...head,
+  version: head.count,
+});

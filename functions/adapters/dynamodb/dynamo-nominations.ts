@@ -3,79 +3,105 @@ import type { Decision } from "../../../schemas/decision.ts";
 import { DossierFile, DossierVersion } from "../../../schemas/dossier.ts";
 import { NominationEvent } from "../../../schemas/event.ts";
 import {
-  listedAttributes,
+  listedNominationAttributes,
   ListedNomination,
-  Nominated,
+  ReportedNomination,
   Nomination,
 } from "../../../schemas/nomination.ts";
 import { StageRecord } from "../../../schemas/stage.ts";
-import { linked } from "../../../schemas/values/audit-chain.ts";
+import { chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { awaitsVote } from "../../../schemas/rules/cluster.rules.ts";
-import { leftBehind } from "../../../schemas/rules/left-behind.rules.ts";
-import type { Nominations } from "../../ports/nominations.ts";
-import { changeListing } from "./dynamo-changes.ts";
-import { moved } from "./dynamo-moved-heads.ts";
-import { digest, keys, lists } from "./keys.ts";
-import { mailWrites } from "./kept-mail.ts";
-import { queueOfName } from "./named.ts";
-import { begunBy, ofOwner } from "./of-owner.ts";
-import { openNominations, placeByDue } from "./open-nominations.ts";
-import { objectionWrite, publicWord, publishedWrite } from "./public-word.ts";
-import { nominationSumWrites, stageSumWrites } from "./report-sums.ts";
-import type { Write } from "./table-writes.ts";
-import { rowAs, type WorkTable } from "./work-table.ts";
+import { hashNominationRecords } from "../../../schemas/rules/left-behind.rules.ts";
+import type { NominationStore } from "../../ports/nominations.ts";
+import { buildChangeFeedKeys } from "./dynamo-changes.ts";
+import { buildChainHeadWrite } from "./dynamo-moved-heads.ts";
+import { sha256Hex, keys, indexPartitions } from "./keys.ts";
+import { buildOutboxWrites } from "./kept-mail.ts";
+import { buildNameIndexKeys } from "./named.ts";
+import { createListCreatedSince, createListByOwner } from "./of-owner.ts";
+import { createOpenNominationMethods, buildDueSortKey } from "./open-nominations.ts";
+import {
+  buildObjectionWrite,
+  createPublicationMethods,
+  buildPublicationWrites,
+} from "./public-word.ts";
+import { buildNominationSumWrites, buildStageSumWrites } from "./report-sums.ts";
+import type { TableWrite } from "./table-writes.ts";
+import { parseRow, type WorkTable } from "./work-table.ts";
 
 const pageSize = 50;
 
-/** Where a nomination is listed: with its owner always, with holder, queue and desk while open. */
-export const listing = (nomination: Nomination) => ({
-  placePK: lists.placeOfOwner(nomination.ownerId),
+/**
+ * Builds a nomination's index keys: always by owner, and by holder, stage queue and due date while
+ * it is open.
+ */
+export const buildIndexKeys = (nomination: Nomination) => ({
+  placePK: indexPartitions.placeOfOwner(nomination.ownerId),
   placeSK: `${nomination.createdAt}#${nomination.id}`,
   ...(nomination.state !== "closed" &&
     nomination.holder && {
-      holderPK: lists.holderOfSeat(nomination.holder, awaitsVote(nomination)),
+      holderPK: indexPartitions.holderOfSeat(nomination.holder, awaitsVote(nomination)),
       holderSK: `${nomination.due ?? "9999"}#${nomination.id}`,
-      duePK: lists.dueOfNomination(nomination.id),
-      dueSK: placeByDue(nomination),
+      duePK: indexPartitions.dueOfNomination(nomination.id),
+      dueSK: buildDueSortKey(nomination),
     }),
   ...(nomination.state === "draft" &&
     nomination.writing && {
-      holderPK: lists.holderOfWriting(nomination.writing.personId),
+      holderPK: indexPartitions.holderOfDrafts(nomination.writing.personId),
       holderSK: `${nomination.createdAt}#${nomination.id}`,
     }),
   ...(nomination.state === "in-stage" && {
-    queuePK: queueOf(nomination),
+    queuePK: getQueuePartition(nomination),
     queueSK: `${nomination.since}#${nomination.id}`,
   }),
 });
 
-const queueOf = ({ seasonId, route, current, clusterId }: Nomination): string => {
+const getQueuePartition = ({ seasonId, route, current, clusterId }: Nomination): string => {
   const stage = route[current]?.name ?? "draft";
-  return lists.queueOfStage(seasonId, stage, stage === "cluster-vote" ? clusterId : undefined);
+  return indexPartitions.queueOfStage(
+    seasonId,
+    stage,
+    stage === "cluster-vote" ? clusterId : undefined,
+  );
 };
 
-const stageWrite = (stage: StageRecord): Write => ({
+const buildStageWrite = (stage: StageRecord): TableWrite => ({
   put: { ...keys.stage(stage.nominationId, stage.visit), ...stage, version: stage.version + 1 },
   when: stage.version === 0 ? "absent" : { version: stage.version },
 });
 
-/** A nominee is found by name for as long as the nomination is on its way. */
-export const placeOfNominee = ({ id, nominee, ending }: Nominated) =>
-  ending === undefined ? queueOfName("NOMINEES", { id, name: nominee.name }) : {};
+/**
+ * Returns the index keys for searching a nominee by name, or none once the nomination has ended.
+ */
+export const buildNomineeNameKeys = ({ id, nominee, ending }: ReportedNomination) =>
+  ending === undefined ? buildNameIndexKeys("NOMINEES", { id, name: nominee.name }) : {};
 
-/** What reports count of a nomination, written when it was first sent in and whenever that changes. */
-const nominatedWrite = (before: Nomination | undefined, after: Nomination): Write[] => {
+/**
+ * Builds the writes for a nomination's report row and totals, on first submission and whenever the
+ * row changes.
+ */
+const buildReportWrites = (before: Nomination | undefined, after: Nomination): TableWrite[] => {
   if (after.dossierVersion === 0) return [];
-  const entry = Nominated.parse(after);
-  const stood = before && before.dossierVersion > 0 ? Nominated.parse(before) : undefined;
-  if (JSON.stringify(entry) === JSON.stringify(stood)) return [];
+  const entry = ReportedNomination.parse(after);
+  const previous =
+    before && before.dossierVersion > 0 ? ReportedNomination.parse(before) : undefined;
+  if (JSON.stringify(entry) === JSON.stringify(previous)) return [];
   return [
-    { put: { ...keys.nominated(after.seasonId, after.id), ...placeOfNominee(entry), ...entry } },
-    ...nominationSumWrites(stood, entry),
+    {
+      put: {
+        ...keys.nominated(after.seasonId, after.id),
+        ...buildNomineeNameKeys(entry),
+        ...entry,
+      },
+    },
+    ...buildNominationSumWrites(previous, entry),
   ];
 };
 
-const movedOn = ({ id, version }: Pick<Decision, "id" | "version">): Write => ({
+const buildDecisionVersionBump = ({
+  id,
+  version,
+}: Pick<Decision, "id" | "version">): TableWrite => ({
   at: keys.decision(id),
   set: { version: version + 1 },
   when: { version },
@@ -83,20 +109,26 @@ const movedOn = ({ id, version }: Pick<Decision, "id" | "version">): Write => ({
 
 const Row = z.looseObject({ SK: z.string() });
 
-/** Events and files lie side by side, and most who ask for the ones ask for the others: one request brings both. */
-const told = async <Schema extends z.ZodType>(
+/**
+ * Lists a nomination's events or files. They are adjacent in key order and usually needed together,
+ * so one cached query serves both.
+ */
+const listEventsOrFiles = async <Schema extends z.ZodType>(
   table: WorkTable,
   schema: Schema,
   id: string,
   kind: "EVENT#" | "FILE#",
 ): Promise<z.output<Schema>[]> => {
   const { PK: partition } = keys.nomination(id);
-  const rows = await table.all(Row, { partition, prefix: "EVENT#", through: "FILE#" });
-  return rows.filter(({ SK }) => SK.startsWith(kind)).map((row) => rowAs(schema, row));
+  const rows = await table.queryAll(Row, { partition, prefix: "EVENT#", throughPrefix: "FILE#" });
+  return rows.filter(({ SK }) => SK.startsWith(kind)).map((row) => parseRow(schema, row));
 };
 
-/** Nominations with their events, files, stages and dossier versions in one item collection each. */
-export const dynamoNominations = (table: WorkTable): Nominations => ({
+/**
+ * Creates the DynamoDB nomination store. Each nomination shares one item collection with its
+ * events, files, stages and dossier versions.
+ */
+export const dynamoNominations = (table: WorkTable): NominationStore => ({
   find: (id) => table.get(Nomination, keys.nomination(id)),
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
@@ -112,17 +144,19 @@ export const dynamoNominations = (table: WorkTable): Nominations => ({
       objections = [],
       mails = [],
     } = change;
-    const left = leftBehind(
+    const left = hashNominationRecords(
       {
         nomination: after,
         files,
         stages: stage ? [stage] : [],
         dossiers: dossier ? [dossier] : [],
       },
-      digest,
+      sha256Hex,
     );
-    const told = events.map((event, at) => (at === events.length - 1 ? { ...event, left } : event));
-    const chained = linked(after, told, digest);
+    const eventsToChain = events.map((event, index) =>
+      index === events.length - 1 ? { ...event, left } : event,
+    );
+    const chained = chainEvents(after, eventsToChain, sha256Hex);
     const saved: Nomination = {
       ...after,
       version: (before?.version ?? 0) + 1,
@@ -131,20 +165,24 @@ export const dynamoNominations = (table: WorkTable): Nominations => ({
     };
     await table.write([
       {
-        put: { ...keys.nomination(saved.id), ...listing(saved), ...saved },
+        put: { ...keys.nomination(saved.id), ...buildIndexKeys(saved), ...saved },
         when: before ? { version: before.version } : "absent",
       },
-      ...nominatedWrite(before, saved),
-      ...publishedWrite(before, saved),
-      ...objections.map(objectionWrite),
-      ...(listedIn ? [movedOn(listedIn)] : []),
-      ...chained.map((event): Write => ({
-        put: { ...keys.event(event.nominationId, event.number), ...changeListing(event), ...event },
+      ...buildReportWrites(before, saved),
+      ...buildPublicationWrites(before, saved),
+      ...objections.map(buildObjectionWrite),
+      ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
+      ...chained.map((event): TableWrite => ({
+        put: {
+          ...keys.event(event.nominationId, event.number),
+          ...buildChangeFeedKeys(event),
+          ...event,
+        },
         when: "absent",
       })),
       ...(chained.length > 0
         ? [
-            moved({
+            buildChainHeadWrite({
               kind: "nomination",
               id: saved.id,
               count: saved.eventCount,
@@ -152,8 +190,8 @@ export const dynamoNominations = (table: WorkTable): Nominations => ({
             }),
           ]
         : []),
-      ...(stage ? [stageWrite(stage), ...stageSumWrites(saved, stage)] : []),
-      ...files.map((file): Write => ({
+      ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
+      ...files.map((file): TableWrite => ({
         put: { ...keys.file(file.nominationId, file.id), ...file },
       })),
       ...(dossier
@@ -161,48 +199,48 @@ export const dynamoNominations = (table: WorkTable): Nominations => ({
             {
               put: { ...keys.dossier(dossier.nominationId, dossier.number), ...dossier },
               when: "absent",
-            } satisfies Write,
+            } satisfies TableWrite,
           ]
         : []),
-      ...mailWrites(mails, after.updatedAt),
+      ...buildOutboxWrites(mails, after.updatedAt),
     ]);
     return saved;
   },
 
-  stage: (id, visit) => table.get(StageRecord, keys.stage(id, visit)),
-  stagesOf: (nominations) =>
+  findStage: (id, visit) => table.get(StageRecord, keys.stage(id, visit)),
+  findCurrentStages: (nominations) =>
     table.getMany(
       StageRecord,
       nominations.map(({ id, visit }) => keys.stage(id, visit)),
     ),
-  events: (id) => told(table, NominationEvent, id, "EVENT#"),
-  files: async (id) => {
-    const files = await told(table, DossierFile, id, "FILE#");
-    return files.sort((one, two) => (one.receivedAt < two.receivedAt ? -1 : 1));
+  listEvents: (id) => listEventsOrFiles(table, NominationEvent, id, "EVENT#"),
+  listFiles: async (id) => {
+    const files = await listEventsOrFiles(table, DossierFile, id, "FILE#");
+    return files.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
   },
-  dossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
+  findDossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
 
-  ...publicWord(table),
+  ...createPublicationMethods(table),
 
-  ofOwner: ofOwner(table),
-  begunBy: begunBy(table),
-  heldBy: (seat, cursor, votes) =>
+  listByOwner: createListByOwner(table),
+  listCreatedSince: createListCreatedSince(table),
+  listByHolder: (seat, cursor, votes) =>
     table.query(Nomination, {
       index: "byHolder",
-      partition: lists.holderOfSeat(seat, votes),
+      partition: indexPartitions.holderOfSeat(seat, votes),
       limit: pageSize,
       cursor,
     }),
-  writtenBy: async (personId) => {
-    const partition = lists.holderOfWriting(personId);
+  listDraftsByWriter: async (personId) => {
+    const partition = indexPartitions.holderOfDrafts(personId);
     return (await table.query(Nomination, { index: "byHolder", partition, limit: pageSize })).items;
   },
-  inStage: (seasonId, stage, { clusterId, ...part } = {}) =>
+  listByStage: (seasonId, stage, { clusterId, ...paging } = {}) =>
     table.query(ListedNomination, {
       index: "byQueue",
-      partition: lists.queueOfStage(seasonId, stage, clusterId),
-      only: listedAttributes(),
-      ...part,
+      partition: indexPartitions.queueOfStage(seasonId, stage, clusterId),
+      projection: listedNominationAttributes(),
+      ...paging,
     }),
-  ...openNominations(table),
+  ...createOpenNominationMethods(table),
 });

@@ -4,156 +4,193 @@ import {
   Candidate,
   CandidateResult,
   Session,
-  SessionHead,
+  SessionSummary,
   SessionResult,
   Voter,
 } from "../../../schemas/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { endedDigest, openingDigest } from "../../../schemas/rules/session-digests.rules.ts";
-import { isUnderWay } from "../../../schemas/rules/rounds.rules.ts";
-import type { Sessions } from "../../ports/sessions.ts";
-import { moved, sealedRecord } from "./dynamo-moved-heads.ts";
-import { digest, keys, lists } from "./keys.ts";
-import { comparedWrites } from "./report-sums.ts";
-import type { Write } from "./table-writes.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import {
+  endedSessionDigest,
+  sessionOpeningDigest,
+} from "../../../schemas/rules/session-digests.rules.ts";
+import { isSessionUnfinished } from "../../../schemas/rules/rounds.rules.ts";
+import type { SessionStore } from "../../ports/sessions.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./dynamo-moved-heads.ts";
+import { sha256Hex, keys, indexPartitions } from "./keys.ts";
+import { buildComparisonWrites } from "./report-sums.ts";
+import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
-/** Sessions, each in a partition of its own: the item first, then the parts that it names. */
-export const dynamoSessions = (table: WorkTable): Sessions => {
-  const find: Sessions["find"] = async (id) =>
-    // The item is read before its parts and written with them, so no part of it can be missing.
-    sessionFrom(await table.all(StoredSession, { partition: keys.session(id).PK }));
+/**
+ * Creates the DynamoDB session store. Each session has one partition, holding the session item
+ * followed by its parts.
+ */
+export const dynamoSessions = (table: WorkTable): SessionStore => {
+  const find: SessionStore["find"] = async (id) =>
+    // The session item is read before its parts and written atomically with them, so no part can be
+    // missing.
+    assembleSession(await table.queryAll(StoredSession, { partition: keys.session(id).PK }));
 
-  const inSeason = (seasonId: string) => ({
+  const seasonQuery = (seasonId: string) => ({
     index: "byPlace" as const,
-    partition: lists.placeOfSessions(seasonId),
+    partition: indexPartitions.placeOfSessions(seasonId),
     newestFirst: true,
   });
-  const ofSeason: Sessions["ofSeason"] = (seasonId) => table.all(SessionHead, inSeason(seasonId));
+  const listBySeason: SessionStore["listBySeason"] = (seasonId) =>
+    table.queryAll(SessionSummary, seasonQuery(seasonId));
 
-  const keyOf = ({ seasonId, body, clusterId }: Parameters<Sessions["ofBody"]>[0]) =>
-    keys.opened(seasonId, body, clusterId);
-  const headsOf = (ids: readonly Id[]) => table.getMany(SessionHead, ids.map(keys.session));
+  const bodySessionsKey = ({
+    seasonId,
+    body,
+    clusterId,
+  }: Parameters<SessionStore["listByBody"]>[0]) => keys.bodySessions(seasonId, body, clusterId);
+  const loadSummaries = (ids: readonly Id[]) =>
+    table.getMany(SessionSummary, ids.map(keys.session));
 
   return {
     find,
 
     save: async (session) => {
-      await table.write(writesOf(session));
+      await table.write(buildSessionWrites(session));
       return { ...session, version: session.version + 1 };
     },
 
-    open: async (session, seen) => {
+    create: async (session, snapshot) => {
       const { seasonId, body, clusterId } = session;
-      const key = keys.opened(seasonId, body, clusterId);
-      const opened = await table.get(Opened, key);
-      const version = opened?.version ?? 0;
-      if (version !== seen.openings) throw new StaleWrite("another session was opened");
-      const sessionIds = [...(opened?.sessionIds ?? []), session.id];
-      const writes: Write[] = [
-        ...writesOf(session),
+      const key = keys.bodySessions(seasonId, body, clusterId);
+      const bodySessions = await table.get(BodySessionsRow, key);
+      const version = bodySessions?.version ?? 0;
+      if (version !== snapshot.openings)
+        throw new StaleWrite(
+          `Another session was opened in season ${seasonId} while opening ${session.id}`,
+        );
+      const sessionIds = [...(bodySessions?.sessionIds ?? []), session.id];
+      const writes: TableWrite[] = [
+        ...buildSessionWrites(session),
         {
           put: { ...key, sessionIds, version: version + 1 },
-          when: opened ? { version } : "absent",
+          when: bodySessions ? { version } : "absent",
         },
       ];
-      // Of a list that is longer, whoever leaves at this moment counts as having left just after.
-      const checked = seen.nominations.slice(0, mostWrites - writes.length);
+      // Only as many nominations are checked as fit in the transaction. A concurrent change to a
+      // later one counts as made just after the opening.
+      const checked = snapshot.nominations.slice(0, maxTransactionItems - writes.length);
       await table.write([
         ...writes,
-        ...checked.map((one): Write => ({
-          check: keys.nomination(one.id),
-          when: { version: one.version },
+        ...checked.map((nomination): TableWrite => ({
+          check: keys.nomination(nomination.id),
+          when: { version: nomination.version },
         })),
       ]);
       return { ...session, version: session.version + 1 };
     },
 
-    ofBody: async (of, needed) => {
-      const opened = await table.get(Opened, keyOf(of));
-      const ids = opened?.sessionIds ?? [];
-      const wanted =
-        ids.length > fewSessions ? (await headsOf(ids)).filter(needed).map(({ id }) => id) : ids;
-      const found = await fewAtOnce(wanted, find);
+    listByBody: async (scope, predicate) => {
+      const bodySessions = await table.get(BodySessionsRow, bodySessionsKey(scope));
+      const ids = bodySessions?.sessionIds ?? [];
+      const idsToLoad =
+        ids.length > maxUnfilteredSessions
+          ? (await loadSummaries(ids)).filter(predicate).map(({ id }) => id)
+          : ids;
+      const loaded = await mapInBatches(idsToLoad, find);
       return {
-        sessions: found.filter((session) => session !== undefined).filter(needed),
-        openings: opened?.version ?? 0,
+        sessions: loaded.filter((session) => session !== undefined).filter(predicate),
+        openings: bodySessions?.version ?? 0,
       };
     },
 
-    headsUnderWay: async (of) => {
-      const opened = await table.getMany(Opened, of.map(keyOf));
-      const heads = await headsOf(opened.flatMap(({ sessionIds }) => sessionIds));
-      return heads.filter(isUnderWay);
+    listInProgress: async (scope) => {
+      const bodySessions = await table.getMany(BodySessionsRow, scope.map(bodySessionsKey));
+      const heads = await loadSummaries(bodySessions.flatMap(({ sessionIds }) => sessionIds));
+      return heads.filter(isSessionUnfinished);
     },
 
-    ofSeason,
-    ofSeasonFrom: (seasonId, limit, cursor) =>
-      table.query(SessionHead, { ...inSeason(seasonId), limit, cursor }),
+    listBySeason,
+    listPageBySeason: (seasonId, limit, cursor) =>
+      table.query(SessionSummary, { ...seasonQuery(seasonId), limit, cursor }),
 
-    unfinished: (most) =>
-      table.all(SessionHead, { index: "byDue", partition: lists.dueOf("SESSIONS") }, most),
+    listUnfinished: (limit) =>
+      table.queryAll(
+        SessionSummary,
+        { index: "byDue", partition: indexPartitions.dueOf("SESSIONS") },
+        limit,
+      ),
   };
 };
 
-/** So many are read whole before it is known which of them are needed. */
-const fewSessions = 3;
+/** Up to this many sessions are loaded in full without first filtering on their summaries. */
+const maxUnfilteredSessions = 3;
 
-/** What one transaction may hold. */
-const mostWrites = 100;
+/** DynamoDB's limit on items per transaction. */
+const maxTransactionItems = 100;
 
-/** The sessions that a body has opened in a season: of two opened at once, one finds that it moved. */
-export const Opened = z.object({ sessionIds: z.array(Id), version: z.int().positive() });
+/**
+ * The sessions that a voting body has opened in a season. Its version makes one of two concurrent
+ * openings fail.
+ */
+export const BodySessionsRow = z.object({ sessionIds: z.array(Id), version: z.int().positive() });
 
-/** A session as it is written, with those of its parts that are new. */
-const writesOf = (session: Session): Write[] => [
+/** Builds the writes for a session: its item, parts, audit heads and report row. */
+const buildSessionWrites = (session: Session): TableWrite[] => [
   {
     put: {
       ...keys.session(session.id),
-      placePK: lists.placeOfSessions(session.seasonId),
+      placePK: indexPartitions.placeOfSessions(session.seasonId),
       placeSK: `${session.opensAt}#${session.id}`,
-      ...(unfinished(session) && {
-        duePK: lists.dueOf("SESSIONS"),
+      ...(isUnfinished(session) && {
+        duePK: indexPartitions.dueOf("SESSIONS"),
         dueSK: `${session.closesAt}#${session.id}`,
       }),
-      ...itemOf(session),
+      ...buildSessionItem(session),
     },
     when: session.version === 0 ? "absent" : { version: session.version },
   },
-  ...partsOf(session).map((part): Write => ({
-    put: { ...keys.sessionPart(session.id, sortOf(part)), ...part },
+  ...splitIntoParts(session).map((part): TableWrite => ({
+    put: { ...keys.sessionPart(session.id, buildPartSortKey(part)), ...part },
   })),
   ...(session.version === 0
-    ? [moved({ kind: "list", id: session.id, count: 1, head: openingDigest(session, digest) })]
+    ? [
+        buildChainHeadWrite({
+          kind: "list",
+          id: session.id,
+          count: 1,
+          head: sessionOpeningDigest(session, sha256Hex),
+        }),
+      ]
     : []),
-  ...sealedRecord(session.id, endedDigest(session, digest)),
-  ...comparedWrites(session),
+  ...buildFinalHashWrites(session.id, endedSessionDigest(session, sha256Hex)),
+  ...buildComparisonWrites(session),
   ...session.results
     .slice(-1)
     .map(({ digest: head }) =>
-      moved({ kind: "session", id: session.id, count: session.results.length, head }),
+      buildChainHeadWrite({ kind: "session", id: session.id, count: session.results.length, head }),
     ),
 ];
 
-/** A cancelled session is finished when its members were told and its workflow's token is gone. */
-const unfinished = ({ state, taskToken, done = false }: Session): boolean =>
+/**
+ * A cancelled session is finished once its members have been notified and its task token is
+ * cleared.
+ */
+const isUnfinished = ({ state, taskToken, done = false }: Session): boolean =>
   state === "cancelled" ? taskToken !== undefined : !done;
 
-const sortOf = (part: SessionPart): string => {
-  const at = String(part.at).padStart(3, "0");
-  return part.of === "results" ? `RESULTS#${part.round}#${at}` : `${part.of.toUpperCase()}#${at}`;
+const buildPartSortKey = (part: SessionPart): string => {
+  const position = String(part.at).padStart(3, "0");
+  return part.of === "results"
+    ? `RESULTS#${part.round}#${position}`
+    : `${part.of.toUpperCase()}#${position}`;
 };
 
 /*
- * A session with hundreds of nominees is larger than the 400 KB that an item may be, so its lists
- * are kept as parts beside it. Parts are written once and never change: the list is fixed at the
- * opening and a result at the count.
+ * A session with hundreds of nominees exceeds DynamoDB's 400 KB item limit, so its lists are stored
+ * as separate parts. Parts are immutable: the lists are fixed at opening, and a result at the
+ * count.
  */
 
-const largestPart = 150_000;
+const maxPartBytes = 150_000;
 
-/** A session without its lists. */
+/** A session without its lists, which are stored as parts. */
 const SessionItem = Session.omit({ electorate: true, candidates: true }).extend({
   item: z.literal("session"),
   results: z.array(SessionResult.omit({ candidates: true })),
@@ -161,7 +198,7 @@ const SessionItem = Session.omit({ electorate: true, candidates: true }).extend(
 
 const part = { item: z.literal("part"), at: z.int().nonnegative() };
 
-/** Some of a session's voters, of its nominees, or of the results of one of its rounds. */
+/** A chunk of a session's voters, its nominees, or one round's results. */
 const SessionPart = z.discriminatedUnion("of", [
   z.object({ ...part, of: z.literal("electorate"), things: z.array(Voter) }),
   z.object({ ...part, of: z.literal("candidates"), things: z.array(Candidate) }),
@@ -174,20 +211,23 @@ const SessionPart = z.discriminatedUnion("of", [
 ]);
 type SessionPart = z.infer<typeof SessionPart>;
 
-/** What lies in a session's partition. */
+/** Any item in a session's partition. */
 const StoredSession = z.union([SessionItem, SessionPart]);
 
-/** The parts that a session is kept in: the lists when it is new, and one round's result. */
-const partsOf = (session: Session): SessionPart[] => [
+/**
+ * Splits a session's lists into parts: voters and nominees for a new session, and the results of
+ * each round.
+ */
+const splitIntoParts = (session: Session): SessionPart[] => [
   ...(session.version === 0
     ? [
-        ...chunks(session.electorate).map((things, at): SessionPart => ({
+        ...chunkBySize(session.electorate).map((things, at): SessionPart => ({
           item: "part",
           of: "electorate",
           at,
           things,
         })),
-        ...chunks(session.candidates).map((things, at): SessionPart => ({
+        ...chunkBySize(session.candidates).map((things, at): SessionPart => ({
           item: "part",
           of: "candidates",
           at,
@@ -196,7 +236,7 @@ const partsOf = (session: Session): SessionPart[] => [
       ]
     : []),
   ...session.results.flatMap(({ round, candidates }) =>
-    chunks(candidates).map((things, at): SessionPart => ({
+    chunkBySize(candidates).map((things, at): SessionPart => ({
       item: "part",
       of: "results",
       at,
@@ -206,8 +246,8 @@ const partsOf = (session: Session): SessionPart[] => [
   ),
 ];
 
-/** The session item, without what its parts hold. */
-const itemOf = (session: Session): z.infer<typeof SessionItem> => {
+/** Builds the session item, without the lists that are stored as parts. */
+const buildSessionItem = (session: Session): z.infer<typeof SessionItem> => {
   const { electorate: _electorate, candidates: _candidates, ...rest } = session;
   return {
     ...rest,
@@ -217,35 +257,35 @@ const itemOf = (session: Session): z.infer<typeof SessionItem> => {
   };
 };
 
-/** Puts a session together again, in the order in which its parts were cut. */
-const sessionFrom = (stored: readonly z.infer<typeof StoredSession>[]) => {
-  const head = stored.find((one) => one.item === "session");
+/** Reassembles a session from its item and parts. */
+const assembleSession = (stored: readonly z.infer<typeof StoredSession>[]) => {
+  const head = stored.find((row) => row.item === "session");
   if (!head) return undefined;
-  const parts = stored.filter((one) => one.item === "part").sort((one, two) => one.at - two.at);
+  const parts = stored.filter((row) => row.item === "part").sort((row, other) => row.at - other.at);
   return Session.parse({
     ...head,
-    electorate: parts.flatMap((one) => (one.of === "electorate" ? one.things : [])),
-    candidates: parts.flatMap((one) => (one.of === "candidates" ? one.things : [])),
+    electorate: parts.flatMap((row) => (row.of === "electorate" ? row.things : [])),
+    candidates: parts.flatMap((row) => (row.of === "candidates" ? row.things : [])),
     results: head.results.map((result) => ({
       ...result,
-      candidates: parts.flatMap((one) =>
-        one.of === "results" && one.round === result.round ? one.things : [],
+      candidates: parts.flatMap((row) =>
+        row.of === "results" && row.round === result.round ? row.things : [],
       ),
     })),
   });
 };
 
-const chunks = <Thing>(things: readonly Thing[]): Thing[][] => {
-  const cut: Thing[][] = [[]];
+const chunkBySize = <Item>(items: readonly Item[]): Item[][] => {
+  const chunks: Item[][] = [[]];
   let size = 0;
-  for (const thing of things) {
-    const weight = Buffer.byteLength(JSON.stringify(thing));
-    if (size > 0 && size + weight > largestPart) {
-      cut.push([]);
+  for (const item of items) {
+    const itemBytes = Buffer.byteLength(JSON.stringify(item));
+    if (size > 0 && size + itemBytes > maxPartBytes) {
+      chunks.push([]);
       size = 0;
     }
-    cut.at(-1)?.push(thing);
-    size += weight;
+    chunks.at(-1)?.push(item);
+    size += itemBytes;
   }
-  return cut;
+  return chunks;
 };

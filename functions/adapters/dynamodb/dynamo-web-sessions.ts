@@ -1,49 +1,53 @@
 import * as z from "zod";
-import { Tries, WayIn, WebSession } from "../../../schemas/web-session.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { AttemptCounter, OneTimeCredential, WebSession } from "../../../schemas/web-session.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { WebSessions } from "../../ports/auth.ts";
+import type { WebSessionStore } from "../../ports/auth.ts";
 import type { Clock, Random } from "../../ports/system.ts";
-import { digest, keys } from "./keys.ts";
-import type { EllipticCheck, EllipticSigner } from "../kms/kms-elliptic-key.ts";
+import { sha256Hex, keys } from "./keys.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-elliptic-key.ts";
 import type { WorkTable } from "./work-table.ts";
 
-const anHour = 3600;
-const sessionSeconds = 12 * anHour;
-const aYear = 365 * 24 * anHour;
+const hourSeconds = 3600;
+const sessionSeconds = 12 * hourSeconds;
+const yearSeconds = 365 * 24 * hourSeconds;
 
-const epoch = (instant: string) => Math.ceil(Date.parse(instant) / 1000);
+const toEpochSeconds = (instant: string) => Math.ceil(Date.parse(instant) / 1000);
 
-/** Stamps what is kept of a sign-in, and tells it from what somebody else wrote. */
-type Stamping = {
-  readonly stamp: EllipticSigner;
-  readonly check: () => Promise<EllipticCheck>;
+/** Signs sign-in records and verifies them, to detect rows that this application did not write. */
+type RecordSigning = {
+  readonly stamp: RecordSigner;
+  readonly check: () => Promise<RecordVerifier>;
 };
 
-/** Sessions by the hash of their cookie. DynamoDB deletes late, so expiry is checked on reading. */
+/**
+ * Creates the DynamoDB web session store, keyed by cookie hash. DynamoDB's TTL deletes late, so
+ * expiry is checked on every read.
+ */
 export const dynamoWebSessions = (
   table: WorkTable,
   clock: Clock,
   random: Random,
-  { stamp, check }: Stamping,
-): WebSessions => {
-  const live = <Kept extends { readonly expires: string }>(kept: Kept | undefined) =>
-    kept && kept.expires > clock.now() ? kept : undefined;
+  { stamp, check }: RecordSigning,
+): WebSessionStore => {
+  const unlessExpired = <Row extends { readonly expires: string }>(row: Row | undefined) =>
+    row && row.expires > clock.now() ? row : undefined;
 
   return {
     start: async ({ id, email }) => {
-      // Says whose it is, so that the person is read beside the session; the digest holds it to that.
+      // The cookie includes the person's id so that the person can be loaded in parallel with the
+      // session. The hash covers the id.
       const cookie = `${random.token()}.${id}`;
-      const hash = digest(cookie);
+      const hash = sha256Hex(cookie);
       const now = clock.now();
-      const expires = after(now, sessionSeconds);
+      const expires = addSeconds(now, sessionSeconds);
       const session = { hash, personId: id, email, createdAt: now, expires };
       await table.write([
         {
           put: {
             ...keys.webSession(hash),
-            ttl: epoch(expires),
+            ttl: toEpochSeconds(expires),
             ...session,
             stamp: await stamp(session),
           },
@@ -53,62 +57,66 @@ export const dynamoWebSessions = (
       return cookie;
     },
     find: async (cookie) => {
-      const hash = digest(cookie);
-      const found = live(await table.get(WebSession, keys.webSession(hash)));
+      const hash = sha256Hex(cookie);
+      const found = unlessExpired(await table.get(WebSession, keys.webSession(hash)));
       if (found?.stamp === undefined || found.hash !== hash) return undefined;
-      const { stamp: given, ...session } = found;
-      return (await check())(session, given) ? found : undefined;
+      const { stamp: signature, ...session } = found;
+      return (await check())(session, signature) ? found : undefined;
     },
-    end: (cookie) => table.write([{ remove: keys.webSession(digest(cookie)) }]),
-    keepWay: async (secret, way) => {
-      const hash = digest(secret);
-      const put = { ...keys.wayIn(hash), ttl: epoch(way.expires), ...way };
-      await table.write([{ put: { ...put, stamp: await stamp({ ...way, hash }) } }]);
+    end: (cookie) => table.write([{ remove: keys.webSession(sha256Hex(cookie)) }]),
+    savePendingSignIn: async (secret, signIn) => {
+      const hash = sha256Hex(secret);
+      const put = { ...keys.pendingSignIn(hash), ttl: toEpochSeconds(signIn.expires), ...signIn };
+      await table.write([{ put: { ...put, stamp: await stamp({ ...signIn, hash }) } }]);
     },
-    takeWay: async (secret) => {
-      const hash = digest(secret);
-      const key = keys.wayIn(hash);
-      const kept = live(await table.get(KeptWay, key));
-      if (!kept) return undefined;
-      const { stamp: given, ...way } = kept;
-      if (!(await check())({ ...way, hash }, given)) return undefined;
-      // Of two who come at the same moment one takes it away, the other finds none.
-      return (await unlessStale(table.write([{ remove: key, when: "present" }]))) ? way : undefined;
+    consumePendingSignIn: async (secret) => {
+      const hash = sha256Hex(secret);
+      const key = keys.pendingSignIn(hash);
+      const row = unlessExpired(await table.get(PendingSignInRow, key));
+      if (!row) return undefined;
+      const { stamp: signature, ...signIn } = row;
+      if (!(await check())({ ...signIn, hash }, signature)) return undefined;
+      // Of two concurrent requests, only the one that deletes the row succeeds.
+      return (await didWriteSucceed(table.write([{ remove: key, when: "present" }])))
+        ? signIn
+        : undefined;
     },
-    allows: async (what, most) => {
-      const key = keys.tries(digest(what));
+    tryConsumeRateLimit: async (limitKey, maxPerHour) => {
+      const key = keys.rateLimit(sha256Hex(limitKey));
       return retryOnConflict(
         async () => {
-          const before = await table.get(Tries, key);
-          const { count, expires } = live(before) ?? {
+          const before = await table.get(AttemptCounter, key);
+          const { count, expires } = unlessExpired(before) ?? {
             count: 0,
-            expires: after(clock.now(), anHour),
+            expires: addSeconds(clock.now(), hourSeconds),
           };
-          if (count >= most) return false;
+          if (count >= maxPerHour) return false;
           const next = { count: count + 1, expires, version: (before?.version ?? 0) + 1 };
           const when = before ? { version: before.version } : "absent";
-          const put = { ...key, ttl: epoch(expires), ...next };
+          const put = { ...key, ttl: toEpochSeconds(expires), ...next };
           await table.write([{ put, when }]);
           return true;
         },
         { maxAttempts: 5, onExhausted: () => false },
       );
     },
-    remember: (browser, email) => {
-      const expires = after(clock.now(), aYear);
-      const key = keys.knownBrowser(digest(browser + email));
-      return table.write([{ put: { ...key, ttl: epoch(expires), expires } }]);
+    rememberBrowser: (browser, email) => {
+      const expires = addSeconds(clock.now(), yearSeconds);
+      const key = keys.knownBrowser(sha256Hex(browser + email));
+      return table.write([{ put: { ...key, ttl: toEpochSeconds(expires), expires } }]);
     },
-    remembers: async (browser, email) =>
-      live(await table.get(Known, keys.knownBrowser(digest(browser + email)))) !== undefined,
+    isKnownBrowser: async (browser, email) =>
+      unlessExpired(
+        await table.get(KnownBrowserRow, keys.knownBrowser(sha256Hex(browser + email))),
+      ) !== undefined,
   };
 };
 
-const KeptWay = WayIn.extend({ stamp: z.string() });
-const Known = WebSession.pick({ expires: true });
+const PendingSignInRow = OneTimeCredential.extend({ stamp: z.string() });
+const KnownBrowserRow = WebSession.pick({ expires: true });
 
-/** Whether a write was made, and not held back by another one. */
-const unlessStale = (write: Promise<void>): Promise<boolean> =>
+/** Returns whether a write succeeded; false if it lost to a concurrent write. */
+const didWriteSucceed = (write: Promise<void>): Promise<boolean> =>
   write.then(
     () => true,
     (error: unknown) => {

@@ -1,217 +1,255 @@
 import { createHash } from "node:crypto";
 import { registryLayoutKey } from "../../../schemas/data-format.ts";
-import type { YearOfCampaign } from "../../../schemas/pledge.ts";
+import type { CampaignYearKey } from "../../../schemas/pledge.ts";
 import type { Seat } from "../../../schemas/registry.ts";
-import { wayInKey } from "../../../schemas/web-session.ts";
+import { oneTimeCredentialKey } from "../../../schemas/web-session.ts";
 
-/** Partition and sort key of one item. */
-export type Key = { readonly PK: string; readonly SK: string };
+/** The partition key and sort key of a DynamoDB item. */
+export type ItemKey = { readonly PK: string; readonly SK: string };
 
-/** SHA-256 of a text, in hexadecimal: how tokens and cookies are kept. */
-export const digest = (text: string): string => createHash("sha256").update(text).digest("hex");
+/**
+ * Returns the SHA-256 hash of a string, in hexadecimal. Tokens and cookies are stored only in this
+ * form.
+ */
+export const sha256Hex = (text: string): string => createHash("sha256").update(text).digest("hex");
 
-const three = (value: number) => String(value).padStart(3, "0");
-const six = (value: number) => String(value).padStart(6, "0");
+const padTo3 = (value: number) => String(value).padStart(3, "0");
+const padTo6 = (value: number) => String(value).padStart(6, "0");
 
-/** The only place that spells the keys of the work table. */
+/** Builds the primary keys of the work table's items. All of them are defined here. */
 export const keys = {
-  organisation: (id: string): Key => ({ PK: `ORG#${id}`, SK: "ORG" }),
-  /** Beside all others of the province, so that one query reads what thousands are called. */
-  unitName: (province: string, id: string): Key => ({ PK: `UNIT-NAMES#${province}`, SK: id }),
-  pastAward: (id: string, year: number, award: string, nominee: string): Key => ({
+  organisation: (id: string): ItemKey => ({ PK: `ORG#${id}`, SK: "ORG" }),
+  /** One partition per province, so that a single query reads thousands of unit names. */
+  unitName: (province: string, id: string): ItemKey => ({ PK: `UNIT-NAMES#${province}`, SK: id }),
+  pastAward: (id: string, year: number, award: string, nominee: string): ItemKey => ({
     PK: `ORG#${id}`,
-    SK: `AWARD#${year}#${award}#${digest(nominee).slice(0, 16)}`,
+    SK: `AWARD#${year}#${award}#${sha256Hex(nominee).slice(0, 16)}`,
   }),
-  person: (id: string): Key => ({ PK: `PERSON#${id}`, SK: "PERSON" }),
-  passkey: (personId: string, id: string): Key => ({
+  person: (id: string): ItemKey => ({ PK: `PERSON#${id}`, SK: "PERSON" }),
+  passkey: (personId: string, id: string): ItemKey => ({
     PK: `PERSON#${personId}`,
-    SK: `PASSKEY#${digest(id)}`,
+    SK: `PASSKEY#${sha256Hex(id)}`,
   }),
-  seat: (seat: Seat, from: string, personId: string): Key => ({
+  seat: (seat: Seat, from: string, personId: string): ItemKey => ({
     PK: `SEAT#${seat.organisationId}`,
     SK: `${seat.role}#${from}#${personId}`,
   }),
-  /** All seats that somebody ever held, and all that there ever were at an organisation, each in one row. */
-  seatsOf: (personId: string): Key => ({ PK: `PERSON#${personId}`, SK: "SEATS" }),
-  seatsAt: (organisationId: string): Key => ({ PK: `ORG#${organisationId}`, SK: "SEATS" }),
-  /** A list of cooperatives that came as a spreadsheet, and its parts, each written at once. */
-  sheet: (id: string): Key => ({ PK: `SHEET#${id}`, SK: "SHEET" }),
-  sheetPart: (id: string, number: number): Key => ({
-    PK: `SHEET#${id}`,
-    SK: `PART#${six(number)}`,
+  /**
+   * Denormalised rows: all seats that a person has ever held, and all seats that an organisation
+   * has ever had.
+   */
+  personSeats: (personId: string): ItemKey => ({ PK: `PERSON#${personId}`, SK: "SEATS" }),
+  organisationSeats: (organisationId: string): ItemKey => ({
+    PK: `ORG#${organisationId}`,
+    SK: "SEATS",
   }),
-  seatProposal: (id: string): Key => ({ PK: `SEAT-PROPOSAL#${id}`, SK: "SEAT-PROPOSAL" }),
-  /** The log of seats: its end, which every change moves on, and its events. */
-  seatLogEnd: (): Key => ({ PK: "SEAT-LOG", SK: "END" }),
-  seatEvent: (number: number): Key => ({ PK: "SEAT-LOG", SK: `EVENT#${six(number)}` }),
-  cluster: (id: string, year: number): Key => ({ PK: `CLUSTER#${id}`, SK: `YEAR#${year}` }),
-  /** Those of a year lie together: few, and read at once. */
-  scale: (clusterId: string, year: number): Key => ({ PK: `SCALES#${year}`, SK: clusterId }),
-  /** How the rows of the registry lie. */
-  registryLayout: (): Key => registryLayoutKey,
-  season: (id: string): Key => ({ PK: `SEASON#${id}`, SK: "SEASON" }),
-  /** Beside its season, from where the sums are counted anew. */
-  nominated: (seasonId: string, nominationId: string): Key => ({
+  /**
+   * A spreadsheet import of cooperatives, and its parts. Each part is written in one transaction.
+   */
+  sheet: (id: string): ItemKey => ({ PK: `SHEET#${id}`, SK: "SHEET" }),
+  sheetPart: (id: string, number: number): ItemKey => ({
+    PK: `SHEET#${id}`,
+    SK: `PART#${padTo6(number)}`,
+  }),
+  seatProposal: (id: string): ItemKey => ({ PK: `SEAT-PROPOSAL#${id}`, SK: "SEAT-PROPOSAL" }),
+  /** The seat log: its head, which every change advances, and its events. */
+  seatLogHead: (): ItemKey => ({ PK: "SEAT-LOG", SK: "END" }),
+  seatEvent: (number: number): ItemKey => ({ PK: "SEAT-LOG", SK: `EVENT#${padTo6(number)}` }),
+  cluster: (id: string, year: number): ItemKey => ({ PK: `CLUSTER#${id}`, SK: `YEAR#${year}` }),
+  /** A year has few scales, so they share one partition. */
+  scale: (clusterId: string, year: number): ItemKey => ({ PK: `SCALES#${year}`, SK: clusterId }),
+  /** The version of the registry's storage layout. */
+  registryLayout: (): ItemKey => registryLayoutKey,
+  season: (id: string): ItemKey => ({ PK: `SEASON#${id}`, SK: "SEASON" }),
+  /** A nomination's report row, stored under its season. Totals are rebuilt from these rows. */
+  nominated: (seasonId: string, nominationId: string): ItemKey => ({
     PK: `SEASON#${seasonId}`,
     SK: `NOMINATED#${nominationId}`,
   }),
-  /** What reports count, added up: few rows, and read together. */
-  nominationSum: (seasonId: string, award: string, allianceId: string): Key => ({
+  /** Report totals: a few rows per partition, read together. */
+  nominationSum: (seasonId: string, award: string, allianceId: string): ItemKey => ({
     PK: "NOMINATION-SUMS",
     SK: `${seasonId}#${award}#${allianceId}`,
   }),
-  awardSum: (place: string): Key => ({ PK: "AWARD-SUMS", SK: place }),
-  grantSum: (place: string): Key => ({ PK: "GRANT-SUMS", SK: place }),
-  stageSum: (half: string, stage: string, allianceId: string): Key => ({
+  awardSum: (sortKey: string): ItemKey => ({ PK: "AWARD-SUMS", SK: sortKey }),
+  grantSum: (sortKey: string): ItemKey => ({ PK: "GRANT-SUMS", SK: sortKey }),
+  stageSum: (half: string, stage: string, allianceId: string): ItemKey => ({
     PK: "STAGE-SUMS",
     SK: `${half}#${stage}#${allianceId}`,
   }),
-  comparedSession: (closesAt: string, sessionId: string): Key => ({
+  comparedSession: (closesAt: string, sessionId: string): ItemKey => ({
     PK: "COMPARED-SESSIONS",
     SK: `${closesAt}#${sessionId}`,
   }),
-  /** The sessions that a body had in a season, beside that season. */
-  opened: (seasonId: string, body: string, clusterId = ""): Key => ({
+  /** The list of sessions that a voting body opened in a season. */
+  bodySessions: (seasonId: string, body: string, clusterId = ""): ItemKey => ({
     PK: `SEASON#${seasonId}`,
     SK: `OPENED#${body}#${clusterId}`,
   }),
-  /** Few, and read together. */
-  regulation: (id: string): Key => ({ PK: "REGULATIONS", SK: `REGULATION#${id}` }),
-  campaign: (id: string): Key => ({ PK: `CAMPAIGN#${id}`, SK: "CAMPAIGN" }),
-  /** Few, and read together. */
-  campaignYear: (id: string): Key => ({ PK: "CAMPAIGN-YEARS", SK: id }),
-  pledge: ({ campaignId, year }: YearOfCampaign, organisationId: string): Key => ({
+  /** One partition for all, since there are few. */
+  regulation: (id: string): ItemKey => ({ PK: "REGULATIONS", SK: `REGULATION#${id}` }),
+  campaign: (id: string): ItemKey => ({ PK: `CAMPAIGN#${id}`, SK: "CAMPAIGN" }),
+  /** One partition for all, since there are few. */
+  campaignYear: (id: string): ItemKey => ({ PK: "CAMPAIGN-YEARS", SK: id }),
+  pledge: ({ campaignId, year }: CampaignYearKey, organisationId: string): ItemKey => ({
     PK: `PLEDGE#${campaignId}#${year}#${organisationId}`,
     SK: "PLEDGE",
   }),
-  pledgeSum: ({ campaignId, year }: YearOfCampaign, allianceId: string): Key => ({
+  pledgeSum: ({ campaignId, year }: CampaignYearKey, allianceId: string): ItemKey => ({
     PK: `PLEDGE-SUMS#${campaignId}#${year}`,
     SK: allianceId,
   }),
 
-  nomination: (id: string): Key => ({ PK: `NOMINATION#${id}`, SK: "NOMINATION" }),
-  event: (id: string, number: number): Key => ({
+  nomination: (id: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: "NOMINATION" }),
+  event: (id: string, number: number): ItemKey => ({
     PK: `NOMINATION#${id}`,
-    SK: `EVENT#${six(number)}`,
+    SK: `EVENT#${padTo6(number)}`,
   }),
-  file: (id: string, fileId: string): Key => ({ PK: `NOMINATION#${id}`, SK: `FILE#${fileId}` }),
-  objection: (id: string, number: number): Key => ({
+  file: (id: string, fileId: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: `FILE#${fileId}` }),
+  objection: (id: string, number: number): ItemKey => ({
     PK: `NOMINATION#${id}`,
-    SK: `OBJECTION#${three(number)}`,
+    SK: `OBJECTION#${padTo3(number)}`,
   }),
-  /** In the order in which that ends. */
-  published: (until: string, id: string): Key => ({ PK: "PUBLISHED", SK: `${until}#${id}` }),
-  stage: (id: string, visit: number): Key => ({
+  /** Ordered by the end of the publication period. */
+  published: (until: string, id: string): ItemKey => ({ PK: "PUBLISHED", SK: `${until}#${id}` }),
+  stage: (id: string, stageSeq: number): ItemKey => ({
     PK: `NOMINATION#${id}`,
-    SK: `STAGE#${three(visit)}`,
+    SK: `STAGE#${padTo3(stageSeq)}`,
   }),
-  stall: (id: string): Key => ({ PK: `NOMINATION#${id}`, SK: "STALL" }),
-  /** How many wait for what in a season: as the last whole look found it, or as far as a look has come. */
-  waiting: (look: "whole" | "begun", seasonId: string, awaited: string): Key => ({
-    PK: `WAITING#${look}`,
+  stall: (id: string): ItemKey => ({ PK: `NOMINATION#${id}`, SK: "STALL" }),
+  /**
+   * Counts of a season's waiting nominations, from the last completed sweep (`whole`) or the one in
+   * progress (`begun`).
+   */
+  waitingCounts: (sweep: "whole" | "begun", seasonId: string, awaited: string): ItemKey => ({
+    PK: `WAITING#${sweep}`,
     SK: `${seasonId}#${awaited}`,
   }),
-  /** People who came as one list to be nominated, each a row of it. */
-  peopleList: (id: string): Key => ({ PK: `PEOPLE-LIST#${id}`, SK: "LIST" }),
-  listedPerson: (id: string, row: number): Key => ({
+  /** A list of people to nominate together, with one item per spreadsheet row. */
+  peopleList: (id: string): ItemKey => ({ PK: `PEOPLE-LIST#${id}`, SK: "LIST" }),
+  listedPerson: (id: string, row: number): ItemKey => ({
     PK: `PEOPLE-LIST#${id}`,
-    SK: `PERSON#${six(row)}`,
+    SK: `PERSON#${padTo6(row)}`,
   }),
-  listedFile: (id: string, fileId: string): Key => ({
+  listedFile: (id: string, fileId: string): ItemKey => ({
     PK: `PEOPLE-LIST#${id}`,
     SK: `FILE#${fileId}`,
   }),
-  dossier: (id: string, version: number): Key => ({
+  dossier: (id: string, version: number): ItemKey => ({
     PK: `NOMINATION#${id}`,
-    SK: `DOSSIER#${three(version)}`,
+    SK: `DOSSIER#${padTo3(version)}`,
   }),
 
-  link: (hash: string): Key => ({ PK: `LINK#${hash}`, SK: "LINK" }),
-  ownLink: (subjectId: string, purpose: string, personId: string, hash: string): Key => ({
+  link: (hash: string): ItemKey => ({ PK: `LINK#${hash}`, SK: "LINK" }),
+  subjectLink: (subjectId: string, purpose: string, personId: string, hash: string): ItemKey => ({
     PK: `LINKS#${subjectId}`,
     SK: `${purpose}#${personId}#${hash}`,
   }),
-  session: (id: string): Key => ({ PK: `SESSION#${id}`, SK: "SESSION" }),
-  /** Sorts after the session itself, which is therefore read first. */
-  sessionPart: (id: string, part: string): Key => ({ PK: `SESSION#${id}`, SK: `SESSION#${part}` }),
-  opinionScan: (sessionId: string, personId: string, id: string): Key => ({
+  session: (id: string): ItemKey => ({ PK: `SESSION#${id}`, SK: "SESSION" }),
+  /** Sorts after the session item, so the session is read first. */
+  sessionPart: (id: string, part: string): ItemKey => ({
+    PK: `SESSION#${id}`,
+    SK: `SESSION#${part}`,
+  }),
+  opinionScan: (sessionId: string, personId: string, id: string): ItemKey => ({
     PK: `OPINIONS#${sessionId}`,
     SK: `${personId}#${id}`,
   }),
-  decision: (id: string): Key => ({ PK: `DECISION#${id}`, SK: "DECISION" }),
-  issued: (number: number, year: number): Key => ({
-    PK: `ISSUED#${year}#${six(number)}`,
+  decision: (id: string): ItemKey => ({ PK: `DECISION#${id}`, SK: "DECISION" }),
+  issuedNumber: (number: number, year: number): ItemKey => ({
+    PK: `ISSUED#${year}#${padTo6(number)}`,
     SK: "ISSUED",
   }),
-  issuedFile: (sha256: string): Key => ({ PK: `FILE#${sha256}`, SK: "FILE" }),
-  series: (type: string, year: number): Key => ({ PK: `SERIES#${type}#${year}`, SK: "SERIES" }),
-  /** How far the sweep has come. */
-  swept: (): Key => ({ PK: "SWEPT", SK: "NOMINATIONS" }),
-  /** Where a chain ends, for the next checkpoint. */
-  head: (kind: string, id: string): Key => ({ PK: `HEAD#${kind}#${id}`, SK: "HEAD" }),
-  mail: (id: string): Key => ({ PK: `MAIL#${id}`, SK: "MAIL" }),
-  /** Few, and read together. */
-  hook: (id: string): Key => ({ PK: "HOOKS", SK: id }),
-  webSession: (hash: string): Key => ({ PK: `COOKIE#${hash}`, SK: "SESSION" }),
-  wayIn: wayInKey,
-  tries: (hash: string): Key => ({ PK: `COOKIE#${hash}`, SK: "TRIES" }),
-  knownBrowser: (hash: string): Key => ({ PK: `COOKIE#${hash}`, SK: "KNOWN" }),
+  issuedFile: (sha256: string): ItemKey => ({ PK: `FILE#${sha256}`, SK: "FILE" }),
+  series: (type: string, year: number): ItemKey => ({ PK: `SERIES#${type}#${year}`, SK: "SERIES" }),
+  /** The position at which the next sweep resumes. */
+  sweepPosition: (): ItemKey => ({ PK: "SWEPT", SK: "NOMINATIONS" }),
+  /** The head of a hash chain, for the next checkpoint. */
+  chainHead: (kind: string, id: string): ItemKey => ({ PK: `HEAD#${kind}#${id}`, SK: "HEAD" }),
+  mail: (id: string): ItemKey => ({ PK: `MAIL#${id}`, SK: "MAIL" }),
+  /** One partition for all, since there are few. */
+  hook: (id: string): ItemKey => ({ PK: "HOOKS", SK: id }),
+  webSession: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "SESSION" }),
+  pendingSignIn: oneTimeCredentialKey,
+  rateLimit: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "TRIES" }),
+  knownBrowser: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "KNOWN" }),
 } as const;
 
-/** Whether a row tells who somebody is, or what a season or an organisation is called. */
-export const tellsWho = ({ SK }: Pick<Key, "SK">): boolean =>
+/**
+ * Returns whether a key belongs to a registry row: an organisation, person, seat list, season or
+ * campaign.
+ */
+export const isRegistryKey = ({ SK }: Pick<ItemKey, "SK">): boolean =>
   ["ORG", "PERSON", "SEATS", "SEASON", "CAMPAIGN"].includes(SK);
 
-/** Partition keys of lists: `place…` for byPlace, `holder…` for byHolder, and so on. */
-export const lists = {
+/**
+ * Builds the partition keys of the secondary indexes. A method's prefix names its index: `placeOf`
+ * for byPlace, `holderOf` for byHolder, `queueOf` for byQueue and `dueOf` for byDue.
+ */
+export const indexPartitions = {
   placeOfProvince: (province: string) => `PROVINCE#${province}`,
-  /** Cooperatives that ask to be on record there, and have no answer yet. */
-  placeOfAsking: (province: string) => `ASKING#${province}`,
-  /** Units of a province that are called the same, and those of one registration number. */
-  placeOfCalled: (province: string, name: string) => `CALLED#${province}#${name}`,
-  queueOfNumbered: (province: string, number: string) => `NUMBERED#${province}#${number}`,
-  /** Addresses lie together by a part of their digest, so that a long list of them is looked up at once. */
-  placeOfEmail: (email: string) => `EMAILS#${digest(email.toLowerCase()).slice(0, 2)}`,
-  /** All of those places. */
+  /** A province's unanswered join requests. */
+  placeOfJoinRequests: (province: string) => `ASKING#${province}`,
+  /** A province's units with the same name, and those with the same registration number. */
+  placeOfUnitName: (province: string, name: string) => `CALLED#${province}#${name}`,
+  queueOfRegistrationNumber: (province: string, number: string) => `NUMBERED#${province}#${number}`,
+  /**
+   * Email addresses are sharded by a hash prefix, so that a long list can be looked up in few
+   * queries.
+   */
+  placeOfEmail: (email: string) => `EMAILS#${sha256Hex(email.toLowerCase()).slice(0, 2)}`,
+  /** All 256 email shards. */
   placesOfEmails: () =>
-    Array.from({ length: 256 }, (_, at) => `EMAILS#${at.toString(16).padStart(2, "0")}`),
-  /** Where people lay by their address until 2026. */
-  placeOfEmailBefore: (email: string) => `EMAIL#${email.toLowerCase()}`,
+    Array.from({ length: 256 }, (_, shard) => `EMAILS#${shard.toString(16).padStart(2, "0")}`),
+  /** Older person rows have one partition per email address. */
+  placeOfLegacyEmail: (email: string) => `EMAIL#${email.toLowerCase()}`,
   placeOfClusters: (year: number) => `CLUSTERS#${year}`,
   placeOfAwards: (year: number) => `AWARDS#${year}`,
   placeOfSeasons: () => "SEASONS",
-  placeOfPledges: ({ campaignId, year }: YearOfCampaign, allianceId: string) =>
+  placeOfPledges: ({ campaignId, year }: CampaignYearKey, allianceId: string) =>
     `PLEDGES#${campaignId}#${year}#${allianceId}`,
   placeOfOwner: (ownerId: string) => `OWNER#${ownerId}`,
-  /** What happened to all nominations in a month, for those who are told. */
-  placeOfChanges: (at: string) => `CHANGES#${at.slice(0, 7)}`,
+  /** One month of the change feed. */
+  placeOfChanges: (shard: string) => `CHANGES#${shard.slice(0, 7)}`,
   placeOfMailAbout: (subjectId: string) => `ABOUT#${subjectId}`,
   placeOfSessions: (seasonId: string) => `SESSIONS#${seasonId}`,
   placeOfDecisions: (seasonId: string) => `DECISIONS#${seasonId}`,
   queueOfAlliances: () => "ALLIANCES",
-  /** There are tens of thousands of officers; everybody else who holds a role is read at once. */
-  queueOfRole: (role: string) => (role === "officer" ? lists.queueOfRoleBefore(role) : "ROLES"),
-  /** Where every role had a list of its own until 2026. */
-  queueOfRoleBefore: (role: string) => `ROLE#${role}`,
-  /** What waits for a cluster lies apart, as soon as it is known which. */
+  /**
+   * Officers, of whom there are tens of thousands, have their own partition. All other roles share
+   * one.
+   */
+  queueOfRole: (role: string) =>
+    role === "officer" ? indexPartitions.queueOfLegacyRole(role) : "ROLES",
+  /** Older seat rows have one partition per role. */
+  queueOfLegacyRole: (role: string) => `ROLE#${role}`,
+  /**
+   * Nominations waiting for a cluster vote get a partition per cluster, once the cluster is known.
+   */
   queueOfStage: (seasonId: string, stage: string, clusterId?: string) =>
     `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
-  /** Drafts that somebody writes for cooperatives. */
-  holderOfWriting: (personId: string) => `WRITER#${personId}`,
-  /** Mails that came back, or found nobody who may do what they ask for, and behind them objections to answer. */
-  holderOfTroubles: () => "MAILS-IN-VAIN",
-  /** Where objections lay before; the loading of the registry takes them from there. */
-  holderOfObjectionsBefore: () => "OBJECTIONS",
-  /** What somebody answers lies apart from what waits for a vote: of that hundreds may wait for a session. */
+  /** The drafts that a person is writing on behalf of cooperatives. */
+  holderOfDrafts: (personId: string) => `WRITER#${personId}`,
+  /** Emails that bounced or had no eligible recipient, followed by unanswered objections. */
+  holderOfDeskAlerts: () => "MAILS-IN-VAIN",
+  /** The partition of older objections. The registry import migrates them. */
+  holderOfLegacyObjections: () => "OBJECTIONS",
+  /**
+   * Nominations to review are separate from those to vote on, of which hundreds may wait for a
+   * session.
+   */
   holderOfSeat: (seat: Seat, votes = false) =>
     `SEAT#${seat.role}@${seat.organisationId}${votes ? "#VOTES" : ""}`,
-  /** What is open lies in several lists, since one takes only so many writes a second. */
+  /**
+   * Open nominations are sharded, because a partition accepts only a limited number of writes per
+   * second.
+   */
   dueOfNominations: (): readonly string[] => ["NOMINATIONS", "NOMINATIONS#1", "NOMINATIONS#2"],
   dueOfNomination: (id: string): string => {
-    const all = lists.dueOfNominations();
-    return all[(id.codePointAt(id.length - 1) ?? 0) % all.length] ?? "NOMINATIONS";
+    const shards = indexPartitions.dueOfNominations();
+    return shards[(id.codePointAt(id.length - 1) ?? 0) % shards.length] ?? "NOMINATIONS";
   },
   dueOf: (
-    what: "SESSIONS" | "DECISIONS" | "SEATS" | "UNITS" | "MAILS" | "HEADS" | "STALLS" | "NEWS",
-  ) => what,
+    partition: "SESSIONS" | "DECISIONS" | "SEATS" | "UNITS" | "MAILS" | "HEADS" | "STALLS" | "NEWS",
+  ) => partition,
 } as const;

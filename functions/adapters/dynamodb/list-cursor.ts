@@ -1,44 +1,45 @@
-type Texts = Readonly<Record<string, string>>;
+type KeyAttributes = Readonly<Record<string, string>>;
 
-/** Longest text that DynamoDB takes as a part of a key, in bytes. */
-const longest = 1024;
+/** DynamoDB's size limit for a sort key. */
+const maxKeyBytes = 1024;
 
-/** Where a part of a list ended, as an address can carry it. */
-export const writeCursor = (key: Readonly<Record<string, unknown>> | undefined) =>
+/** Encodes a DynamoDB `LastEvaluatedKey` as a URL-safe pagination cursor. */
+export const encodeCursor = (key: Readonly<Record<string, unknown>> | undefined) =>
   key && Buffer.from(JSON.stringify(key)).toString("base64url");
 
 /**
- * Where a list goes on: the `partition` that is asked for, and a text for each of `others`. A cursor
- * that somebody changed, or that is of another list, starts the list anew.
+ * Decodes a pagination cursor into an `ExclusiveStartKey`. It must match `partition` and have
+ * exactly the attributes in `otherKeyNames` besides. Returns undefined for a malformed cursor or
+ * one from another list, which restarts the list.
  */
-export const readCursor = (
+export const decodeCursor = (
   cursor: string | undefined,
-  partition: Texts,
-  others: readonly string[],
-): Texts | undefined => {
-  const key = cursor === undefined ? undefined : textsIn(cursor);
+  partition: KeyAttributes,
+  otherKeyNames: readonly string[],
+): KeyAttributes | undefined => {
+  const key = cursor === undefined ? undefined : parseCursor(cursor);
   if (!key) return undefined;
-  const names = new Set([...Object.keys(partition), ...others]);
-  const fits =
+  const names = new Set([...Object.keys(partition), ...otherKeyNames]);
+  const isValid =
     Object.keys(key).length === names.size &&
     [...names].every((name) => name in key && key[name] === (partition[name] ?? key[name]));
-  return fits ? key : undefined;
+  return isValid ? key : undefined;
 };
 
-/** One part of the place where a part of a list ended. */
-export const cursorText = (cursor: string, name: string): string | undefined =>
-  textsIn(cursor)?.[name];
+/** Returns one key attribute of a pagination cursor. */
+export const getCursorAttribute = (cursor: string, name: string): string | undefined =>
+  parseCursor(cursor)?.[name];
 
-const textsIn = (cursor: string): Texts | undefined => {
+const parseCursor = (cursor: string): KeyAttributes | undefined => {
   try {
-    const read: unknown = JSON.parse(Buffer.from(cursor, "base64url").toString("utf8"));
-    const entries = Object.entries(typeof read === "object" && read !== null ? read : {});
-    const texts = entries.filter((entry): entry is [string, string] => isKeyPart(entry[1]));
-    return texts.length === entries.length ? Object.fromEntries(texts) : undefined;
+    const parsed: unknown = JSON.parse(Buffer.from(cursor, "base64url").toString("utf8"));
+    const entries = Object.entries(typeof parsed === "object" && parsed !== null ? parsed : {});
+    const validEntries = entries.filter((entry): entry is [string, string] => isKeyPart(entry[1]));
+    return validEntries.length === entries.length ? Object.fromEntries(validEntries) : undefined;
   } catch {
     return undefined;
   }
 };
 
 const isKeyPart = (value: unknown): value is string =>
-  typeof value === "string" && value !== "" && Buffer.byteLength(value) <= longest;
+  typeof value === "string" && value !== "" && Buffer.byteLength(value) <= maxKeyBytes;

@@ -1,31 +1,43 @@
-import { bareName } from "../../../schemas/values/plain-text.ts";
-
-/** Who and what is looked up by name. Of nominees, those whose nomination is on its way. */
-type Kind = "NOMINEES" | "PEOPLE" | "UNITS";
-type Named = { readonly id: string; readonly name: string };
+import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
 
 /**
- * A name read backwards: what begins like “gnay man” ends in “nam yang”. No word goes on with a space, so that
- * the space behind a whole name puts it before all longer ones.
+ * The kinds of record that can be searched by name. Nominees are indexed only while their
+ * nomination is open.
  */
-const backwards = (name: string): string =>
-  Array.from(bareName(name).replaceAll(" ", "_")).toReversed().join("").slice(0, 200);
+type NameIndexKind = "NOMINEES" | "PEOPLE" | "UNITS";
+type NamedRecord = { readonly id: string; readonly name: string };
 
-/** They lie together by the last word, which is the one that people ask for. */
-const queueOf = (kind: Kind, name: string) => `${kind}#${bareName(name).split(" ").at(-1)}`;
+/**
+ * Reverses a name so that a suffix search becomes a prefix query: "nam yang" becomes "gnay_man".
+ * Spaces are replaced, so the space after a whole name in the sort key puts exact matches first.
+ */
+const reverseName = (name: string): string =>
+  Array.from(normaliseUnitName(name).replaceAll(" ", "_")).toReversed().join("").slice(0, 200);
 
-/** Where a row is listed by the end of a name. */
-export const queueOfName = (kind: Kind, { id, name }: Named) => ({
-  queuePK: queueOf(kind, name),
-  queueSK: `${backwards(name)} ${id}`,
+/** Names are partitioned by their last word, which is the one that users search for. */
+const getNamePartition = (kind: NameIndexKind, name: string) =>
+  `${kind}#${normaliseUnitName(name).split(" ").at(-1)}`;
+
+/** Builds the index keys that make a record searchable by the end of its name. */
+export const buildNameIndexKeys = (kind: NameIndexKind, { id, name }: NamedRecord) => ({
+  queuePK: getNamePartition(kind, name),
+  queueSK: `${reverseName(name)} ${id}`,
 });
 
-/** All whose name ends so, first those who are called nothing else; `undefined` for a text without letters. */
-export const listNamed = (kind: Kind, end: string) =>
-  backwards(end) === ""
+/**
+ * Builds the query for names that end with `suffix`, exact matches first. Returns undefined if the
+ * suffix is empty after normalisation.
+ */
+export const buildNameQuery = (kind: NameIndexKind, suffix: string) =>
+  reverseName(suffix) === ""
     ? undefined
-    : ({ index: "byQueue", partition: queueOf(kind, end), prefix: backwards(end) } as const);
+    : ({
+        index: "byQueue",
+        partition: getNamePartition(kind, suffix),
+        prefix: reverseName(suffix),
+      } as const);
 
-/** Whether somebody of this name is on such a list. */
-export const isNamed = (name: string, end: string): boolean =>
-  queueOf("PEOPLE", name) === queueOf("PEOPLE", end) && backwards(name).startsWith(backwards(end));
+/** Returns whether a name search for `suffix` would find this name. */
+export const matchesNameSuffix = (name: string, suffix: string): boolean =>
+  getNamePartition("PEOPLE", name) === getNamePartition("PEOPLE", suffix) &&
+  reverseName(name).startsWith(reverseName(suffix));

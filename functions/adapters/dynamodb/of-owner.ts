@@ -1,38 +1,44 @@
-import { Begun, Nomination } from "../../../schemas/nomination.ts";
-import type { Nominations } from "../../ports/nominations.ts";
-import { keys, lists } from "./keys.ts";
-import { writeCursor } from "./list-cursor.ts";
+import { NominationSummary, Nomination } from "../../../schemas/nomination.ts";
+import type { NominationStore } from "../../ports/nominations.ts";
+import { keys, indexPartitions } from "./keys.ts";
+import { encodeCursor } from "./list-cursor.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const pageSize = 50;
 
-/** Sorts behind every moment. */
-const theEnd = "9999";
+/** Sorts after every timestamp. */
+const maxSortKey = "9999";
 
-/** Nominations that an organisation has begun, without their texts: hundreds come at one request. */
-export const begunBy =
-  (table: WorkTable): Nominations["begunBy"] =>
+/**
+ * Creates `listCreatedSince`, which lists an organisation's nominations without their long texts,
+ * so that hundreds fit in one query.
+ */
+export const createListCreatedSince =
+  (table: WorkTable): NominationStore["listCreatedSince"] =>
   (ownerId, from) =>
-    table.all(Begun, {
+    table.queryAll(NominationSummary, {
       index: "byPlace",
-      partition: lists.placeOfOwner(ownerId),
+      partition: indexPartitions.placeOfOwner(ownerId),
       prefix: from,
-      through: theEnd,
-      only: Object.keys(Begun.shape),
+      throughPrefix: maxSortKey,
+      projection: Object.keys(NominationSummary.shape),
     });
 
-/** Nominations of an organisation, from anywhere in the order in which they were begun. */
-export const ofOwner =
-  (table: WorkTable): Nominations["ofOwner"] =>
+/**
+ * Creates `listByOwner`, which pages through an organisation's nominations, newest first, from a
+ * cursor or timestamp.
+ */
+export const createListByOwner =
+  (table: WorkTable): NominationStore["listByOwner"] =>
   (ownerId, cursor) => {
-    const placePK = lists.placeOfOwner(ownerId);
-    const behind = (before: string) =>
-      writeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
+    const placePK = indexPartitions.placeOfOwner(ownerId);
+    const cursorBefore = (before: string) =>
+      encodeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
     return table.query(Nomination, {
       index: "byPlace",
       partition: placePK,
       newestFirst: true,
       limit: pageSize,
-      cursor: typeof cursor === "object" ? behind(cursor.before) : cursor,
+      cursor: typeof cursor === "object" ? cursorBefore(cursor.before) : cursor,
     });
   };

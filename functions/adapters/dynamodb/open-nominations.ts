@@ -1,119 +1,145 @@
 import * as z from "zod";
-import { listedAttributes, ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import {
+  listedNominationAttributes,
+  ListedNomination,
+  Nomination,
+} from "../../../schemas/nomination.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Nominations, OpenOnes } from "../../ports/nominations.ts";
+import type { NominationStore, OpenNominationFilter } from "../../ports/nominations.ts";
 import type { Page } from "../../ports/paging.ts";
-import { keys, lists } from "./keys.ts";
-import { cursorText, writeCursor } from "./list-cursor.ts";
-import { isNamed, listNamed } from "./named.ts";
+import { keys, indexPartitions } from "./keys.ts";
+import { getCursorAttribute, encodeCursor } from "./list-cursor.ts";
+import { matchesNameSuffix, buildNameQuery } from "./named.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const pageSize = 50;
-const partOfSweep = 200;
-/** Of each list, for one page of those that fit; of long dossiers a megabyte has no more. */
-const lookedThrough = 130;
+const sweepBatchSize = 200;
+/**
+ * Rows scanned per shard for one filtered page. With long dossiers, no more fit in DynamoDB's 1 MB
+ * response.
+ */
+const scanLimit = 130;
 
-/** Where the sweep goes on; at the beginning, if that is empty. */
-const Swept = z.object({ place: z.string() });
+/** The position at which the sweep resumes; empty for the start of the list. */
+const SweepPositionRow = z.object({ place: z.string() });
 
-/** Where an open nomination lies among the others. */
-export const placeByDue = ({ due = "9999", id }: Pick<Nomination, "due" | "id">) => `${due}#${id}`;
+/** Builds the sort key that orders open nominations by due date. */
+export const buildDueSortKey = ({ due = "9999", id }: Pick<Nomination, "due" | "id">) =>
+  `${due}#${id}`;
 
-const byDue = (one: ListedNomination, two: ListedNomination) =>
-  placeByDue(one) < placeByDue(two) ? -1 : 1;
+const compareByDue = (nomination: ListedNomination, other: ListedNomination) =>
+  buildDueSortKey(nomination) < buildDueSortKey(other) ? -1 : 1;
 
-/** Open nominations in the order in which they are due, for pages and for the sweep. */
-export const openNominations = (table: WorkTable): Pick<Nominations, "open" | "sweep"> => ({
-  open: async (cursor = "", wanted = {}) => {
-    const { called = "", fits = () => true, frozen, most = pageSize } = wanted;
+/**
+ * Creates the nomination store's methods that list open nominations by due date, for pages and for
+ * the sweep.
+ */
+export const createOpenNominationMethods = (
+  table: WorkTable,
+): Pick<NominationStore, "listOpen" | "sweep"> => ({
+  listOpen: async (cursor = "", filter = {}) => {
+    const { nomineeName = "", matches = () => true, frozen, limit = pageSize } = filter;
     const part = {
       schema: ListedNomination,
-      only: listedAttributes(),
-      having: frozen === true ? "frozen" : undefined,
+      projection: listedNominationAttributes(),
+      hasAttribute: frozen === true ? "frozen" : undefined,
     };
-    if (called === "") return openAfter(table, part, cursor, most, wanted);
-    const others = (place: string) =>
-      openAfter(table, part, place, most, {
-        ...wanted,
-        fits: (one) => fits(one) && !isNamed(one.nominee.name, called),
+    if (nomineeName === "") return listOpenAfter(table, part, cursor, limit, filter);
+    const listOtherMatches = (position: string) =>
+      listOpenAfter(table, part, position, limit, {
+        ...filter,
+        matches: (nomination) =>
+          matches(nomination) && !matchesNameSuffix(nomination.nominee.name, nomineeName),
       });
-    if (cursor.includes("#")) return others(cursor);
-    const { ids, next } = await idsNamed(table, called, { cursor, limit: Math.ceil(most / 2) });
-    // The others come when all of that name are seen.
-    const isAll = cursor === "" && next === undefined;
-    const [found, then] = await Promise.all([
+    if (cursor.includes("#")) return listOtherMatches(cursor);
+    const { ids, next } = await findIdsByName(table, nomineeName, {
+      cursor,
+      limit: Math.ceil(limit / 2),
+    });
+    // Other matches follow only after all name matches have been returned.
+    const hasAllNameMatches = cursor === "" && next === undefined;
+    const [found, otherMatches] = await Promise.all([
       table.getMany(Nomination, ids.map(keys.nomination)),
-      isAll ? others("") : { items: [], next: next ?? "#" },
+      hasAllNameMatches ? listOtherMatches("") : { items: [], next: next ?? "#" },
     ]);
-    // The list of names is a moment behind what it lists.
-    const named = found.filter((one) => one.state !== "closed" && fits(one));
-    return { ...then, items: [...named, ...then.items].toSorted(byDue) };
+    // The name index is eventually consistent, so check the loaded rows again.
+    const nameMatches = found.filter(
+      (nomination) => nomination.state !== "closed" && matches(nomination),
+    );
+    return {
+      ...otherMatches,
+      items: [...nameMatches, ...otherMatches.items].toSorted(compareByDue),
+    };
   },
-  sweep: async (look) => {
-    let { place } = (await table.get(Swept, keys.swept())) ?? { place: "" };
+  sweep: async (processBatch) => {
+    let { place: position } = (await table.get(SweepPositionRow, keys.sweepPosition())) ?? {
+      place: "",
+    };
     for (;;) {
-      const part = await openAfter(table, { schema: Nomination }, place, partOfSweep);
+      const part = await listOpenAfter(table, { schema: Nomination }, position, sweepBatchSize);
       const isLast = part.next === undefined;
-      const enough = await look(part.items, { isFirst: place === "", isLast });
-      place = part.next ?? "";
-      await table.write([{ put: { ...keys.swept(), place } }]);
-      if (enough || place === "") return;
+      const shouldStop = await processBatch(part.items, { isFirst: position === "", isLast });
+      position = part.next ?? "";
+      await table.write([{ put: { ...keys.sweepPosition(), place: position } }]);
+      if (shouldStop || position === "") return;
     }
   },
 });
 
-/** The open nominations of those whose name ends so, wherever they lie. */
-const idsNamed = async (
+/**
+ * Finds the ids of open nominations whose nominee's name has the given suffix, across all shards.
+ */
+const findIdsByName = async (
   table: WorkTable,
-  end: string,
-  part: { readonly cursor: string; readonly limit: number },
+  suffix: string,
+  paging: { readonly cursor: string; readonly limit: number },
 ): Promise<{ readonly ids: readonly Id[]; readonly next?: string }> => {
-  const named = listNamed("NOMINEES", end);
-  if (!named) return { ids: [] };
-  const asked = { ...named, ...part, only: ["id"] };
-  const { items, ...more } = await table.query(Nomination.pick({ id: true }), asked);
-  return { ids: items.map(({ id }) => id), ...more };
+  const nameQuery = buildNameQuery("NOMINEES", suffix);
+  if (!nameQuery) return { ids: [] };
+  const query = { ...nameQuery, ...paging, projection: ["id"] };
+  const { items, ...rest } = await table.query(Nomination.pick({ id: true }), query);
+  return { ids: items.map(({ id }) => id), ...rest };
 };
 
-/** The open nominations after a place in their order, put together from the lists that they lie in. */
-const openAfter = async <Kind extends z.ZodType<ListedNomination>>(
+/** Lists the open nominations after a position in due date order, merging the shards. */
+const listOpenAfter = async <Schema extends z.ZodType<ListedNomination>>(
   table: WorkTable,
   {
     schema,
-    ...part
-  }: Pick<Parameters<WorkTable["query"]>[1], "having" | "only"> & {
-    readonly schema: Kind;
+    ...queryOptions
+  }: Pick<Parameters<WorkTable["query"]>[1], "hasAttribute" | "projection"> & {
+    readonly schema: Schema;
   },
-  place: string,
-  most: number,
-  { fits, dueBefore }: OpenOnes = {},
-): Promise<Page<z.output<Kind>>> => {
-  const id = Id.safeParse(place.split("#")[1]);
-  const parts = await Promise.all(
-    lists.dueOfNominations().map((partition) =>
+  position: string,
+  limit: number,
+  { matches, dueBefore }: OpenNominationFilter = {},
+): Promise<Page<z.output<Schema>>> => {
+  const id = Id.safeParse(position.split("#")[1]);
+  const shardPages = await Promise.all(
+    indexPartitions.dueOfNominations().map((partition) =>
       table.query(schema, {
         index: "byDue",
         partition,
-        limit: fits ? Math.max(lookedThrough, most) : Math.ceil(most / 2),
-        ...part,
+        limit: matches ? Math.max(scanLimit, limit) : Math.ceil(limit / 2),
+        ...queryOptions,
         cursor: id.success
-          ? writeCursor({ duePK: partition, dueSK: place, ...keys.nomination(id.data) })
+          ? encodeCursor({ duePK: partition, dueSK: position, ...keys.nomination(id.data) })
           : undefined,
       }),
     ),
   );
-  // Nothing is known of what follows the place where a list was left that goes on.
-  const [end] = parts
-    .flatMap(({ next }) => (next === undefined ? [] : (cursorText(next, "dueSK") ?? [])))
+  // Results are complete only up to the earliest position at which a shard has more rows.
+  const [end] = shardPages
+    .flatMap(({ next }) => (next === undefined ? [] : (getCursorAttribute(next, "dueSK") ?? [])))
     .toSorted();
-  const known = parts
+  const merged = shardPages
     .flatMap(({ items }) => items)
-    .filter((one) => end === undefined || placeByDue(one) <= end)
-    .toSorted(byDue);
-  const fitting = fits ? known.filter(fits) : known;
-  const items = fitting.slice(0, most);
-  const last = fitting.length > most ? items.at(-1) : undefined;
-  const over = dueBefore !== undefined && end !== undefined && end >= dueBefore;
-  const next = last ? placeByDue(last) : over ? undefined : end;
+    .filter((nomination) => end === undefined || buildDueSortKey(nomination) <= end)
+    .toSorted(compareByDue);
+  const matching = matches ? merged.filter(matches) : merged;
+  const items = matching.slice(0, limit);
+  const last = matching.length > limit ? items.at(-1) : undefined;
+  const isPastDueLimit = dueBefore !== undefined && end !== undefined && end >= dueBefore;
+  const next = last ? buildDueSortKey(last) : isPastDueLimit ? undefined : end;
   return { items, ...(next !== undefined && { next }) };
 };

@@ -1,50 +1,60 @@
-import { type Nomination, Published } from "../../../schemas/nomination.ts";
+import { type Nomination, PublishedNomination } from "../../../schemas/nomination.ts";
 import { Objection } from "../../../schemas/objection.ts";
-import type { Nominations } from "../../ports/nominations.ts";
-import { troubles } from "./desk/troubles.ts";
-import { keys, lists } from "./keys.ts";
-import type { Write } from "./table-writes.ts";
+import type { NominationStore } from "../../ports/nominations.ts";
+import { listDeskAlerts } from "./desk/troubles.ts";
+import { keys, indexPartitions } from "./keys.ts";
+import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const pageSize = 50;
 
-/** Who is published, and what the public has against them. */
-export const publicWord = (
+/** Creates the nomination store's methods for published nominees and public objections to them. */
+export const createPublicationMethods = (
   table: WorkTable,
-): Pick<Nominations, "objections" | "openObjections" | "published"> => ({
-  objections: (id) =>
-    table.all(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
-  openObjections: async () =>
-    (await troubles(table, Objection, "OBJECTION#")).toReversed().slice(0, pageSize),
-  published: (at, cursor) =>
-    table.query(Published, {
+): Pick<NominationStore, "listObjections" | "listOpenObjections" | "listPublished"> => ({
+  listObjections: (id) =>
+    table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
+  listOpenObjections: async () =>
+    (await listDeskAlerts(table, Objection, "OBJECTION#")).toReversed().slice(0, pageSize),
+  listPublished: (at, cursor) =>
+    table.query(PublishedNomination, {
       partition: keys.published("", "").PK,
       prefix: at,
-      through: "9",
+      throughPrefix: "9",
       limit: pageSize,
       cursor,
     }),
 });
 
-/** What anybody may read of a nomination, written whenever that changes while it is published. */
-export const publishedWrite = (before: Nomination | undefined, after: Nomination): Write[] => {
+/**
+ * Builds the write for a nomination's public listing, if that changed during the publication
+ * period.
+ */
+export const buildPublicationWrites = (
+  before: Nomination | undefined,
+  after: Nomination,
+): TableWrite[] => {
   if (!after.published || after.published.until < after.updatedAt) return [];
-  const entry = Published.parse(after);
-  if (before?.published && JSON.stringify(entry) === JSON.stringify(Published.parse(before)))
+  const entry = PublishedNomination.parse(after);
+  if (
+    before?.published &&
+    JSON.stringify(entry) === JSON.stringify(PublishedNomination.parse(before))
+  )
     return [];
   const { until } = entry.published;
   const ttl = Math.ceil(Date.parse(until) / 1000);
   return [{ put: { ...keys.published(until, after.id), ttl, ...entry } }];
 };
 
-/** An objection; as long as nobody has answered it, it lies among those that wait. */
-export const objectionWrite = (objection: Objection): Write => ({
+/** Builds the write for an objection. It is indexed for the desk until it is answered. */
+export const buildObjectionWrite = (objection: Objection): TableWrite => ({
   put: {
     ...keys.objection(objection.nominationId, objection.number),
     ...objection,
     ...(objection.answeredAt === undefined && {
-      holderPK: lists.holderOfTroubles(),
-      // Behind every moment of a mail, so that no number of those hides one.
+      holderPK: indexPartitions.holderOfDeskAlerts(),
+      // Sorts after every email timestamp, so that undelivered emails cannot push an objection out
+      // of the list.
       holderSK: `OBJECTION#${objection.at}#${objection.nominationId}`,
     }),
   },

@@ -1,80 +1,84 @@
 import { setImmediate as soon } from "node:timers/promises";
 import { BatchGetCommand, GetCommand, type DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
-import { onceAVisit } from "../../platform/once.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { calling } from "../aws-failure.ts";
-import { type Key, tellsWho } from "./keys.ts";
+import { createCachedReader } from "../../platform/once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { callAws } from "../aws-failure.ts";
+import { type ItemKey, isRegistryKey } from "./keys.ts";
 
 type Item = Readonly<Record<string, unknown>>;
 
-/** Reads one item as it stands at this moment. */
-export type ReadItem = (key: Key) => Promise<Item | undefined>;
+/** Reads one DynamoDB item with strong consistency. */
+export type ReadItem = (key: ItemKey) => Promise<Item | undefined>;
 
-/** What DynamoDB gives at one question. */
-const mostAtOnce = 100;
+/** DynamoDB's limit on keys per BatchGetItem request. */
+const maxBatchKeys = 100;
 
 const maxPartitionKeyBytes = 2048;
 const maxSortKeyBytes = 1024;
 
 /** DynamoDB rejects the whole request for an empty or oversized key, which a URL can supply. */
-const isStorable = ({ PK, SK }: Key): boolean =>
+const isStorable = ({ PK, SK }: ItemKey): boolean =>
   PK !== "" &&
   SK !== "" &&
   Buffer.byteLength(PK) <= maxPartitionKeyBytes &&
   Buffer.byteLength(SK) <= maxSortKeyBytes;
 
-const nameOf = (key: Readonly<Record<string, unknown>>) => JSON.stringify([key["PK"], key["SK"]]);
+const toCacheKey = (key: Readonly<Record<string, unknown>>) =>
+  JSON.stringify([key["PK"], key["SK"]]);
 
-/** Reads items of a table: all that are asked for side by side come by one request, each once. */
-export const readingTogether = (client: DynamoDBDocumentClient, TableName: string): ReadItem => {
-  let asked: Key[] = [];
-  let answer: Promise<ReadonlyMap<string, Item>> | undefined;
+/**
+ * Creates an item reader that deduplicates concurrent reads, batches them into one DynamoDB
+ * request, and caches the results for the current request.
+ */
+export const createBatchReader = (client: DynamoDBDocumentClient, TableName: string): ReadItem => {
+  let pendingKeys: ItemKey[] = [];
+  let pendingBatch: Promise<ReadonlyMap<string, Item>> | undefined;
 
-  const readAsked = async (): Promise<ReadonlyMap<string, Item>> => {
-    // Whatever else runs on in this moment may ask for more.
+  const flush = async (): Promise<ReadonlyMap<string, Item>> => {
+    // Yield, so that concurrent callers can add their keys to this batch.
     await soon();
-    const keys = [...new Map(asked.map((key) => [nameOf(key), key])).values()];
-    asked = [];
-    answer = undefined;
-    const parts = Array.from({ length: Math.ceil(keys.length / mostAtOnce) }, (_, at) =>
-      keys.slice(at * mostAtOnce, (at + 1) * mostAtOnce),
+    const keys = [...new Map(pendingKeys.map((key) => [toCacheKey(key), key])).values()];
+    pendingKeys = [];
+    pendingBatch = undefined;
+    const batches = Array.from({ length: Math.ceil(keys.length / maxBatchKeys) }, (_, index) =>
+      keys.slice(index * maxBatchKeys, (index + 1) * maxBatchKeys),
     );
-    const found = await fewAtOnce(parts, (part) => itemsOf(client, TableName, part));
-    return new Map(found.flat().map((item) => [nameOf(item), item]));
+    const items = await mapInBatches(batches, (batch) => fetchItems(client, TableName, batch));
+    return new Map(items.flat().map((item) => [toCacheKey(item), item]));
   };
 
-  const once = onceAVisit<Item | undefined>();
-  const onceWho = onceAVisit<Item | undefined>(undefined, "who");
+  const cached = createCachedReader<Item | undefined>();
+  const cachedRegistry = createCachedReader<Item | undefined>(undefined, "who");
   return (key) =>
-    (tellsWho(key) ? onceWho : once)(nameOf(key), async () => {
+    (isRegistryKey(key) ? cachedRegistry : cached)(toCacheKey(key), async () => {
       if (!isStorable(key)) return undefined;
-      asked.push(key);
-      answer ??= readAsked();
-      return (await answer).get(nameOf(key));
+      pendingKeys.push(key);
+      pendingBatch ??= flush();
+      return (await pendingBatch).get(toCacheKey(key));
     });
 };
 
-const itemsOf = async (
+const fetchItems = async (
   client: DynamoDBDocumentClient,
   TableName: string,
-  keys: readonly Key[],
+  keys: readonly ItemKey[],
 ): Promise<Item[]> => {
   const [Key, ...others] = keys;
   if (Key && others.length === 0) {
-    const got = await calling(
+    const response = await callAws(
       client.send(new GetCommand({ TableName, Key, ConsistentRead: true })),
     );
-    return got.Item ? [got.Item] : [];
+    return response.Item ? [response.Item] : [];
   }
-  const found: Item[] = [];
-  let waiting: Record<string, unknown>[] = [...keys];
-  while (waiting.length > 0) {
-    const RequestItems = { [TableName]: { Keys: waiting, ConsistentRead: true } };
-    const { Responses, UnprocessedKeys } = await calling(
+  const items: Item[] = [];
+  let unprocessedKeys: Record<string, unknown>[] = [...keys];
+  while (unprocessedKeys.length > 0) {
+    const RequestItems = { [TableName]: { Keys: unprocessedKeys, ConsistentRead: true } };
+    const { Responses, UnprocessedKeys } = await callAws(
       client.send(new BatchGetCommand({ RequestItems })),
     );
-    found.push(...(Responses?.[TableName] ?? []));
-    waiting = UnprocessedKeys?.[TableName]?.Keys ?? [];
+    items.push(...(Responses?.[TableName] ?? []));
+    unprocessedKeys = UnprocessedKeys?.[TableName]?.Keys ?? [];
   }
-  return found;
+  return items;
 };

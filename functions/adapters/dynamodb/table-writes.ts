@@ -1,25 +1,25 @@
 import type { TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import type { Key } from "./keys.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import type { ItemKey } from "./keys.ts";
 
-/** What must be so for a write to happen: nothing there yet, or a version or a state as it was read. */
+/** The condition of a write: the item is absent, is present, or has the given version or state. */
 type Condition = "absent" | "present" | { readonly version: number } | { readonly state: string };
 
-/** One write of a transaction. */
-export type Write =
-  | { readonly put: Key & Readonly<Record<string, unknown>>; readonly when?: Condition }
+/** One operation in a DynamoDB transaction: a put, an update, a delete or a condition check. */
+export type TableWrite =
+  | { readonly put: ItemKey & Readonly<Record<string, unknown>>; readonly when?: Condition }
   | {
       readonly set: Readonly<Record<string, unknown>>;
-      /** Added to what stands there; to nothing, if nothing does. */
+      /** Counters to increment. A missing attribute starts at zero. */
       readonly add?: Readonly<Record<string, number>>;
-      readonly at: Key;
+      readonly at: ItemKey;
       readonly when?: Condition;
     }
-  | { readonly remove: Key; readonly when?: "present" }
-  /** Writes nothing, and holds the others back when it is not so. */
-  | { readonly check: Key; readonly when: Condition };
+  | { readonly remove: ItemKey; readonly when?: "present" }
+  /** Writes nothing, but fails the transaction if the condition is not met. */
+  | { readonly check: ItemKey; readonly when: Condition };
 
-const conditionOf = (when: Condition | undefined) => {
+const buildCondition = (when: Condition | undefined) => {
   if (when === undefined) return {};
   if (when === "absent") return { ConditionExpression: "attribute_not_exists(PK)" };
   if (when === "present") return { ConditionExpression: "attribute_exists(PK)" };
@@ -33,70 +33,84 @@ const conditionOf = (when: Condition | undefined) => {
 
 type TransactItem = NonNullable<TransactWriteCommandInput["TransactItems"]>[number];
 
-/** A write as an item of a transaction, which may hold items of other tables too. */
-export const itemOf = (TableName: string, write: Write): TransactItem => {
-  if ("put" in write) return { Put: { TableName, Item: write.put, ...conditionOf(write.when) } };
+/**
+ * Converts a write to a DynamoDB transaction item, which can be combined with items for other
+ * tables.
+ */
+export const toTransactItem = (TableName: string, write: TableWrite): TransactItem => {
+  if ("put" in write) return { Put: { TableName, Item: write.put, ...buildCondition(write.when) } };
   if ("remove" in write) {
-    return { Delete: { TableName, Key: write.remove, ...conditionOf(write.when) } };
+    return { Delete: { TableName, Key: write.remove, ...buildCondition(write.when) } };
   }
   if ("check" in write) {
-    // Every condition has an expression; only its absence has none.
-    const { ConditionExpression = "", ...names } = conditionOf(write.when);
+    // A check always has a condition; the default only satisfies the type.
+    const { ConditionExpression = "", ...names } = buildCondition(write.when);
     return { ConditionCheck: { TableName, Key: write.check, ConditionExpression, ...names } };
   }
   const entries = Object.entries(write.set);
   const added = Object.entries(write.add ?? {});
-  const condition = conditionOf(write.when);
+  const condition = buildCondition(write.when);
   return {
     Update: {
       TableName,
       Key: write.at,
       ...condition,
       UpdateExpression: [
-        `SET ${entries.map((_, at) => `#f${at} = :f${at}`).join(", ")}`,
-        ...(added.length > 0 ? [`ADD ${added.map((_, at) => `#a${at} :a${at}`).join(", ")}`] : []),
+        `SET ${entries.map((_, index) => `#f${index} = :f${index}`).join(", ")}`,
+        ...(added.length > 0
+          ? [`ADD ${added.map((_, index) => `#a${index} :a${index}`).join(", ")}`]
+          : []),
       ].join(" "),
       ExpressionAttributeNames: {
         ...("ExpressionAttributeNames" in condition && condition.ExpressionAttributeNames),
-        ...Object.fromEntries(entries.map(([name], at) => [`#f${at}`, name])),
-        ...Object.fromEntries(added.map(([name], at) => [`#a${at}`, name])),
+        ...Object.fromEntries(entries.map(([name], index) => [`#f${index}`, name])),
+        ...Object.fromEntries(added.map(([name], index) => [`#a${index}`, name])),
       },
       ExpressionAttributeValues: {
         ...("ExpressionAttributeValues" in condition && condition.ExpressionAttributeValues),
-        ...Object.fromEntries(entries.map(([, value], at) => [`:f${at}`, value])),
-        ...Object.fromEntries(added.map(([, value], at) => [`:a${at}`, value])),
+        ...Object.fromEntries(entries.map(([, value], index) => [`:f${index}`, value])),
+        ...Object.fromEntries(added.map(([, value], index) => [`:a${index}`, value])),
       },
     },
   };
 };
 
-/** The row that a write is about. */
-export const placeOf = (write: Write): Key => {
+/** Returns the key of the item that a write targets. */
+export const getWriteKey = (write: TableWrite): ItemKey => {
   if ("put" in write) return write.put;
   if ("set" in write) return write.at;
   return "remove" in write ? write.remove : write.check;
 };
 
-/** A write that needs no others. */
-export type Single = Extract<Write, { readonly put: unknown } | { readonly set: unknown }>;
+/** A put or update that can be sent without a transaction. */
+export type StandaloneWrite = Extract<
+  TableWrite,
+  { readonly put: unknown } | { readonly set: unknown }
+>;
 
 /**
- * The only one of some writes, if it needs no transaction, which costs twice as much. What it leaves tells
- * later whether it was done; a removal leaves nothing to tell by, and a sum not enough.
+ * Returns the sole write if it can skip the transaction, which costs twice as much. Deletes and
+ * increments cannot: after a lost response, reading the item would not show whether they were
+ * applied.
  */
-export const single = ([write, ...others]: readonly Write[]): Single | undefined =>
+export const asStandaloneWrite = ([write, ...others]: readonly TableWrite[]):
+  | StandaloneWrite
+  | undefined =>
   write && others.length === 0 && ("put" in write || ("set" in write && !write.add))
     ? write
     : undefined;
 
-/** A transaction takes each row once: what several writes only set there is set by one. */
-export const withSetsJoined = (writes: readonly Write[]): Write[] => {
-  const rows = new Map<unknown, Write>();
+/**
+ * Merges unconditional updates of the same item, because a transaction may include each item only
+ * once.
+ */
+export const mergeUpdates = (writes: readonly TableWrite[]): TableWrite[] => {
+  const rows = new Map<unknown, TableWrite>();
   for (const write of writes) {
-    const row = "set" in write && !write.add && !write.when ? canonical(write.at) : write;
-    const before = rows.get(row);
-    const joins = before && "set" in before && "set" in write;
-    rows.set(row, joins ? { ...write, set: { ...before.set, ...write.set } } : write);
+    const row = "set" in write && !write.add && !write.when ? canonicalJson(write.at) : write;
+    const previous = rows.get(row);
+    const canMerge = previous && "set" in previous && "set" in write;
+    rows.set(row, canMerge ? { ...write, set: { ...previous.set, ...write.set } } : write);
   }
   return [...rows.values()];
 };

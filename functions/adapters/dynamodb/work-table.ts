@@ -11,95 +11,102 @@ import {
 import type * as z from "zod";
 import { workTable, type IndexName } from "../../../schemas/tables.ts";
 import type { Page } from "../../ports/paging.ts";
-import { lookAnew, onceAVisit } from "../../platform/once.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { calling } from "../aws-failure.ts";
-import { patiently } from "./ballots/ballot-transaction.ts";
-import { type Key, tellsWho } from "./keys.ts";
-import { readCursor, writeCursor } from "./list-cursor.ts";
-import { readingTogether } from "./read-together.ts";
+import { invalidateRequestCache, createCachedReader } from "../../platform/once.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { callAws } from "../aws-failure.ts";
+import { retryTransaction } from "./ballots/ballot-transaction.ts";
+import { type ItemKey, isRegistryKey } from "./keys.ts";
+import { decodeCursor, encodeCursor } from "./list-cursor.ts";
+import { createBatchReader } from "./read-together.ts";
 import {
-  itemOf,
-  placeOf,
-  single,
-  type Single,
-  withSetsJoined,
-  type Write,
+  toTransactItem,
+  getWriteKey,
+  asStandaloneWrite,
+  type StandaloneWrite,
+  mergeUpdates,
+  type TableWrite,
 } from "./table-writes.ts";
 
-/** Which items of a list, in which order. */
+/** A query on one partition of the table or of an index. */
 type Query = {
   readonly partition: string;
   readonly index?: IndexName;
   readonly prefix?: string;
-  /** Another beginning further on: all that lies from the first to the last of this one, too. */
-  readonly through?: string;
+  /** Turns `prefix` into a range that ends with the last key that has this prefix. */
+  readonly throughPrefix?: string;
   readonly newestFirst?: boolean;
   readonly limit?: number;
   readonly cursor?: string | undefined;
-  /** Only those whose `name` has this in it; the others are passed over where they lie. */
-  readonly named?: string | undefined;
-  /** Only what is in force on this day. */
+  /** Filter: `name` must contain this text. */
+  readonly nameContains?: string | undefined;
+  /** Filter: the item must be in force on this day. */
   readonly inForceOn?: string | undefined;
-  /** Only those that have this attribute; the others are passed over, too. */
-  readonly having?: string | undefined;
-  /** Nothing but these attributes: half of what is stored of a row are its places in lists. */
-  readonly only?: readonly string[];
+  /** Filter: the item must have this attribute. */
+  readonly hasAttribute?: string | undefined;
+  /** The attributes to return. Index keys make up half of a stored row. */
+  readonly projection?: readonly string[];
 };
 
-/** The work table, typed by schemas: what is read is parsed, what is written is conditional. */
+/** A client for the main DynamoDB table, with schema-validated reads and conditional writes. */
 export type WorkTable = ReturnType<typeof dynamoWorkTable>;
 
-/** What each schema made of rows: a visit that remembers a row need not look through it again. */
-const looked = new WeakMap<object, WeakMap<z.ZodType, object>>();
+/** Parse results by row and schema, so that a row from the request cache is not parsed again. */
+const parseCache = new WeakMap<object, WeakMap<z.ZodType, object>>();
 
-/** A row as a schema has it. */
-export const rowAs = <Schema extends z.ZodType>(schema: Schema, row: object): z.output<Schema> => {
-  const known = looked.get(row) ?? new WeakMap<z.ZodType, object>();
-  looked.set(row, known);
-  const before = known.get(schema);
-  // @ts-expect-error -- the map forgets which schema has made which of them.
-  if (before) return before;
-  const made = schema.parse(row);
-  if (typeof made === "object" && made !== null) known.set(schema, made);
-  return made;
+/** Parses a DynamoDB row with a schema, caching the result per row object. */
+export const parseRow = <Schema extends z.ZodType>(
+  schema: Schema,
+  row: object,
+): z.output<Schema> => {
+  const bySchema = parseCache.get(row) ?? new WeakMap<z.ZodType, object>();
+  parseCache.set(row, bySchema);
+  const cached = bySchema.get(schema);
+  // @ts-expect-error -- the cache's type does not link each value to its schema.
+  if (cached) return cached;
+  const parsed = schema.parse(row);
+  if (typeof parsed === "object" && parsed !== null) bySchema.set(schema, parsed);
+  return parsed;
 };
 
-const ownKeys = [workTable.partitionKey, workTable.sortKey];
+const tableKeyNames = [workTable.partitionKey, workTable.sortKey];
 
-/** Sorts behind all that a key goes on with. */
-const lastLetter = "\u{10FFFF}";
+/** Sorts after any character in a key. */
+const maxCharacter = "\u{10FFFF}";
 
-const indexKeys = (index: IndexName | undefined) =>
+const getKeySchema = (index: IndexName | undefined) =>
   workTable.indexes.find(({ name }) => name === index) ?? workTable;
 
-/** Opens the work table; the client has no endpoint, the host sets it. */
+/** Creates the client for the main DynamoDB table. The endpoint comes from the environment. */
 export const dynamoWorkTable = (TableName: string) => {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient({}), {
     marshallOptions: { removeUndefinedValues: true },
   });
-  const read = readingTogether(client, TableName);
-  const once = onceAVisit<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
+  const read = createBatchReader(client, TableName);
+  const cachedQuery = createCachedReader<QueryCommandOutput>(({ Items }) => Items?.length ?? 1);
 
-  const answerTo = (asked: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
+  const runQuery = (request: Query, Select?: "COUNT"): Promise<QueryCommandOutput> => {
     const {
       partition,
       index,
       prefix,
-      through,
+      throughPrefix,
       newestFirst,
       limit,
       cursor,
-      only,
-      named,
-      having,
+      projection,
+      nameContains,
+      hasAttribute,
       inForceOn,
-    } = asked;
+    } = request;
     // DynamoDB rejects a range that starts after its end; such a range holds nothing.
-    if (prefix !== undefined && through !== undefined && prefix > `${through}${lastLetter}`)
+    if (
+      prefix !== undefined &&
+      throughPrefix !== undefined &&
+      prefix > `${throughPrefix}${maxCharacter}`
+    )
       return Promise.resolve({ $metadata: {} });
-    const { partitionKey, sortKey } = indexKeys(index);
-    const start = readCursor(cursor, { [partitionKey]: partition }, [sortKey, ...ownKeys]);
+    const { partitionKey, sortKey } = getKeySchema(index);
+    const start = decodeCursor(cursor, { [partitionKey]: partition }, [sortKey, ...tableKeyNames]);
     const input = {
       TableName,
       IndexName: index,
@@ -111,25 +118,27 @@ export const dynamoWorkTable = (TableName: string) => {
       ExpressionAttributeNames: {
         "#p": partitionKey,
         ...(prefix !== undefined && { "#s": sortKey }),
-        ...(named !== undefined && { "#n": "name" }),
-        ...(having !== undefined && { "#h": having }),
+        ...(nameContains !== undefined && { "#n": "name" }),
+        ...(hasAttribute !== undefined && { "#h": hasAttribute }),
         ...(inForceOn !== undefined && { "#f": "from", "#u": "until" }),
-        ...Object.fromEntries((only ?? []).map((attribute, at) => [`#o${at}`, attribute])),
+        ...Object.fromEntries(
+          (projection ?? []).map((attribute, position) => [`#o${position}`, attribute]),
+        ),
       },
       ExpressionAttributeValues: {
         ":p": partition,
         ...(prefix !== undefined && {
           ":s": prefix,
-          ":t": `${through ?? prefix}${lastLetter}`,
+          ":t": `${throughPrefix ?? prefix}${maxCharacter}`,
         }),
-        ...(named !== undefined && { ":n": named }),
+        ...(nameContains !== undefined && { ":n": nameContains }),
         ...(inForceOn !== undefined && { ":d": inForceOn }),
       },
-      ProjectionExpression: only?.map((_, at) => `#o${at}`).join(", "),
+      ProjectionExpression: projection?.map((_, position) => `#o${position}`).join(", "),
       FilterExpression:
         [
-          ...(named === undefined ? [] : ["contains(#n, :n)"]),
-          ...(having === undefined ? [] : ["attribute_exists(#h)"]),
+          ...(nameContains === undefined ? [] : ["contains(#n, :n)"]),
+          ...(hasAttribute === undefined ? [] : ["attribute_exists(#h)"]),
           ...(inForceOn === undefined
             ? []
             : ["#f <= :d AND (attribute_not_exists(#u) OR #u >= :d)"]),
@@ -138,104 +147,110 @@ export const dynamoWorkTable = (TableName: string) => {
       Limit: limit,
       ExclusiveStartKey: start,
     };
-    return calling(once(JSON.stringify(input), () => client.send(new QueryCommand(input))));
+    return callAws(cachedQuery(JSON.stringify(input), () => client.send(new QueryCommand(input))));
   };
 
   const query = async <Schema extends z.ZodType>(
     schema: Schema,
-    asked: Query,
+    request: Query,
   ): Promise<Page<z.output<Schema>>> => {
-    const { Items = [], LastEvaluatedKey } = await answerTo(asked);
-    const next = writeCursor(LastEvaluatedKey);
-    return { items: Items.map((item) => rowAs(schema, item)), ...(next !== undefined && { next }) };
+    const { Items = [], LastEvaluatedKey } = await runQuery(request);
+    const next = encodeCursor(LastEvaluatedKey);
+    return {
+      items: Items.map((item) => parseRow(schema, item)),
+      ...(next !== undefined && { next }),
+    };
   };
 
-  /** Whether all that a write says stands there. */
-  const stands = async (write: Single): Promise<boolean> => {
+  /** Returns whether the stored item already has all of the write's values. */
+  const isApplied = async (write: StandaloneWrite): Promise<boolean> => {
     const { PK, SK } = "put" in write ? write.put : write.at;
-    const asked = new GetCommand({ TableName, Key: { PK, SK }, ConsistentRead: true });
-    const { Item = {} } = await client.send(asked);
-    const said = Object.entries("put" in write ? write.put : write.set);
-    return said.every(([name, value]) => canonical(Item[name]) === canonical(value));
+    const request = new GetCommand({ TableName, Key: { PK, SK }, ConsistentRead: true });
+    const { Item = {} } = await client.send(request);
+    const expected = Object.entries("put" in write ? write.put : write.set);
+    return expected.every(([name, value]) => canonicalJson(Item[name]) === canonicalJson(value));
   };
 
-  const writeSingle = async (write: Single): Promise<void> => {
-    const { Put, Update } = itemOf(TableName, write);
+  const writeSingle = async (write: StandaloneWrite): Promise<void> => {
+    const { Put, Update } = toTransactItem(TableName, write);
     try {
       if (Put) await client.send(new PutCommand(Put));
       if (Update) await client.send(new UpdateCommand(Update));
     } catch (error) {
-      // The client asks again when an answer was lost: then the write itself stands in its own way.
-      const again =
+      // The SDK retries after a lost response, so the condition may have failed against our own
+      // first attempt.
+      const wasRetried =
         error instanceof ConditionalCheckFailedException && (error.$metadata.attempts ?? 1) > 1;
-      if (!again || !(await stands(write))) throw error;
+      if (!wasRetried || !(await isApplied(write))) throw error;
     }
   };
 
-  const writeTogether = async (writes: readonly Write[]): Promise<void> => {
-    const TransactItems = withSetsJoined(writes).map((write) => itemOf(TableName, write));
-    // What is added up together may be in each other's way.
-    await patiently(() => client.send(new TransactWriteCommand({ TransactItems })));
+  const writeTransaction = async (writes: readonly TableWrite[]): Promise<void> => {
+    const TransactItems = mergeUpdates(writes).map((write) => toTransactItem(TableName, write));
+    // Transactions that increment the same totals can conflict.
+    await retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems })));
   };
 
   return {
     get: async <Schema extends z.ZodType>(
       schema: Schema,
-      key: Key,
+      key: ItemKey,
     ): Promise<z.output<Schema> | undefined> => {
       const item = await read(key);
-      return item && rowAs(schema, item);
+      return item && parseRow(schema, item);
     },
 
-    /** Items of these keys, without those that are not there. */
+    /** Reads the items with these keys, omitting those that do not exist. */
     getMany: async <Schema extends z.ZodType>(
       schema: Schema,
-      keys: readonly Key[],
+      keys: readonly ItemKey[],
     ): Promise<z.output<Schema>[]> =>
-      (await Promise.all(keys.map(read))).flatMap((item) => (item ? [rowAs(schema, item)] : [])),
+      (await Promise.all(keys.map(read))).flatMap((item) => (item ? [parseRow(schema, item)] : [])),
 
     query,
 
-    /** How many items of a list fit, and how many were looked at for that. */
-    count: async (asked: Query): Promise<{ readonly fitting: number; readonly looked: number }> => {
-      let [fitting, looked] = [0, 0];
+    /** Counts the items that match a query, and the items scanned. */
+    count: async (
+      request: Query,
+    ): Promise<{ readonly matched: number; readonly scanned: number }> => {
+      let [matched, scanned] = [0, 0];
       let cursor: string | undefined;
       do {
-        const part = await answerTo({ ...asked, cursor }, "COUNT");
-        fitting += part.Count ?? 0;
-        looked += part.ScannedCount ?? 0;
-        cursor = writeCursor(part.LastEvaluatedKey);
+        const page = await runQuery({ ...request, cursor }, "COUNT");
+        matched += page.Count ?? 0;
+        scanned += page.ScannedCount ?? 0;
+        cursor = encodeCursor(page.LastEvaluatedKey);
       } while (cursor !== undefined);
-      return { fitting, looked };
+      return { matched, scanned };
     },
 
-    /** A whole list, page by page, or its first `most`. */
-    all: async <Schema extends z.ZodType>(
+    /** Reads all pages of a query, or only one page of up to `limit` items. */
+    queryAll: async <Schema extends z.ZodType>(
       schema: Schema,
-      asked: Query,
-      most?: number,
+      request: Query,
+      limit?: number,
     ): Promise<z.output<Schema>[]> => {
-      if (most !== undefined) return (await query(schema, { ...asked, limit: most })).items;
+      if (limit !== undefined) return (await query(schema, { ...request, limit })).items;
       const items: z.output<Schema>[] = [];
       let cursor: string | undefined;
       do {
-        const part: Page<z.output<Schema>> = await query(schema, { ...asked, cursor });
-        items.push(...part.items);
-        cursor = part.next;
+        const page: Page<z.output<Schema>> = await query(schema, { ...request, cursor });
+        items.push(...page.items);
+        cursor = page.next;
       } while (cursor !== undefined);
       return items;
     },
 
-    /** All of these writes or none; throws `StaleWrite` when a condition does not hold. */
-    write: async (writes: readonly Write[]): Promise<void> => {
-      const alone = single(writes);
+    /** Applies the writes atomically. Throws `StaleWrite` if a condition fails. */
+    write: async (writes: readonly TableWrite[]): Promise<void> => {
+      const standalone = asStandaloneWrite(writes);
       try {
-        await calling(alone ? writeSingle(alone) : writeTogether(writes));
+        await callAws(standalone ? writeSingle(standalone) : writeTransaction(writes));
       } catch (error) {
-        lookAnew();
+        invalidateRequestCache();
         throw error;
       }
-      lookAnew(writes.some((write) => tellsWho(placeOf(write))));
+      invalidateRequestCache(writes.some((write) => isRegistryKey(getWriteKey(write))));
     },
   };
 };

@@ -1,47 +1,59 @@
 import { constants, createInflate, createInflateRaw, inflateRawSync, inflateSync } from "node:zlib";
-import { largestFile } from "../../../schemas/dossier.ts";
+import { maxDossierFileBytes } from "../../../schemas/dossier.ts";
 import { Refusal } from "./refusal.ts";
 
-/** How much a file may cost before it is refused; a Lambda has 512 MB and a person waits. */
-export type Limits = {
+/**
+ * Resource limits for inspecting one file. A file that exceeds them is rejected: Lambda memory is
+ * limited and the user is waiting.
+ */
+export type InspectionLimits = {
   readonly bytes: number;
   readonly milliseconds: number;
   readonly pages: number;
-  /** Width times height of one picture. */
+  /** Maximum width times height of one image. */
   readonly pixels: number;
-  /** All compressed parts of a PDF or Word file together. Pictures answer to `pixels`. */
+  /**
+   * Maximum decompressed size of all parts of a PDF or Word file together. Images are limited by
+   * `pixels` instead.
+   */
   readonly inflatedBytes: number;
-  /** One part that has to be held in memory whole. */
-  readonly heldBytes: number;
-  /** Numbers, names, strings and so on in all objects of a PDF, or tags in all parts of a Word file. */
+  /** Maximum size of a single part that must be held in memory. */
+  readonly bufferedBytes: number;
+  /** Maximum number of parsed values in a PDF, or of XML tags in a Word file. */
   readonly values: number;
 };
 
-/** What a dossier file may cost unless the caller says otherwise. */
-export const usualLimits: Limits = {
-  bytes: largestFile,
+/** The default resource limits for inspecting a dossier file. */
+export const defaultInspectionLimits: InspectionLimits = {
+  bytes: maxDossierFileBytes,
   milliseconds: 4_000,
   pages: 500,
   pixels: 64 * 10 ** 6,
   inflatedBytes: 192 * 2 ** 20,
-  heldBytes: 24 * 2 ** 20,
+  bufferedBytes: 24 * 2 ** 20,
   values: 3_000_000,
 };
 
-/** What remembering where an object stands costs, in values that are only read. */
-export const costOfObject = 16;
+/** The budget charged for recording one PDF object's location, in units of one parsed value. */
+export const pdfObjectCost = 16;
 
-/** Deflate packs at most 1,032 to 1; honest parts above this size stay far below this ratio. */
+/**
+ * Deflate compresses at most 1,032:1. Legitimate parts above `suspiciousSizeBytes` stay far below
+ * this ratio.
+ */
 const suspiciousRatio = 500;
-const suspiciousSize = 8 * 2 ** 20;
+const suspiciousSizeBytes = 8 * 2 ** 20;
 
 type Format = "zlib" | "raw";
 
-/** The meter that runs while one file is read; every overrun leaves with a refusal. */
-export type Effort = ReturnType<typeof startEffort>;
+/**
+ * Tracks the time, values and decompressed bytes spent on one file. Throws `Refusal` when a limit
+ * is exceeded.
+ */
+export type InspectionBudget = ReturnType<typeof createInspectionBudget>;
 
-/** Starts the meter for one file. */
-export const startEffort = (limits: Limits) => {
+/** Creates the resource budget for one file and starts its timer. */
+export const createInspectionBudget = (limits: InspectionLimits) => {
   const deadline = performance.now() + limits.milliseconds;
   let values = 0;
   let inflated = 0;
@@ -57,47 +69,51 @@ export const startEffort = (limits: Limits) => {
     if (before >> 12 !== values >> 12) checkTime();
   };
 
-  const charge = (packed: number, unpacked: number) => {
-    const ratio = unpacked / Math.max(packed, 1);
-    if (inflated + unpacked > limits.inflatedBytes) throw new Refusal("decompression-bomb", "size");
-    if (unpacked > suspiciousSize && ratio > suspiciousRatio)
+  const charge = (compressed: number, decompressed: number) => {
+    const ratio = decompressed / Math.max(compressed, 1);
+    if (inflated + decompressed > limits.inflatedBytes)
+      throw new Refusal("decompression-bomb", "size");
+    if (decompressed > suspiciousSizeBytes && ratio > suspiciousRatio)
       throw new Refusal("decompression-bomb", "ratio");
   };
 
-  /** Unpacks a part whole; for parts that are read. */
-  const inflate = (packed: Uint8Array, format: Format): Buffer => {
+  /** Decompresses a whole part into memory, for parsing. */
+  const inflate = (compressed: Uint8Array, format: Format): Buffer => {
     checkTime();
-    const unpack = format === "raw" ? inflateRawSync : inflateSync;
-    const ceiling = Math.min(limits.heldBytes, limits.inflatedBytes - inflated);
-    const unpacked = attempt(() =>
-      unpack(packed, {
+    const decompress = format === "raw" ? inflateRawSync : inflateSync;
+    const ceiling = Math.min(limits.bufferedBytes, limits.inflatedBytes - inflated);
+    const decompressed = inflateOrRefuse(() =>
+      decompress(compressed, {
         maxOutputLength: Math.max(ceiling, 1),
         finishFlush: constants.Z_SYNC_FLUSH,
       }),
     );
-    charge(packed.length, unpacked.length);
-    inflated += unpacked.length;
-    return unpacked;
+    charge(compressed.length, decompressed.length);
+    inflated += decompressed.length;
+    return decompressed;
   };
 
-  /** Unpacks a part piece by piece, keeps nothing, tells `see` the length so far and the piece; answers the length. */
+  /**
+   * Decompresses a part as a stream without retaining it, and returns its length. Calls `onChunk`
+   * with the length so far and each chunk.
+   */
   const measure = async (
-    packed: Uint8Array,
+    compressed: Uint8Array,
     format: Format,
-    see: (length: number, piece: Buffer) => void,
+    onChunk: (length: number, chunk: Buffer) => void,
   ): Promise<number> => {
     checkTime();
     const stream = (format === "raw" ? createInflateRaw : createInflate)({
       chunkSize: 2 ** 16,
       finishFlush: constants.Z_SYNC_FLUSH,
     });
-    stream.end(packed);
+    stream.end(compressed);
     let length = 0;
     try {
-      for await (const piece of stream) {
-        if (!Buffer.isBuffer(piece)) continue;
-        length += piece.length;
-        see(length, piece);
+      for await (const chunk of stream) {
+        if (!Buffer.isBuffer(chunk)) continue;
+        length += chunk.length;
+        onChunk(length, chunk);
         checkTime();
       }
     } catch (error) {
@@ -106,15 +122,17 @@ export const startEffort = (limits: Limits) => {
     return length;
   };
 
-  /** `measure`, counted against the file's ceiling on size and ratio. */
+  /**
+   * Like `measure`, but also enforces the file's limits on decompressed size and compression ratio.
+   */
   const measureCharged = async (
-    packed: Uint8Array,
+    compressed: Uint8Array,
     format: Format,
-    see?: (piece: Buffer) => void,
+    onChunk?: (chunk: Buffer) => void,
   ): Promise<number> => {
-    const length = await measure(packed, format, (lengthSoFar, piece) => {
-      charge(packed.length, lengthSoFar);
-      see?.(piece);
+    const length = await measure(compressed, format, (lengthSoFar, chunk) => {
+      charge(compressed.length, lengthSoFar);
+      onChunk?.(chunk);
     });
     inflated += length;
     return length;
@@ -123,9 +141,9 @@ export const startEffort = (limits: Limits) => {
   return { limits, spend, checkTime, inflate, measure, measureCharged };
 };
 
-const attempt = (unpack: () => Buffer): Buffer => {
+const inflateOrRefuse = (decompress: () => Buffer): Buffer => {
   try {
-    return unpack();
+    return decompress();
   } catch (error) {
     const tooLarge = error instanceof RangeError;
     throw tooLarge ? new Refusal("decompression-bomb", "size") : new Refusal("damaged", "inflate");

@@ -1,7 +1,12 @@
 import { createHash } from "node:crypto";
 import type { FileType } from "../../../schemas/dossier.ts";
-import { type Inspection, mediaTypes } from "../../../schemas/inspection.ts";
-import { type Effort, type Limits, startEffort, usualLimits } from "./effort.ts";
+import { type FileInspection, mediaTypes } from "../../../schemas/inspection.ts";
+import {
+  type InspectionBudget,
+  type InspectionLimits,
+  createInspectionBudget,
+  defaultInspectionLimits,
+} from "./effort.ts";
 import { inspectHeic } from "./inspect-heic.ts";
 import { inspectPdf } from "./inspect-pdf.ts";
 import { inspectJpeg, inspectPng } from "./inspect-picture.ts";
@@ -9,15 +14,18 @@ import { inspectWord } from "./inspect-word.ts";
 import { Refusal } from "./refusal.ts";
 import { makeThumbnail } from "./thumbnail.ts";
 
-/** A file as uploaded: what it is said to be, and what it is. */
+/** An uploaded file's content and declared media type. */
 type UploadedFile = {
   readonly bytes: Uint8Array;
-  /** As the browser said; an empty or general one claims nothing. */
+  /** The media type sent by the browser. An empty or generic type is ignored. */
   readonly declaredType: string;
-  readonly limits?: Partial<Limits>;
+  readonly limits?: Partial<InspectionLimits>;
 };
 
-const inspectors: Record<FileType, (bytes: Buffer, effort: Effort) => Promise<number | null>> = {
+const inspectors: Record<
+  FileType,
+  (bytes: Buffer, budget: InspectionBudget) => Promise<number | null>
+> = {
   pdf: inspectPdf,
   docx: inspectWord,
   jpeg: inspectJpeg,
@@ -25,8 +33,11 @@ const inspectors: Record<FileType, (bytes: Buffer, effort: Effort) => Promise<nu
   heic: inspectHeic,
 };
 
-/** Says whether a file may enter a dossier; answers within its limits and never throws. */
-export const inspectFile = async (file: UploadedFile): Promise<Inspection> => {
+/**
+ * Checks whether an uploaded file is acceptable for a dossier. Stays within the resource limits and
+ * never throws.
+ */
+export const inspectFile = async (file: UploadedFile): Promise<FileInspection> => {
   try {
     return await inspect(file);
   } catch (error) {
@@ -36,13 +47,13 @@ export const inspectFile = async (file: UploadedFile): Promise<Inspection> => {
   }
 };
 
-const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<Inspection> => {
-  const effort = startEffort({ ...usualLimits, ...limits });
+const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<FileInspection> => {
+  const budget = createInspectionBudget({ ...defaultInspectionLimits, ...limits });
   if (bytes.length === 0) throw new Refusal("empty");
-  if (bytes.length > effort.limits.bytes) throw new Refusal("too-large");
+  if (bytes.length > budget.limits.bytes) throw new Refusal("too-large");
   const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const type = admittedKind(content, declaredType);
-  const pages = await inspectors[type](content, effort);
+  const type = detectAllowedType(content, declaredType);
+  const pages = await inspectors[type](content, budget);
   const thumbnail = makeThumbnail(content, type);
   return {
     outcome: "accepted",
@@ -57,11 +68,12 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<I
 
 const photoKinds: ReadonlySet<string> = new Set(["jpeg", "png", "heic"]);
 
-const admittedKind = (content: Buffer, declaredType: string): FileType => {
-  const declared = declaredKind(declaredType);
+const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
+  const declared = parseDeclaredType(declaredType);
   const sniffed = sniffContent(content);
   if (!sniffed) throw new Refusal("unknown-type");
-  if ("stranger" in sniffed) throw strangerRefusal(content, sniffed.stranger, declared);
+  if ("unsupported" in sniffed)
+    throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
   // Phones and chat apps rename photos without converting them.
   const renamedPhoto = photoKinds.has(declared) && photoKinds.has(sniffed.kind);
   if (declared !== "none" && declared !== sniffed.kind && !renamedPhoto)
@@ -69,25 +81,25 @@ const admittedKind = (content: Buffer, declaredType: string): FileType => {
   return sniffed.kind;
 };
 
-const strangerRefusal = (content: Buffer, stranger: string, declared: string) => {
-  if (stranger === "shifted-pdf") return new Refusal("polyglot", "pdf");
-  if (stranger === "ole") return oleRefusal(content);
+const buildUnsupportedRefusal = (content: Buffer, format: string, declared: string) => {
+  if (format === "shifted-pdf") return new Refusal("polyglot", "pdf");
+  if (format === "ole") return buildOleRefusal(content);
   const claimed = declared !== "none" && declared !== "other";
-  return new Refusal(claimed ? "type-mismatch" : "unknown-type", stranger);
+  return new Refusal(claimed ? "type-mismatch" : "unknown-type", format);
 };
 
-/** An encrypted .docx is an OLE container too; its stream names are UTF-16. */
-const oleRefusal = (content: Buffer) => {
-  const holds = (name: string) => content.includes(Buffer.from(name, "utf16le"));
-  if (holds("EncryptedPackage")) return new Refusal("encrypted");
-  if (holds("WordDocument")) return new Refusal("legacy-word");
+/** An encrypted .docx is also an OLE container. Stream names are UTF-16. */
+const buildOleRefusal = (content: Buffer) => {
+  const hasStream = (name: string) => content.includes(Buffer.from(name, "utf16le"));
+  if (hasStream("EncryptedPackage")) return new Refusal("encrypted");
+  if (hasStream("WordDocument")) return new Refusal("legacy-word");
   return new Refusal("unknown-type", "ole");
 };
 
-const aliases: Readonly<Record<string, FileType | "none">> = {
+const typesByMediaType: Readonly<Record<string, FileType | "none">> = {
   "": "none",
   "application/octet-stream": "none",
-  // What the store notes when a form sends no type, as a browser's form does.
+  // S3's default when a form upload has no content type.
   "binary/octet-stream": "none",
   "application/zip": "none",
   "application/x-zip-compressed": "none",
@@ -103,22 +115,22 @@ const aliases: Readonly<Record<string, FileType | "none">> = {
   "image/heif": "heic",
 };
 
-const declaredKind = (declaredType: string): FileType | "none" | "other" => {
+const parseDeclaredType = (declaredType: string): FileType | "none" | "other" => {
   const bare = declaredType.split(";")[0]?.trim().toLowerCase() ?? "";
-  return Object.hasOwn(aliases, bare) ? (aliases[bare] ?? "other") : "other";
+  return Object.hasOwn(typesByMediaType, bare) ? (typesByMediaType[bare] ?? "other") : "other";
 };
 
-/** What content looks like: a kind a dossier may hold, or the machine word of a stranger. */
-type Sniffed = { readonly kind: FileType } | { readonly stranger: string };
+/** The detected content: an allowed file type, or the code of an unsupported format. */
+type SniffResult = { readonly kind: FileType } | { readonly unsupported: string };
 
-const kinds: readonly (readonly [string, FileType])[] = [
+const allowedSignatures: readonly (readonly [string, FileType])[] = [
   ["%PDF-", "pdf"],
   ["PK\x03\x04", "docx"],
   ["\xff\xd8\xff", "jpeg"],
   ["\x89PNG\r\n\x1a\n", "png"],
 ];
 
-const strangers: readonly (readonly [RegExp, string])[] = [
+const unsupportedSignatures: readonly (readonly [RegExp, string])[] = [
   [/^\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1/, "ole"],
   [/^PK(\x05\x06|\x07\x08)/, "zip"],
   [/^GIF8[79]a/, "gif"],
@@ -134,23 +146,23 @@ const strangers: readonly (readonly [RegExp, string])[] = [
   [/^#!/, "script"],
 ];
 
-const markup: readonly (readonly [RegExp, string])[] = [
+const markupSignatures: readonly (readonly [RegExp, string])[] = [
   [/<svg[\s>]/i, "svg"],
   [/<(!doctype\s+html|html|head|body|script)[\s>]/i, "html"],
   [/^<\?xml/i, "xml"],
 ];
 
-/** Tells a file's kind by its first bytes; its name and declared type are not asked. */
-const sniffContent = (bytes: Buffer): Sniffed | undefined => {
+/** Detects a file's type from its magic bytes, ignoring its name and declared type. */
+const sniffContent = (bytes: Buffer): SniffResult | undefined => {
   const start = bytes.subarray(0, 1024 + 5).toString("latin1");
-  const known = kinds.find(([magic]) => start.startsWith(magic));
+  const known = allowedSignatures.find(([magic]) => start.startsWith(magic));
   if (known) return { kind: known[1] };
   if (/^[^]{4}ftyp(heic|heix|mif1)/.test(start)) return { kind: "heic" };
-  const foreign = strangers.find(([pattern]) => pattern.test(start));
-  if (foreign) return { stranger: foreign[1] };
+  const foreign = unsupportedSignatures.find(([pattern]) => pattern.test(start));
+  if (foreign) return { unsupported: foreign[1] };
   const text = start.replace(/^(\xef\xbb\xbf)?\s+/, "").replaceAll("\0", "");
-  const written = text.startsWith("<") || /^\xef\xbb\xbf|^\xff\xfe|^\xfe\xff/.test(text);
-  const marked = written ? markup.find(([pattern]) => pattern.test(text)) : undefined;
-  if (marked) return { stranger: marked[1] };
-  return start.includes("%PDF-") ? { stranger: "shifted-pdf" } : undefined;
+  const isText = text.startsWith("<") || /^\xef\xbb\xbf|^\xff\xfe|^\xfe\xff/.test(text);
+  const markupMatch = isText ? markupSignatures.find(([pattern]) => pattern.test(text)) : undefined;
+  if (markupMatch) return { unsupported: markupMatch[1] };
+  return start.includes("%PDF-") ? { unsupported: "shifted-pdf" } : undefined;
 };

@@ -1,144 +1,162 @@
 import { isDeepStrictEqual } from "node:util";
-import { costOfObject, type Effort } from "./effort.ts";
-import { activeContentOf } from "./pdf-active-content.ts";
-import { openWithoutPassword } from "./pdf-encryption.ts";
+import { pdfObjectCost, type InspectionBudget } from "./effort.ts";
+import { findActiveContent } from "./pdf-active-content.ts";
+import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
 import {
-  filtersOf,
-  findObjects,
+  getStreamFilters,
+  findPdfObjects,
   type PdfObjects,
-  unpackStream,
-  weighStream,
+  decompressStream,
+  chargeStream,
 } from "./pdf-objects.ts";
 import {
-  isNamed,
-  numberOf,
+  hasDictName,
+  getDictInteger,
   type PdfDictionary,
   type PdfValue,
-  skipSpace,
-  valueOf,
-  wordEnd,
+  skipWhitespace,
+  getDictValue,
+  findTokenEnd,
 } from "./pdf-reader.ts";
-import { followReferences } from "./pdf-references.ts";
-import { Refusal, refuseForeignTail, refuseHiddenZip } from "./refusal.ts";
+import { validateXrefSections } from "./pdf-references.ts";
+import { Refusal, assertSafeTrailingData, assertNoHiddenZip } from "./refusal.ts";
 
-/** Looks at every object of a PDF, packed ones included; answers the number of its pages. */
-export const inspectPdf = async (bytes: Buffer, effort: Effort): Promise<number> => {
-  refuseHiddenZip(bytes);
-  checkEnds(bytes);
-  const objects = decrypted(findObjects(bytes, effort), bytes, effort);
-  await weigh(objects, effort);
-  const openedStreams = openObjectStreams(objects, effort);
-  const active = activeContentOf(objects, effort);
+/**
+ * Inspects every object of a PDF, including those in object streams, and returns the page count.
+ * Throws `Refusal` for an unsafe or damaged file.
+ */
+export const inspectPdf = async (bytes: Buffer, budget: InspectionBudget): Promise<number> => {
+  assertNoHiddenZip(bytes);
+  checkHeaderAndEof(bytes);
+  const objects = decryptIfNeeded(findPdfObjects(bytes, budget), bytes, budget);
+  await chargeStreams(objects, budget);
+  const openedStreams = openObjectStreams(objects, budget);
+  const active = findActiveContent(objects, budget);
   if (active.length > 0) throw new Refusal("active-content", ...active);
-  const trailers = followReferences({ bytes, objects, openedStreams, effort });
-  return countPages(trailers, objects, effort);
+  const trailers = validateXrefSections({ bytes, objects, openedStreams, budget });
+  return countPages(trailers, objects, budget);
 };
 
-const checkEnds = (bytes: Buffer) => {
+const checkHeaderAndEof = (bytes: Buffer) => {
   if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8)))
     throw new Refusal("damaged", "header");
   const end = bytes.lastIndexOf("%%EOF");
   if (end < 0) throw new Refusal("damaged", "truncated");
-  refuseForeignTail(bytes.subarray(end + 5));
+  assertSafeTrailingData(bytes.subarray(end + 5));
 };
 
 /** A PDF that only restricts editing or printing is encrypted with the empty password. */
-const decrypted = (objects: PdfObjects, bytes: Buffer, effort: Effort): PdfObjects => {
-  const references = objects.streams.map(({ dictionary }) => dictionary).filter(isReferences);
-  const locked = [...objects.trailers, ...references].filter((trailer) =>
-    valueOf(trailer, "Encrypt"),
+const decryptIfNeeded = (
+  objects: PdfObjects,
+  bytes: Buffer,
+  budget: InspectionBudget,
+): PdfObjects => {
+  const references = objects.streams.map(({ dictionary }) => dictionary).filter(isXrefStream);
+  const encryptedTrailers = [...objects.trailers, ...references].filter((trailer) =>
+    getDictValue(trailer, "Encrypt"),
   );
-  const [trailer] = locked;
+  const [trailer] = encryptedTrailers;
   if (!trailer) return objects;
-  // Readers differ in which of two definitions they obey, so all must be the same.
-  const definitions = locked
+  // PDF viewers disagree on which duplicate definition wins, so all must be identical.
+  const definitions = encryptedTrailers
     .flatMap(({ entries }) => entries.filter(([key]) => key === "Encrypt"))
     .flatMap(([, value]) => (value.kind === "reference" ? objects.values(value.number) : [value]));
   const [encryption] = definitions;
-  const agreed = definitions.every((one) => isDeepStrictEqual(one, encryption));
-  const decrypt = agreed && encryption && openWithoutPassword(encryption, trailer);
+  const allEqual = definitions.every((definition) => isDeepStrictEqual(definition, encryption));
+  const decrypt = allEqual && encryption && createEmptyPasswordDecryptor(encryption, trailer);
   if (!decrypt) throw new Refusal("encrypted");
-  return findObjects(bytes, effort, decrypt);
+  return findPdfObjects(bytes, budget, decrypt);
 };
 
-const isReferences = (dictionary: PdfDictionary) => isNamed(dictionary, "Type", "XRef");
+const isXrefStream = (dictionary: PdfDictionary) => hasDictName(dictionary, "Type", "XRef");
 
-/** Object streams are weighed when they are opened. */
-const weigh = async (objects: PdfObjects, effort: Effort) => {
-  const resolve = resolving(objects);
+/**
+ * Charges the decompressed size of each stream to the budget. Object streams are charged when they
+ * are opened.
+ */
+const chargeStreams = async (objects: PdfObjects, budget: InspectionBudget) => {
+  const resolve = createResolver(objects);
   for (const stream of objects.streams) {
-    const filters = filtersOf(stream, resolve);
-    if (isNamed(stream.dictionary, "Type", "ObjStm")) continue;
-    await weighStream(stream, filters, effort);
+    const filters = getStreamFilters(stream, resolve);
+    if (hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
+    await chargeStream(stream, filters, budget);
   }
 };
 
-/** What a reference leads to, in its newest version; any other value is itself. */
-const resolving = (objects: PdfObjects) => (value: PdfValue | undefined) =>
+/**
+ * Creates a function that resolves a reference to the object's newest version, and returns other
+ * values unchanged.
+ */
+const createResolver = (objects: PdfObjects) => (value: PdfValue | undefined) =>
   value?.kind === "reference" ? objects.values(value.number).at(-1) : value;
 
-/** Counts pages by walking the page tree, for its own count may say anything. */
+/** Counts pages by walking the page tree, because its `VoteCount` entry cannot be trusted. */
 const countPages = (
   trailers: readonly PdfDictionary[],
   objects: PdfObjects,
-  effort: Effort,
+  budget: InspectionBudget,
 ): number => {
-  const resolve = resolving(objects);
-  const root = trailers.map((trailer) => valueOf(trailer, "Root")).find((each) => each);
+  const resolve = createResolver(objects);
+  const root = trailers.map((trailer) => getDictValue(trailer, "Root")).find((value) => value);
   const catalog = resolve(root);
   if (catalog?.kind !== "dictionary") throw new Refusal("damaged", "catalog");
 
-  const groups = new Set<number>();
-  const pending = [valueOf(catalog, "Pages")];
+  const visited = new Set<number>();
+  const pending = [getDictValue(catalog, "Pages")];
   let pages = 0;
   while (pending.length > 0) {
-    effort.spend();
+    budget.spend();
     const link = pending.pop();
     const node = resolve(link);
     if (node?.kind !== "dictionary") continue;
-    const kids = resolve(valueOf(node, "Kids"));
+    const kids = resolve(getDictValue(node, "Kids"));
     if (kids?.kind !== "array") pages += 1;
     else if (link?.kind === "reference") {
-      if (groups.has(link.number)) throw new Refusal("damaged", "page-tree");
-      groups.add(link.number);
-      pending.push(...kids.items.slice(0, effort.limits.pages + 1));
+      if (visited.has(link.number)) throw new Refusal("damaged", "page-tree");
+      visited.add(link.number);
+      pending.push(...kids.items.slice(0, budget.limits.pages + 1));
     }
-    if (pages > effort.limits.pages) throw new Refusal("too-many-pages");
+    if (pages > budget.limits.pages) throw new Refusal("too-many-pages");
   }
   if (pages === 0) throw new Refusal("damaged", "no-pages");
   return pages;
 };
 
-/** Adds the objects that are packed into object streams; answers the numbers of those streams. */
-const openObjectStreams = (objects: PdfObjects, effort: Effort): ReadonlySet<number> => {
+/** Registers the objects inside object streams, and returns the object numbers of those streams. */
+const openObjectStreams = (objects: PdfObjects, budget: InspectionBudget): ReadonlySet<number> => {
   const opened = new Set<number>();
   for (const stream of objects.streams) {
-    if (!isNamed(stream.dictionary, "Type", "ObjStm")) continue;
-    const bytes = unpackStream(stream, effort);
-    const count = numberOf(stream.dictionary, "N") ?? -1;
-    const first = numberOf(stream.dictionary, "First") ?? -1;
+    if (!hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
+    const bytes = decompressStream(stream, budget);
+    const count = getDictInteger(stream.dictionary, "N") ?? -1;
+    const first = getDictInteger(stream.dictionary, "First") ?? -1;
     if (count < 0 || first < 0 || first > bytes.length) throw new Refusal("damaged", "ObjStm");
-    const heads = readHeads(bytes.subarray(0, first), count, effort);
-    for (const [number, offset] of heads) objects.place(number, { bytes, at: first + offset });
+    const entries = readObjectIndex(bytes.subarray(0, first), count, budget);
+    for (const [number, offset] of entries)
+      objects.addLocation(number, { bytes, at: first + offset });
     opened.add(stream.number);
   }
   return opened;
 };
 
-const readHeads = (bytes: Buffer, count: number, effort: Effort): [number, number][] => {
-  const heads: [number, number][] = [];
-  let at = 0;
+const readObjectIndex = (
+  bytes: Buffer,
+  count: number,
+  budget: InspectionBudget,
+): [number, number][] => {
+  const entries: [number, number][] = [];
+  let position = 0;
   const next = () => {
-    effort.spend();
-    const start = skipSpace(bytes, at);
-    at = wordEnd(bytes, start);
-    const value = Number(bytes.toString("latin1", start, at));
-    if (at === start || !Number.isInteger(value)) throw new Refusal("damaged", "ObjStm");
+    budget.spend();
+    const start = skipWhitespace(bytes, position);
+    position = findTokenEnd(bytes, start);
+    const value = Number(bytes.toString("latin1", start, position));
+    if (position === start || !Number.isInteger(value)) throw new Refusal("damaged", "ObjStm");
     return value;
   };
-  for (let place = 0; place < count; place += 1) {
-    effort.spend(costOfObject);
-    heads.push([next(), next()]);
+  for (let index = 0; index < count; index += 1) {
+    budget.spend(pdfObjectCost);
+    entries.push([next(), next()]);
   }
-  return heads;
+  return entries;
 };

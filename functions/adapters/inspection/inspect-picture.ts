@@ -1,92 +1,109 @@
 import { crc32 } from "node:zlib";
-import type { Effort } from "./effort.ts";
-import { Refusal, refuseForeignTail, refuseHiddenPdf, refuseHiddenZip } from "./refusal.ts";
+import type { InspectionBudget } from "./effort.ts";
+import {
+  Refusal,
+  assertSafeTrailingData,
+  assertNoHiddenPdf,
+  assertNoHiddenZip,
+} from "./refusal.ts";
 
-const mostScans = 200;
+const maxScans = 200;
 
-/** Walks a JPEG from mark to mark, so a picture that breaks off or is endless is not let in. */
+/**
+ * Validates a JPEG marker by marker. Rejects a truncated image and one with too many scans or
+ * pixels.
+ */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
-export const inspectJpeg = async (bytes: Buffer, effort: Effort): Promise<null> => {
-  refuseHiddenPdf(bytes);
-  refuseHiddenZip(bytes);
-  let at = 0;
-  do at = pictureEnd(bytes, at, effort);
-  while (bytes.readUInt16BE(Math.min(at, bytes.length - 2)) === 0xff_d8 && at < bytes.length - 2);
-  refuseForeignTail(bytes.subarray(at));
+export const inspectJpeg = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
+  assertNoHiddenPdf(bytes);
+  assertNoHiddenZip(bytes);
+  let offset = 0;
+  do offset = findImageEnd(bytes, offset, budget);
+  while (
+    bytes.readUInt16BE(Math.min(offset, bytes.length - 2)) === 0xff_d8 &&
+    offset < bytes.length - 2
+  );
+  assertSafeTrailingData(bytes.subarray(offset));
   return null;
 };
 
-const pictureEnd = (bytes: Buffer, start: number, effort: Effort): number => {
-  let at = start + 2;
+const findImageEnd = (bytes: Buffer, start: number, budget: InspectionBudget): number => {
+  let offset = start + 2;
   let frames = 0;
   let scans = 0;
   for (;;) {
-    effort.spend();
-    while (bytes[at] === 0xff && bytes[at + 1] === 0xff) at += 1;
-    const marker = bytes[at + 1];
-    if (bytes[at] !== 0xff || marker === undefined) throw new Refusal("damaged", "jpeg");
+    budget.spend();
+    while (bytes[offset] === 0xff && bytes[offset + 1] === 0xff) offset += 1;
+    const marker = bytes[offset + 1];
+    if (bytes[offset] !== 0xff || marker === undefined) throw new Refusal("damaged", "jpeg");
     if (marker === 0xd9) {
       if (frames === 0 || scans === 0) throw new Refusal("damaged", "jpeg");
-      return at + 2;
+      return offset + 2;
     }
-    if (at + 4 > bytes.length) throw new Refusal("damaged", "jpeg");
-    const next = at + 2 + bytes.readUInt16BE(at + 2);
-    if (next > bytes.length || next < at + 4) throw new Refusal("damaged", "jpeg");
-    if (isFrame(marker)) {
+    if (offset + 4 > bytes.length) throw new Refusal("damaged", "jpeg");
+    const next = offset + 2 + bytes.readUInt16BE(offset + 2);
+    if (next > bytes.length || next < offset + 4) throw new Refusal("damaged", "jpeg");
+    if (isFrameMarker(marker)) {
       frames += 1;
-      checkSize(bytes.subarray(at + 4, next), effort);
+      checkSize(bytes.subarray(offset + 4, next), budget);
     }
     if (marker === 0xda) {
       scans += 1;
-      if (scans > mostScans) throw new Refusal("decompression-bomb", "scans");
+      if (scans > maxScans) throw new Refusal("decompression-bomb", "scans");
     }
-    at = marker === 0xda ? scanEnd(bytes, next, effort) : next;
+    offset = marker === 0xda ? findScanEnd(bytes, next, budget) : next;
   }
 };
 
-/** SOF0–SOF15 without the three codes in between that mean tables. */
-const isFrame = (marker: number) =>
+/** SOF0 to SOF15, excluding the three codes in that range that are not frame markers. */
+const isFrameMarker = (marker: number) =>
   marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker);
 
-const checkSize = (frame: Buffer, effort: Effort) => {
+const checkSize = (frame: Buffer, budget: InspectionBudget) => {
   if (frame.length < 6) throw new Refusal("damaged", "jpeg");
   const pixels = frame.readUInt16BE(1) * frame.readUInt16BE(3);
   if (pixels === 0) throw new Refusal("damaged", "jpeg");
-  if (pixels > effort.limits.pixels) throw new Refusal("too-many-pixels");
+  if (pixels > budget.limits.pixels) throw new Refusal("too-many-pixels");
 };
 
-/** Inside coded data FF is followed by 00 or a restart mark. */
-const scanEnd = (bytes: Buffer, start: number, effort: Effort): number => {
-  for (let at = bytes.indexOf(0xff, start); at >= 0; at = bytes.indexOf(0xff, at + 1)) {
-    effort.spend();
-    const next = bytes[at + 1] ?? 0;
+/** Finds the end of a scan. Within entropy-coded data, FF is followed by 00 or a restart marker. */
+const findScanEnd = (bytes: Buffer, start: number, budget: InspectionBudget): number => {
+  for (
+    let offset = bytes.indexOf(0xff, start);
+    offset >= 0;
+    offset = bytes.indexOf(0xff, offset + 1)
+  ) {
+    budget.spend();
+    const next = bytes[offset + 1] ?? 0;
     const coded = next === 0x00 || next === 0xff || (next >= 0xd0 && next <= 0xd7);
-    if (!coded) return at;
+    if (!coded) return offset;
   }
   throw new Refusal("damaged", "jpeg");
 };
 
 type Chunk = { readonly type: string; readonly data: Buffer };
 
-/** Text is not needed to show a picture, and it may be compressed. */
-const longestText = 64 * 1024;
+/**
+ * Text chunks are not needed to display the image and may be compressed, so their size is limited.
+ */
+const maxTextChunkBytes = 64 * 1024;
 const samplesPerPixel: Readonly<Record<number, number>> = { 0: 1, 2: 3, 3: 1, 4: 2, 6: 4 };
 
-/** Checks every chunk of a PNG and unpacks its pixels once, without keeping them. */
-export const inspectPng = async (bytes: Buffer, effort: Effort): Promise<null> => {
-  refuseHiddenPdf(bytes);
-  refuseHiddenZip(bytes);
-  const chunks = readChunks(bytes, effort);
+/** Validates every chunk of a PNG and decompresses its pixel data once, without retaining it. */
+export const inspectPng = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
+  assertNoHiddenPdf(bytes);
+  assertNoHiddenZip(bytes);
+  const chunks = readChunks(bytes, budget);
   const [header] = chunks;
   if (header?.type !== "IHDR" || header.data.length !== 13) throw new Refusal("damaged", "png");
-  const expected = pixelBytes(header.data, effort);
+  const expected = computePixelBytes(header.data, budget);
   for (const { type, data } of chunks) {
     const text = type === "zTXt" || type === "iTXt" || type === "tEXt";
-    if (text && data.length > longestText) throw new Refusal("decompression-bomb", type);
-    if (type === "iCCP") effort.inflate(data.subarray(data.indexOf(0) + 2), "zlib");
+    if (text && data.length > maxTextChunkBytes) throw new Refusal("decompression-bomb", type);
+    if (type === "iCCP") budget.inflate(data.subarray(data.indexOf(0) + 2), "zlib");
   }
   const pixels = chunks.filter(({ type }) => type === "IDAT").map(({ data }) => data);
-  const length = await effort.measure(Buffer.concat(pixels), "zlib", (lengthSoFar) => {
+  const length = await budget.measure(Buffer.concat(pixels), "zlib", (lengthSoFar) => {
     if (lengthSoFar > expected + header.data.readUInt32BE(4) * 4 + 64)
       throw new Refusal("decompression-bomb", "pixels");
   });
@@ -94,33 +111,33 @@ export const inspectPng = async (bytes: Buffer, effort: Effort): Promise<null> =
   return null;
 };
 
-const readChunks = (bytes: Buffer, effort: Effort): Chunk[] => {
+const readChunks = (bytes: Buffer, budget: InspectionBudget): Chunk[] => {
   const chunks: Chunk[] = [];
-  for (let at = 8; at + 12 <= bytes.length;) {
-    effort.spend();
-    const end = at + 8 + bytes.readUInt32BE(at);
+  for (let offset = 8; offset + 12 <= bytes.length;) {
+    budget.spend();
+    const end = offset + 8 + bytes.readUInt32BE(offset);
     if (end + 4 > bytes.length) break;
-    const type = bytes.toString("latin1", at + 4, at + 8);
-    if (crc32(bytes.subarray(at + 4, end)) !== bytes.readUInt32BE(end))
+    const type = bytes.toString("latin1", offset + 4, offset + 8);
+    if (crc32(bytes.subarray(offset + 4, end)) !== bytes.readUInt32BE(end))
       throw new Refusal("damaged", "png");
     if (type === "IEND") {
-      refuseForeignTail(bytes.subarray(end + 4));
+      assertSafeTrailingData(bytes.subarray(end + 4));
       return chunks;
     }
-    chunks.push({ type, data: bytes.subarray(at + 8, end) });
-    at = end + 4;
+    chunks.push({ type, data: bytes.subarray(offset + 8, end) });
+    offset = end + 4;
   }
   throw new Refusal("damaged", "png");
 };
 
-const pixelBytes = (header: Buffer, effort: Effort): number => {
+const computePixelBytes = (header: Buffer, budget: InspectionBudget): number => {
   const width = header.readUInt32BE(0);
   const height = header.readUInt32BE(4);
   const samples = samplesPerPixel[header.readUInt8(9)];
   if (width === 0 || height === 0 || samples === undefined) throw new Refusal("damaged", "png");
-  if (width * height > effort.limits.pixels) throw new Refusal("too-many-pixels");
+  if (width * height > budget.limits.pixels) throw new Refusal("too-many-pixels");
   const bits = width * samples * header.readUInt8(8);
-  // An interlaced picture has more, shorter rows: its size is at least that of its pixels.
+  // An interlaced image has more, shorter rows, so only a lower bound on its size is computed.
   const interlaced = header.readUInt8(12) !== 0;
   return interlaced ? Math.floor((bits * height) / 8) : (Math.ceil(bits / 8) + 1) * height;
 };

@@ -1,31 +1,43 @@
 import { createCipheriv, createDecipheriv, createHash } from "node:crypto";
-import type { Decrypt } from "./pdf-objects.ts";
-import { isNamed, numberOf, type PdfDictionary, type PdfValue, valueOf } from "./pdf-reader.ts";
+import type { PdfDecryptor } from "./pdf-objects.ts";
+import {
+  hasDictName,
+  getDictInteger,
+  type PdfDictionary,
+  type PdfValue,
+  getDictValue,
+} from "./pdf-reader.ts";
 
-// The standard security handler of ISO 32000-2, section 7.6.4, for the empty user password only.
-// pdf-lib has one but does not export it, and its parser cannot be held to our limits.
+// This file implements the standard security handler of ISO 32000-2, section 7.6.4, for the empty
+// user password only. pdf-lib does not export its handler, and its parser cannot enforce our
+// limits.
 
 const emptyPassword = Buffer.from(
   "28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a",
   "hex",
 );
 
-/** The decryption of a PDF that opens without a password; undefined when it asks for one. */
-export const openWithoutPassword = (
+/**
+ * Creates the decryptor for a PDF that is encrypted with the empty password. Returns undefined if a
+ * password is required.
+ */
+export const createEmptyPasswordDecryptor = (
   encryption: PdfValue,
   trailer: PdfDictionary,
-): Decrypt | undefined => {
-  if (encryption.kind !== "dictionary" || !isNamed(encryption, "Filter", "Standard"))
+): PdfDecryptor | undefined => {
+  if (encryption.kind !== "dictionary" || !hasDictName(encryption, "Filter", "Standard"))
     return undefined;
-  const revision = numberOf(encryption, "R") ?? 0;
-  const ids = valueOf(trailer, "ID");
-  const fileId = bytesOf(ids?.kind === "array" ? ids.items[0] : undefined);
+  const revision = getDictInteger(encryption, "R") ?? 0;
+  const ids = getDictValue(trailer, "ID");
+  const fileId = toBytes(ids?.kind === "array" ? ids.items[0] : undefined);
   const key =
-    revision >= 5 ? aes256Key(encryption, revision) : md5Key(encryption, revision, fileId);
+    revision >= 5
+      ? deriveAes256Key(encryption, revision)
+      : deriveMd5Key(encryption, revision, fileId);
   if (!key) return undefined;
   const methods = {
-    stream: methodOf(encryption, "StmF"),
-    string: methodOf(encryption, "StrF"),
+    stream: getCipherMethod(encryption, "StmF"),
+    string: getCipherMethod(encryption, "StrF"),
   };
   return (kind, data, { number, generation }) => {
     const method = methods[kind];
@@ -38,41 +50,42 @@ export const openWithoutPassword = (
   };
 };
 
-const bytesOf = (value: PdfValue | undefined): Buffer =>
+const toBytes = (value: PdfValue | undefined): Buffer =>
   Buffer.from(value?.kind === "string" ? value.text : "", "latin1");
 
 const hash = (algorithm: string, ...parts: readonly Buffer[]): Buffer =>
   createHash(algorithm).update(Buffer.concat(parts)).digest();
 
-/** The cipher for streams or for strings: `V2` (RC4), `AESV2`, `AESV3` or `None`. */
-const methodOf = (encryption: PdfDictionary, entry: "StmF" | "StrF"): string => {
-  if ((numberOf(encryption, "V") ?? 0) < 4) return "V2";
-  const name = valueOf(encryption, entry);
-  const filters = valueOf(encryption, "CF");
+/** Returns the cipher for streams or strings: `V2` (RC4), `AESV2`, `AESV3` or `None`. */
+const getCipherMethod = (encryption: PdfDictionary, entry: "StmF" | "StrF"): string => {
+  if ((getDictInteger(encryption, "V") ?? 0) < 4) return "V2";
+  const name = getDictValue(encryption, entry);
+  const filters = getDictValue(encryption, "CF");
   const filter =
     filters?.kind === "dictionary" && name?.kind === "name"
-      ? valueOf(filters, name.text)
+      ? getDictValue(filters, name.text)
       : undefined;
-  const method = filter?.kind === "dictionary" ? valueOf(filter, "CFM") : undefined;
+  const method = filter?.kind === "dictionary" ? getDictValue(filter, "CFM") : undefined;
   return method?.kind === "name" ? method.text : "None";
 };
 
 /** Revisions 2 to 4: algorithm 2 derives the key, algorithms 4 and 5 verify it. */
-const md5Key = (
+const deriveMd5Key = (
   encryption: PdfDictionary,
   revision: number,
   fileId: Buffer,
 ): Buffer | undefined => {
-  const bits = revision === 4 ? 128 : revision === 3 ? (numberOf(encryption, "Length") ?? 40) : 40;
+  const bits =
+    revision === 4 ? 128 : revision === 3 ? (getDictInteger(encryption, "Length") ?? 40) : 40;
   if (bits < 40 || bits > 128) return undefined;
   const permissions = Buffer.alloc(4);
-  permissions.writeUInt32LE((numberOf(encryption, "P") ?? 0) >>> 0);
-  const metadata = valueOf(encryption, "EncryptMetadata");
+  permissions.writeUInt32LE((getDictInteger(encryption, "P") ?? 0) >>> 0);
+  const metadata = getDictValue(encryption, "EncryptMetadata");
   const plainMetadata = revision === 4 && metadata?.kind === "word" && metadata.text === "false";
-  const owner = bytesOf(valueOf(encryption, "O")).subarray(0, 32);
+  const owner = toBytes(getDictValue(encryption, "O")).subarray(0, 32);
   const marker = Buffer.alloc(plainMetadata ? 4 : 0, 0xff);
   let key = hash("md5", emptyPassword, owner, permissions, fileId, marker).subarray(0, bits / 8);
-  const user = bytesOf(valueOf(encryption, "U"));
+  const user = toBytes(getDictValue(encryption, "U"));
   if (revision < 3) return rc4(key, emptyPassword).equals(user.subarray(0, 32)) ? key : undefined;
   for (let round = 0; round < 50; round += 1) key = hash("md5", key).subarray(0, bits / 8);
   let expected = hash("md5", emptyPassword, fileId);
@@ -85,9 +98,9 @@ const md5Key = (
 };
 
 /** Revisions 5 and 6: algorithm 2.A. */
-const aes256Key = (encryption: PdfDictionary, revision: number): Buffer | undefined => {
-  const user = bytesOf(valueOf(encryption, "U"));
-  const wrapped = bytesOf(valueOf(encryption, "UE")).subarray(0, 32);
+const deriveAes256Key = (encryption: PdfDictionary, revision: number): Buffer | undefined => {
+  const user = toBytes(getDictValue(encryption, "U"));
+  const wrapped = toBytes(getDictValue(encryption, "UE")).subarray(0, 32);
   const derive = (salt: Buffer) => (revision === 5 ? hash("sha256", salt) : hardenedHash(salt));
   if (wrapped.length < 32 || !derive(user.subarray(32, 40)).equals(user.subarray(0, 32)))
     return undefined;
@@ -109,7 +122,7 @@ const hardenedHash = (salt: Buffer): Buffer => {
   }
 };
 
-/** As lenient as viewers are: a partial last block and wrong padding are no error. */
+/** Tolerates a partial last block and invalid padding, as PDF viewers do. */
 const decryptAes = (key: Buffer, data: Buffer): Buffer => {
   if (data.length < 32) return Buffer.alloc(0);
   const plain = createDecipheriv(`aes-${key.length * 8}-cbc`, key, data.subarray(0, 16))
@@ -133,10 +146,10 @@ const rc4 = (key: Uint8Array, data: Buffer): Buffer => {
     swap(i, j);
   }
   const result = Buffer.alloc(data.length);
-  for (let at = 0, j = 0; at < data.length; at += 1) {
-    const i = (at + 1) & 0xff;
+  for (let offset = 0, j = 0; offset < data.length; offset += 1) {
+    const i = (offset + 1) & 0xff;
     j = (j + (state[i] ?? 0)) & 0xff;
-    result[at] = (data[at] ?? 0) ^ (state[swap(i, j)] ?? 0);
+    result[offset] = (data[offset] ?? 0) ^ (state[swap(i, j)] ?? 0);
   }
   return result;
 };

@@ -1,116 +1,123 @@
-import type { Effort } from "./effort.ts";
-import { objectHeader, type PdfObjects, unpackStream } from "./pdf-objects.ts";
+import type { InspectionBudget } from "./effort.ts";
+import { parseObjectHeader, type PdfObjects, decompressStream } from "./pdf-objects.ts";
 import {
-  isSpace,
+  isPdfWhitespace,
   type PdfDictionary,
-  readStatement,
-  readValue,
-  skipSpace,
-  valueOf,
-  wordEnd,
+  readPdfStatement,
+  readPdfValue,
+  skipWhitespace,
+  getDictValue,
+  findTokenEnd,
 } from "./pdf-reader.ts";
 import { Refusal } from "./refusal.ts";
 
-const mostSections = 1000;
-const broken = () => new Refusal("damaged", "xref");
+const maxSections = 1000;
+const xrefError = () => new Refusal("damaged", "xref");
 
-/** What the cross-reference sections are checked against. */
-type Known = {
+/** The parsed PDF that cross-reference sections are validated against. */
+type XrefContext = {
   readonly bytes: Buffer;
   readonly objects: PdfObjects;
   readonly openedStreams: ReadonlySet<number>;
-  readonly effort: Effort;
+  readonly budget: InspectionBudget;
 };
 
 /**
- * Follows the cross-reference sections from the newest and answers their trailers. Every entry must
- * point at an object that was found, so no reader can be led to one that was not looked at.
+ * Validates the cross-reference sections, newest first, and returns their trailers. Every entry
+ * must point to an inspected object, so that a viewer cannot reach one that was not checked.
  */
-export const followReferences = (known: Known): readonly PdfDictionary[] => {
-  const { bytes, effort } = known;
+export const validateXrefSections = (context: XrefContext): readonly PdfDictionary[] => {
+  const { bytes, budget } = context;
   const trailers: PdfDictionary[] = [];
   const seen = new Set<number>();
-  const pending = [startOfReferences(bytes, effort)];
-  for (let at = pending.shift(); at !== undefined; at = pending.shift()) {
-    if (seen.has(at)) continue;
-    if (!Number.isInteger(at) || at < 0 || at >= bytes.length || seen.size > mostSections)
-      throw broken();
-    seen.add(at);
-    const start = skipSpace(bytes, at);
+  const pending = [findStartXref(bytes, budget)];
+  for (let position = pending.shift(); position !== undefined; position = pending.shift()) {
+    if (seen.has(position)) continue;
+    if (
+      !Number.isInteger(position) ||
+      position < 0 ||
+      position >= bytes.length ||
+      seen.size > maxSections
+    )
+      throw xrefError();
+    seen.add(position);
+    const start = skipWhitespace(bytes, position);
     const table = bytes.toString("latin1", start, start + 4) === "xref";
-    const trailer = table ? checkTable(start + 4, known) : checkStream(start, known);
+    const trailer = table ? checkTable(start + 4, context) : checkStream(start, context);
     trailers.push(trailer);
     for (const [key, value] of trailer.entries) {
       if (key !== "XRefStm" && key !== "Prev") continue;
-      if (value.kind !== "number") throw broken();
+      if (value.kind !== "number") throw xrefError();
       pending.push(value.value);
     }
   }
   return trailers;
 };
 
-const startOfReferences = (bytes: Buffer, effort: Effort): number => {
-  const mark = bytes.lastIndexOf("startxref");
-  const value = mark < 0 ? undefined : readValue(bytes, mark + "startxref".length, effort);
-  if (value?.kind !== "number") throw broken();
+const findStartXref = (bytes: Buffer, budget: InspectionBudget): number => {
+  const keywordOffset = bytes.lastIndexOf("startxref");
+  const value =
+    keywordOffset < 0 ? undefined : readPdfValue(bytes, keywordOffset + "startxref".length, budget);
+  if (value?.kind !== "number") throw xrefError();
   return value.value;
 };
 
-const checkTable = (start: number, { bytes, objects, effort }: Known): PdfDictionary => {
-  let at = start;
-  const word = () => {
-    effort.spend();
-    let from = at;
-    // A comment here would be an entry to a reader that counts bytes.
-    while (isSpace(bytes[from])) from += 1;
-    at = wordEnd(bytes, from);
-    if (at - from > 10 || at === from) throw broken();
-    return bytes.toString("latin1", from, at);
+const checkTable = (start: number, { bytes, objects, budget }: XrefContext): PdfDictionary => {
+  let position = start;
+  const nextToken = () => {
+    budget.spend();
+    let from = position;
+    // Do not skip comments here: a viewer that reads fixed-width entries would treat one as an
+    // entry.
+    while (isPdfWhitespace(bytes[from])) from += 1;
+    position = findTokenEnd(bytes, from);
+    if (position - from > 10 || position === from) throw xrefError();
+    return bytes.toString("latin1", from, position);
   };
-  for (let first = word(); first !== "trailer"; first = word()) {
-    const count = Number(word());
-    if (!/^\d+$/.test(first) || !Number.isInteger(count)) throw broken();
+  for (let first = nextToken(); first !== "trailer"; first = nextToken()) {
+    const count = Number(nextToken());
+    if (!/^\d+$/.test(first) || !Number.isInteger(count)) throw xrefError();
     for (let entry = 0; entry < count; entry += 1) {
-      const offset = Number(word());
-      word();
-      if (word() === "n") checkOffset(offset, bytes, objects);
+      const offset = Number(nextToken());
+      nextToken();
+      if (nextToken() === "n") checkOffset(offset, bytes, objects);
     }
   }
-  const trailer = readValue(bytes, at, effort);
-  if (trailer?.kind !== "dictionary") throw broken();
+  const trailer = readPdfValue(bytes, position, budget);
+  if (trailer?.kind !== "dictionary") throw xrefError();
   return trailer;
 };
 
-/** Offset zero is how some programs write an object that does not exist. */
+/** Some programs write offset zero for an object that does not exist. */
 const checkOffset = (offset: number, bytes: Buffer, objects: PdfObjects) => {
-  if (offset !== 0 && !objects.starts.has(skipSpace(bytes, offset))) throw broken();
+  if (offset !== 0 && !objects.starts.has(skipWhitespace(bytes, offset))) throw xrefError();
 };
 
-const checkStream = (start: number, known: Known): PdfDictionary => {
-  const { bytes, objects, openedStreams, effort } = known;
-  const header = objectHeader(bytes, start);
-  if (!header || !objects.starts.has(start)) throw broken();
-  const [dictionary] = readStatement(bytes, header.end, effort).values;
-  const stream = objects.streams.find((each) => each.start === start);
-  if (!stream || dictionary?.kind !== "dictionary") throw broken();
-  const [typeWidth = -1, offsetWidth = -1, lastWidth = -1] = widthsOf(dictionary);
+const checkStream = (start: number, context: XrefContext): PdfDictionary => {
+  const { bytes, objects, openedStreams, budget } = context;
+  const header = parseObjectHeader(bytes, start);
+  if (!header || !objects.starts.has(start)) throw xrefError();
+  const [dictionary] = readPdfStatement(bytes, header.end, budget).values;
+  const stream = objects.streams.find((candidate) => candidate.start === start);
+  if (!stream || dictionary?.kind !== "dictionary") throw xrefError();
+  const [typeWidth = -1, offsetWidth = -1, lastWidth = -1] = getFieldWidths(dictionary);
   const row = typeWidth + offsetWidth + lastWidth;
-  if (Math.min(typeWidth, offsetWidth, lastWidth) < 0 || row < 1 || row > 24) throw broken();
-  const data = unpackStream(stream, effort);
-  const number = (at: number, width: number) =>
-    data.subarray(at, at + width).reduce((sum, byte) => sum * 256 + byte, 0);
-  for (let at = 0; at + row <= data.length; at += row) {
-    effort.spend();
-    const type = typeWidth === 0 ? 1 : number(at, typeWidth);
-    const target = number(at + typeWidth, offsetWidth);
+  if (Math.min(typeWidth, offsetWidth, lastWidth) < 0 || row < 1 || row > 24) throw xrefError();
+  const data = decompressStream(stream, budget);
+  const readNumber = (position: number, width: number) =>
+    data.subarray(position, position + width).reduce((sum, byte) => sum * 256 + byte, 0);
+  for (let position = 0; position + row <= data.length; position += row) {
+    budget.spend();
+    const type = typeWidth === 0 ? 1 : readNumber(position, typeWidth);
+    const target = readNumber(position + typeWidth, offsetWidth);
     if (type === 1) checkOffset(target, bytes, objects);
-    if (type === 2 && !openedStreams.has(target)) throw broken();
+    if (type === 2 && !openedStreams.has(target)) throw xrefError();
   }
   return dictionary;
 };
 
-const widthsOf = (dictionary: PdfDictionary): readonly number[] => {
-  const widths = valueOf(dictionary, "W");
+const getFieldWidths = (dictionary: PdfDictionary): readonly number[] => {
+  const widths = getDictValue(dictionary, "W");
   if (widths?.kind !== "array") return [];
   return widths.items.map((item) => (item.kind === "number" ? item.value : -1));
 };

@@ -1,12 +1,15 @@
-import type { RefusalReason } from "../../../schemas/inspection.ts";
+import type { FileRefusalReason } from "../../../schemas/inspection.ts";
 
-/** Leaves a parser from any depth; `inspectFile` alone catches it and answers with its reason. */
+/**
+ * Thrown by a file parser to reject the file. The parser's entry point catches it and reports the
+ * reason.
+ */
 export class Refusal extends Error {
   override readonly name = "Refusal";
-  readonly reason: RefusalReason;
+  readonly reason: FileRefusalReason;
   readonly details: readonly string[];
 
-  constructor(reason: RefusalReason, ...details: readonly string[]) {
+  constructor(reason: FileRefusalReason, ...details: readonly string[]) {
     super(reason);
     this.reason = reason;
     this.details = details;
@@ -15,34 +18,47 @@ export class Refusal extends Error {
 
 const endOfZip = Buffer.from("PK\x05\x06", "latin1");
 const centralHeader = Buffer.from("PK\x01\x02", "latin1");
-const longestZipTail = 22 + 0xff_ff;
+const maxZipTailBytes = 22 + 0xff_ff;
 
-/** Refuses a file that a ZIP reader would open too: readers look for a directory near the end. */
-export const refuseHiddenZip = (bytes: Buffer) => {
-  const tail = bytes.subarray(Math.max(0, bytes.length - longestZipTail));
-  for (let at = tail.lastIndexOf(endOfZip); at >= 0; at = lastBefore(tail, at)) {
-    if (at + 22 > tail.length) continue;
-    const end = bytes.length - tail.length + at;
-    const directory = end - tail.readUInt32LE(at + 12);
-    const claims = directory >= 0 && bytes.subarray(directory, directory + 4).equals(centralHeader);
-    if (claims) throw new Refusal("polyglot", "zip");
+/**
+ * Rejects a polyglot file that is also a valid ZIP archive. ZIP readers look for a central
+ * directory near the end.
+ */
+export const assertNoHiddenZip = (bytes: Buffer) => {
+  const tail = bytes.subarray(Math.max(0, bytes.length - maxZipTailBytes));
+  for (
+    let offset = tail.lastIndexOf(endOfZip);
+    offset >= 0;
+    offset = findPreviousEndRecord(tail, offset)
+  ) {
+    if (offset + 22 > tail.length) continue;
+    const end = bytes.length - tail.length + offset;
+    const directory = end - tail.readUInt32LE(offset + 12);
+    const hasDirectory =
+      directory >= 0 && bytes.subarray(directory, directory + 4).equals(centralHeader);
+    if (hasDirectory) throw new Refusal("polyglot", "zip");
   }
 };
 
 /** Each pattern is long enough not to occur by chance in 20 MB of video. */
-const foreignDocument = /%PDF-[12]\.|<\?php\s|<script[\s>]|<html[\s>]|<svg\s+\w{5}/i;
+const embeddedDocumentPattern = /%PDF-[12]\.|<\?php\s|<script[\s>]|<html[\s>]|<svg\s+\w{5}/i;
 
 /**
- * Checks the bytes after the end of a picture or PDF. Phones append video and depth maps, and
- * scanners padding; viewers ignore them. Only a web page, script or second document is refused.
+ * Checks the bytes after the end of an image or PDF. Phones append video and depth maps, and
+ * scanners add padding, so only HTML, a script or a second document is rejected.
  */
-export const refuseForeignTail = (tail: Buffer): void => {
-  if (foreignDocument.test(tail.toString("latin1"))) throw new Refusal("polyglot", "trailing-data");
+export const assertSafeTrailingData = (tail: Buffer): void => {
+  if (embeddedDocumentPattern.test(tail.toString("latin1")))
+    throw new Refusal("polyglot", "trailing-data");
 };
 
-const lastBefore = (tail: Buffer, at: number) => (at > 0 ? tail.lastIndexOf(endOfZip, at - 1) : -1);
+const findPreviousEndRecord = (tail: Buffer, offset: number) =>
+  offset > 0 ? tail.lastIndexOf(endOfZip, offset - 1) : -1;
 
-/** Refuses a picture or Word file that a PDF reader would open too: it looks in the first kilobyte. */
-export const refuseHiddenPdf = (bytes: Buffer) => {
+/**
+ * Rejects an image or Word file that would also open as a PDF. PDF viewers look for the header in
+ * the first kilobyte.
+ */
+export const assertNoHiddenPdf = (bytes: Buffer) => {
   if (bytes.subarray(0, 1024 + 5).includes("%PDF-")) throw new Refusal("polyglot", "pdf");
 };

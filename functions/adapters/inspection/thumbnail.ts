@@ -18,15 +18,18 @@ const maxBytes = 4096;
 /** Decoding costs time and memory per pixel. Larger photos come from cameras, which embed a preview. */
 const maxDecodedMegapixels = 6;
 
-/** A small upright copy of a photo; undefined for other files and for photos that cannot be decoded cheaply. */
+/**
+ * Creates a small upright JPEG thumbnail of a photo. Returns undefined for other files and for
+ * photos that are too expensive to decode.
+ */
 export const makeThumbnail = (bytes: Buffer, type: FileType): Thumbnail | undefined => {
   if (type !== "jpeg" && type !== "png") return undefined;
   const { orientation, preview } = type === "jpeg" ? readExif(bytes) : { orientation: 1 };
-  // The photo itself comes first: an editor may have left the preview of the unedited photo.
+  // Prefer the photo itself: an image editor may have left the Exif preview of the unedited photo.
   const bitmap =
     tryDecode(type === "jpeg" ? decodeJpeg : decodePng, bytes) ??
     (preview && tryDecode(decodeJpeg, preview));
-  return bitmap && encode(turnUpright(shrink(bitmap), orientation));
+  return bitmap && encode(applyOrientation(shrink(bitmap), orientation));
 };
 
 /** The decoders throw above their limits and on variants they lack. The file is then listed by name only. */
@@ -73,12 +76,12 @@ const shrink = (source: Bitmap): Bitmap => {
       sums[to + 3] = (sums[to + 3] ?? 0) + 1;
     }
   }
-  const data = Uint8Array.from(sums, (sum, at) => sum / (sums[at - (at % 4) + 3] ?? 1));
+  const data = Uint8Array.from(sums, (sum, index) => sum / (sums[index - (index % 4) + 3] ?? 1));
   return { width, height, data };
 };
 
 /** Applies an Exif orientation: 5 to 8 swap the axes, and each mirrors none, one or both of them. */
-const turnUpright = (source: Bitmap, orientation: number): Bitmap => {
+const applyOrientation = (source: Bitmap, orientation: number): Bitmap => {
   const swap = orientation >= 5;
   const mirrorX = [2, 3, 7, 8].includes(orientation);
   const mirrorY = [3, 4, 6, 7].includes(orientation);

@@ -1,7 +1,10 @@
-import type { Effort } from "./effort.ts";
+import type { InspectionBudget } from "./effort.ts";
 import { Refusal } from "./refusal.ts";
 
-/** One tag, its prefixes dropped; `text` is what follows an `instrText`, and empty elsewhere. */
+/**
+ * An XML tag without namespace prefixes. `text` is the content of an `instrText` element, and empty
+ * for all others.
+ */
 type XmlTag = {
   readonly name: string;
   readonly kind: "open" | "close" | "empty";
@@ -9,90 +12,96 @@ type XmlTag = {
   readonly text: string;
 };
 
-/** Walks the tags of a Word part; one with a document type, which may define entities, is refused. */
-export const xmlTags = function* (bytes: Buffer, effort: Effort): Generator<XmlTag> {
+/** Iterates over the XML tags of a Word part. Rejects a DOCTYPE, because it can define entities. */
+export const iterateXmlTags = function* (
+  bytes: Buffer,
+  budget: InspectionBudget,
+): Generator<XmlTag> {
   const xml = decodeXml(bytes);
-  for (let at = xml.indexOf("<"); at >= 0;) {
-    effort.spend();
-    const skipped = skipSilent(xml, at);
+  for (let offset = xml.indexOf("<"); offset >= 0;) {
+    budget.spend();
+    const skipped = skipNonElement(xml, offset);
     if (skipped !== undefined) {
-      at = xml.indexOf("<", skipped);
+      offset = xml.indexOf("<", skipped);
       continue;
     }
-    if (xml.startsWith("<!", at)) throw new Refusal("doctype");
-    const end = tagEnd(xml, at);
+    if (xml.startsWith("<!", offset)) throw new Refusal("doctype");
+    const end = findTagEnd(xml, offset);
     const next = xml.indexOf("<", end);
-    const inner = xml.slice(at + 1, end - 1);
+    const inner = xml.slice(offset + 1, end - 1);
     const name = /^\/?([^\s/>]+)/.exec(inner)?.[1] ?? "";
     yield {
       name: localName(name),
       kind: inner.startsWith("/") ? "close" : inner.endsWith("/") ? "empty" : "open",
-      attribute: (wanted) => readAttribute(inner, wanted),
-      text: localName(name) === "instrText" ? fieldText(xml, end, next) : "",
+      attribute: (attributeName) => readAttribute(inner, attributeName),
+      text: localName(name) === "instrText" ? readFieldText(xml, end, next) : "",
     };
-    at = next;
+    offset = next;
   }
 };
 
 const decodeXml = (bytes: Buffer): string => {
-  const wide = (bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0;
-  const swapped = (bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0;
-  if (swapped) throw new Refusal("damaged", "encoding");
-  const xml = bytes.toString(wide ? "utf16le" : "utf8");
+  const isUtf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0;
+  const isBigEndian = (bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0;
+  if (isBigEndian) throw new Refusal("damaged", "encoding");
+  const xml = bytes.toString(isUtf16 ? "utf16le" : "utf8");
   const declared = /^\uFEFF?<\?xml[^>]*encoding\s*=\s*["']([^"']+)["']/.exec(xml)?.[1] ?? "utf-8";
-  const expected = wide ? /^utf-16(le)?$/i : /^(utf-8|us-ascii)$/i;
+  const expected = isUtf16 ? /^utf-16(le)?$/i : /^(utf-8|us-ascii)$/i;
   if (!expected.test(declared)) throw new Refusal("damaged", "encoding");
   return xml;
 };
 
-/** Past a comment or instruction; undefined for a tag. */
-const skipSilent = (xml: string, at: number): number | undefined => {
+/**
+ * Returns the offset after a comment, CDATA section or processing instruction; undefined for a tag.
+ */
+const skipNonElement = (xml: string, offset: number): number | undefined => {
   for (const [open, close] of [
     ["<!--", "-->"],
     ["<![CDATA[", "]]>"],
     ["<?", "?>"],
   ] as const) {
-    if (!xml.startsWith(open, at)) continue;
-    const end = xml.indexOf(close, at + open.length);
+    if (!xml.startsWith(open, offset)) continue;
+    const end = xml.indexOf(close, offset + open.length);
     if (end < 0) throw new Refusal("damaged", "xml");
     return end + close.length;
   }
   return undefined;
 };
 
-/** Drawings keep whole pictures in an attribute; nothing honest is longer. */
-const longestTag = 4 * 2 ** 20;
+/** Drawings can store a whole image in an attribute. No legitimate tag is longer. */
+const maxTagLength = 4 * 2 ** 20;
 
 /** A `>` inside a quoted value does not end the tag. */
-const tagEnd = (xml: string, at: number): number => {
+const findTagEnd = (xml: string, offset: number): number => {
   let quote = "";
-  for (let end = at + 1; end < Math.min(xml.length, at + longestTag); end += 1) {
-    const mark = xml.charAt(end);
-    if (quote !== "") quote = mark === quote ? "" : quote;
-    else if (mark === '"' || mark === "'") quote = mark;
-    else if (mark === ">") return end + 1;
+  for (let end = offset + 1; end < Math.min(xml.length, offset + maxTagLength); end += 1) {
+    const character = xml.charAt(end);
+    if (quote !== "") quote = character === quote ? "" : quote;
+    else if (character === '"' || character === "'") quote = character;
+    else if (character === ">") return end + 1;
   }
   throw new Refusal("damaged", "xml");
 };
 
-/** A field's instruction; Word writes no CDATA there, so one that has it is not trusted. */
-const fieldText = (xml: string, from: number, next: number): string => {
+/** Reads a field instruction. Word never writes CDATA there, so it is rejected. */
+const readFieldText = (xml: string, from: number, next: number): string => {
   if (next >= 0 && xml.startsWith("<!", next)) throw new Refusal("damaged", "cdata");
-  return decodeEntities(xml.slice(from, next < 0 ? undefined : next));
+  return decodeXmlEntities(xml.slice(from, next < 0 ? undefined : next));
 };
 
 const localName = (name: string) => name.slice(name.indexOf(":") + 1);
 
-/** Walks the attributes one after the other; a search from every letter would take for ever. */
-const readAttribute = (tag: string, wanted: string): string | undefined => {
+/** Scans the attributes in sequence; searching from every position would take quadratic time. */
+const readAttribute = (tag: string, attributeName: string): string | undefined => {
   const attribute = /\s+([^\s=/"']+)\s*=\s*(?:"([^"]*)"|'([^']*)')/y;
   attribute.lastIndex = tag.search(/[\s/]|$/);
-  for (let found = attribute.exec(tag); found; found = attribute.exec(tag))
-    if (localName(found[1] ?? "") === wanted) return decodeEntities(found[2] ?? found[3] ?? "");
+  for (let match = attribute.exec(tag); match; match = attribute.exec(tag))
+    if (localName(match[1] ?? "") === attributeName)
+      return decodeXmlEntities(match[2] ?? match[3] ?? "");
   return undefined;
 };
 
-const named: Readonly<Record<string, string>> = {
+const namedEntities: Readonly<Record<string, string>> = {
   lt: "<",
   gt: ">",
   amp: "&",
@@ -100,11 +109,11 @@ const named: Readonly<Record<string, string>> = {
   apos: "'",
 };
 
-/** A text as it was before it went into XML. */
-export const decodeEntities = (text: string): string =>
-  text.replaceAll(/&(#x[0-9a-f]{1,6}|#\d{1,7}|\w+);/gi, (whole, code: string) => {
-    if (!code.startsWith("#")) return named[code] ?? whole;
+/** Decodes the predefined XML entities and numeric character references. */
+export const decodeXmlEntities = (text: string): string =>
+  text.replaceAll(/&(#x[0-9a-f]{1,6}|#\d{1,7}|\w+);/gi, (entity, code: string) => {
+    if (!code.startsWith("#")) return namedEntities[code] ?? entity;
     const hexadecimal = code[1] === "x" || code[1] === "X";
     const point = Number.parseInt(code.slice(hexadecimal ? 2 : 1), hexadecimal ? 16 : 10);
-    return point <= 0x10_ff_ff ? String.fromCodePoint(point) : whole;
+    return point <= 0x10_ff_ff ? String.fromCodePoint(point) : entity;
   });

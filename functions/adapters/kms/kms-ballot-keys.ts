@@ -15,110 +15,131 @@ import { Ballot, type RoundKey } from "../../../schemas/session.ts";
 import { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
 import type { BallotKeys } from "../../ports/ballots.ts";
-import { calling } from "../aws-failure.ts";
-import type { EllipticCheck } from "./kms-elliptic-key.ts";
-import { envelopeKey, envelopeParts } from "../crypto/seal-ballot.ts";
-import { bearsStamp } from "./stamp-ballots.ts";
+import { callAws } from "../aws-failure.ts";
+import type { RecordVerifier } from "./kms-elliptic-key.ts";
+import { deriveEnvelopeKey, envelopePartBytes } from "../crypto/seal-ballot.ts";
+import { hasValidBallotSignature } from "./stamp-ballots.ts";
 
-const contextOf = (sessionId: Id, round: number) => ({ session: sessionId, round: String(round) });
+const buildEncryptionContext = (sessionId: Id, round: number) => ({
+  session: sessionId,
+  round: String(round),
+});
 
 /** Part of the encryption context since data format 2, so a box with signed ballots cannot pass as an unsigned one. */
-const withStamps = { ballots: "stamped" };
+const signedBallotsContext = { ballots: "stamped" };
 
-/** Keys of ballot boxes, made and unwrapped by KMS, each bound to its session and round. */
+/**
+ * Creates the ballot key service. KMS generates and decrypts each key pair, bound to its session
+ * and round by the encryption context.
+ */
 export const kmsBallotKeys = (
   KeyId: string,
-  stampCheck: () => Promise<EllipticCheck>,
+  loadVerifier: () => Promise<RecordVerifier>,
 ): BallotKeys => {
   const client = new KMSClient({});
 
-  const unwrapped = async ({ wrappedKey }: RoundKey, EncryptionContext: Record<string, string>) => {
+  const decryptPrivateKey = async (
+    { wrappedKey }: RoundKey,
+    EncryptionContext: Record<string, string>,
+  ) => {
     const CiphertextBlob = Buffer.from(wrappedKey, "base64");
-    const { Plaintext } = await calling(
+    const { Plaintext } = await callAws(
       client.send(new DecryptCommand({ KeyId, CiphertextBlob, EncryptionContext })),
     );
-    if (!Plaintext) throw new Unavailable("ballot key");
+    if (!Plaintext) throw new Unavailable("KMS returned no plaintext for the ballot key");
     return createPrivateKey({ key: Buffer.from(Plaintext), format: "der", type: "pkcs8" });
   };
 
   /** The private key of a round, and whether its box requires signed ballots (data format 2 and later). */
-  const privateKeyOf = async (key: RoundKey, sessionId: Id) => {
-    const context = contextOf(sessionId, key.round);
-    const stamped = await unwrapped(key, { ...context, ...withStamps }).catch((error: unknown) => {
-      if (error instanceof Error && error.name === "InvalidCiphertextException") return undefined;
-      throw error;
-    });
+  const loadPrivateKey = async (key: RoundKey, sessionId: Id) => {
+    const context = buildEncryptionContext(sessionId, key.round);
+    const stamped = await decryptPrivateKey(key, { ...context, ...signedBallotsContext }).catch(
+      (error: unknown) => {
+        if (error instanceof Error && error.name === "InvalidCiphertextException") return undefined;
+        throw error;
+      },
+    );
     return {
-      privateKey: stamped ?? (await unwrapped(key, context)),
+      privateKey: stamped ?? (await decryptPrivateKey(key, context)),
       stamped: stamped !== undefined,
     };
   };
 
   return {
-    make: async (sessionId, round) => {
-      const made = await calling(
+    generate: async (sessionId, round) => {
+      const keyPair = await callAws(
         client.send(
           new GenerateDataKeyPairWithoutPlaintextCommand({
             KeyId,
             KeyPairSpec: "ECC_NIST_P256",
-            EncryptionContext: { ...contextOf(sessionId, round), ...withStamps },
+            EncryptionContext: {
+              ...buildEncryptionContext(sessionId, round),
+              ...signedBallotsContext,
+            },
           }),
         ),
       );
-      if (!made.PublicKey || !made.PrivateKeyCiphertextBlob) throw new Unavailable("ballot key");
+      if (!keyPair.PublicKey || !keyPair.PrivateKeyCiphertextBlob)
+        throw new Unavailable(`KMS returned no key pair for session ${sessionId}, round ${round}`);
       return {
         round,
-        publicKey: Buffer.from(made.PublicKey).toString("base64"),
-        wrappedKey: Buffer.from(made.PrivateKeyCiphertextBlob).toString("base64"),
+        publicKey: Buffer.from(keyPair.PublicKey).toString("base64"),
+        wrappedKey: Buffer.from(keyPair.PrivateKeyCiphertextBlob).toString("base64"),
       };
     },
 
-    open: async (sealed, key, sessionId) => {
-      const { privateKey, stamped } = await privateKeyOf(key, sessionId);
-      const check = stamped ? await stampCheck() : undefined;
-      // One that was copied in bears the stamp of another place, or lies here twice.
-      const right = sealed.filter(
-        (one, at) =>
-          !check ||
-          (bearsStamp(check, one) &&
-            one.sessionId === sessionId &&
-            one.round === key.round &&
-            sealed.findIndex(({ id }) => id === one.id) === at),
+    decryptBallots: async (sealed, key, sessionId) => {
+      const { privateKey, stamped } = await loadPrivateKey(key, sessionId);
+      const verifySignature = stamped ? await loadVerifier() : undefined;
+      // A copied ballot is either signed for another box or a duplicate within this one.
+      const validBallots = sealed.filter(
+        (ballot, index) =>
+          !verifySignature ||
+          (hasValidBallotSignature(verifySignature, ballot) &&
+            ballot.sessionId === sessionId &&
+            ballot.round === key.round &&
+            sealed.findIndex(({ id }) => id === ballot.id) === index),
       );
       return {
-        ballots: right.map(({ envelope }) => Ballot.parse(opened(envelope, privateKey))),
-        refused: sealed.length - right.length,
+        ballots: validBallots.map(({ envelope }) =>
+          Ballot.parse(decryptEnvelope(envelope, privateKey)),
+        ),
+        refused: sealed.length - validBallots.length,
         stamped,
       };
     },
 
-    unwrap: async (wrapped, key, sessionId) => {
-      const { privateKey } = await privateKeyOf(key, sessionId);
+    decryptPending: async (wrapped, key, sessionId) => {
+      const { privateKey } = await loadPrivateKey(key, sessionId);
       try {
-        return AgreedBallot.parse(opened(wrapped, privateKey));
+        return AgreedBallot.parse(decryptEnvelope(wrapped, privateKey));
       } catch {
-        return undefined; // Not what was written.
+        return undefined; // The ciphertext was tampered with.
       }
     },
   };
 };
 
-/** Opens an envelope with a round's private key; throws when a single bit of it was altered. */
-const opened = (envelope: string, privateKey: KeyObject): unknown => {
+/**
+ * Decrypts an envelope with a round's private key. Throws `IllegalMove` if authentication fails.
+ */
+const decryptEnvelope = (envelope: string, privateKey: KeyObject): unknown => {
   const bytes = Buffer.from(envelope, "base64");
-  const ephemeral = bytes.subarray(0, envelopeParts.publicKey);
-  const sealed = bytes.subarray(envelopeParts.publicKey, -envelopeParts.tag);
+  const ephemeral = bytes.subarray(0, envelopePartBytes.publicKey);
+  const ciphertext = bytes.subarray(envelopePartBytes.publicKey, -envelopePartBytes.tag);
   try {
-    const theirs = createPublicKey({ key: ephemeral, format: "der", type: "spki" });
-    const { key, nonce } = envelopeKey(
-      diffieHellman({ privateKey, publicKey: theirs }),
+    const ephemeralKey = createPublicKey({ key: ephemeral, format: "der", type: "spki" });
+    const { key, nonce } = deriveEnvelopeKey(
+      diffieHellman({ privateKey, publicKey: ephemeralKey }),
       Buffer.from(ephemeral),
     );
     const decipher = createDecipheriv("aes-256-gcm", key, nonce);
-    decipher.setAuthTag(bytes.subarray(-envelopeParts.tag));
-    const content = Buffer.concat([decipher.update(sealed), decipher.final()]);
+    decipher.setAuthTag(bytes.subarray(-envelopePartBytes.tag));
+    const content = Buffer.concat([decipher.update(ciphertext), decipher.final()]);
     return JSON.parse(content.toString("utf8"));
   } catch (error) {
-    throw new IllegalMove("a sealed ballot was altered", { cause: error });
+    throw new IllegalMove("Ballot could not be decrypted: its envelope was altered", {
+      cause: error,
+    });
   }
 };

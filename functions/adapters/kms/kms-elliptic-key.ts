@@ -1,51 +1,54 @@
 import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { createHash, createPublicKey, verify } from "node:crypto";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
-import { calling } from "../aws-failure.ts";
+import { callAws } from "../aws-failure.ts";
 
-/** Signs a thing; answers in base 64. */
-export type EllipticSigner = (thing: object) => Promise<string>;
+/** Signs an object's canonical JSON and returns the signature in base64. */
+export type RecordSigner = (record: object) => Promise<string>;
 
-/** Signs things with a key over P-256 that KMS keeps. */
-export const kmsEllipticSigner = (KeyId: string): EllipticSigner => {
+/** Creates a record signer that uses an ECDSA P-256 key in KMS. */
+export const kmsRecordSigner = (KeyId: string): RecordSigner => {
   const client = new KMSClient({});
-  return async (thing) => {
-    const { Signature } = await calling(
+  return async (record) => {
+    const { Signature } = await callAws(
       client.send(
         new SignCommand({
           KeyId,
-          Message: signedBytes(thing),
+          Message: hashRecord(record),
           MessageType: "RAW",
           SigningAlgorithm: "ECDSA_SHA_256",
         }),
       ),
     );
-    if (!Signature) throw new Unavailable("signature");
+    if (!Signature) throw new Unavailable("KMS returned no signature");
     return Buffer.from(Signature).toString("base64");
   };
 };
 
-/** Whether a thing was signed with a key. */
-export type EllipticCheck = (thing: object, signature: string) => boolean;
+/** Returns whether a signature is valid for an object. */
+export type RecordVerifier = (record: object, signature: string) => boolean;
 
-/** Tells what such a key has signed from what it has not; its public half is asked for once. */
-export const kmsEllipticCheck = (KeyId: string): (() => Promise<EllipticCheck>) => {
+/**
+ * Creates a loader for the verifier of a KMS signing key. The public key is fetched once and
+ * cached; signatures are verified locally.
+ */
+export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVerifier>) => {
   const client = new KMSClient({});
-  const ask = async (): Promise<EllipticCheck> => {
-    const { PublicKey } = await calling(client.send(new GetPublicKeyCommand({ KeyId })));
-    if (!PublicKey) throw new Unavailable("public key");
+  const loadVerifier = async (): Promise<RecordVerifier> => {
+    const { PublicKey } = await callAws(client.send(new GetPublicKeyCommand({ KeyId })));
+    if (!PublicKey) throw new Unavailable("KMS returned no public key");
     const key = createPublicKey({ key: Buffer.from(PublicKey), format: "der", type: "spki" });
-    return (thing, signature) =>
-      verify("sha256", signedBytes(thing), key, Buffer.from(signature, "base64"));
+    return (record, signature) =>
+      verify("sha256", hashRecord(record), key, Buffer.from(signature, "base64"));
   };
-  let asked: Promise<EllipticCheck> | undefined;
+  let cached: Promise<RecordVerifier> | undefined;
   return () =>
-    (asked ??= ask().catch((error: unknown) => {
-      asked = undefined;
+    (cached ??= loadVerifier().catch((error: unknown) => {
+      cached = undefined;
       throw error;
     }));
 };
 
-const signedBytes = (thing: object): Uint8Array =>
-  createHash("sha256").update(canonical(thing)).digest();
+const hashRecord = (record: object): Uint8Array =>
+  createHash("sha256").update(canonicalJson(record)).digest();

@@ -1,19 +1,24 @@
-import type { SealedBallot } from "../../../schemas/ballots/ballot-box.ts";
-import type { BallotStamper } from "../../ports/ballots.ts";
-import { type EllipticCheck, kmsEllipticSigner } from "./kms-elliptic-key.ts";
+import type { EncryptedBallot } from "../../../schemas/ballots/ballot-box.ts";
+import type { BallotSigner } from "../../ports/ballots.ts";
+import { type RecordVerifier, kmsRecordSigner } from "./kms-elliptic-key.ts";
 
-/** Stamps ballots with a key that KMS keeps for casting alone. */
-export const kmsBallotStamper = (keyId: string): BallotStamper => {
-  const sign = kmsEllipticSigner(keyId);
-  return async (ballot) => ({ ...ballot, stamp: await sign(stamped(ballot)) });
+/** Creates a ballot signer that uses the KMS key reserved for casting. */
+export const kmsBallotSigner = (keyId: string): BallotSigner => {
+  const sign = kmsRecordSigner(keyId);
+  return async (ballot) => ({ ...ballot, stamp: await sign(signedFields(ballot)) });
 };
 
-/** Whether a ballot bears its stamp. */
-export const bearsStamp = (check: EllipticCheck, ballot: SealedBallot): boolean =>
-  ballot.stamp !== undefined && check(stamped(ballot), ballot.stamp);
+/** Returns whether a ballot has a valid signature. */
+export const hasValidBallotSignature = (
+  verifySignature: RecordVerifier,
+  ballot: EncryptedBallot,
+): boolean => ballot.stamp !== undefined && verifySignature(signedFields(ballot), ballot.stamp);
 
-/** The envelope, its place, and nothing that tells of voter, time or order. */
-const stamped = ({ sessionId, round, id, envelope }: SealedBallot) => ({
+/**
+ * The signed fields: the envelope and its storage key. Nothing that reveals the voter, time or
+ * order.
+ */
+const signedFields = ({ sessionId, round, id, envelope }: EncryptedBallot) => ({
   sessionId,
   round,
   id,

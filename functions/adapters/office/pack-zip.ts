@@ -1,9 +1,14 @@
 import { Zip, ZipDeflate } from "fflate";
 
-/** One file of an archive. Its text comes in pieces, so that a long one is never in memory whole. */
+/**
+ * A file to add to an archive. Its text comes in chunks, so that a large file is never fully in
+ * memory.
+ */
 type ZipPart = { readonly name: string; readonly pieces: Iterable<string> };
 
-/** The first day that ZIP can express, in local time: equal content gives equal bytes. */
+/**
+ * The earliest date that ZIP can store, in local time. A fixed date makes the output deterministic.
+ */
 const modifiedAt = "1980-01-01T00:00:00";
 
 /** Compresses text files into a ZIP archive. No file may reach 4 GB. */

@@ -7,7 +7,7 @@ import {
   Paragraph,
   TextRun,
 } from "docx";
-import { withoutControls } from "./office-parts.ts";
+import { stripInvalidXmlChars } from "./office-parts.ts";
 
 /** Converts millimetres to twips (twentieths of a point), Word's unit of length. */
 export const mm = convertMillimetersToTwip;
@@ -76,7 +76,10 @@ export const textParagraph = (
   layout: IParagraphOptions = {},
   run: IRunOptions = {},
 ): Paragraph =>
-  new Paragraph({ ...layout, children: [new TextRun({ ...run, text: withoutControls(text) })] });
+  new Paragraph({
+    ...layout,
+    children: [new TextRun({ ...run, text: stripInvalidXmlChars(text) })],
+  });
 
 /** Builds a horizontal line centred in a column. Both lengths are in twips. */
 export const horizontalRule = (length: number, columnWidth: number): Paragraph => {

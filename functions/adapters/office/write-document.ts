@@ -4,7 +4,7 @@ import type {
   WordParagraph,
   WordTable,
 } from "../../../schemas/papers/word-document.ts";
-import { withoutControls } from "./office-parts.ts";
+import { stripInvalidXmlChars } from "./office-parts.ts";
 import {
   centred,
   documentStyles,
@@ -19,7 +19,7 @@ import { buildDataTable, buildTwoColumns } from "./word-tables.ts";
 
 /** Renders an editable `.docx` file in the layout of Nghị định 30/2020/NĐ-CP, appendix I. */
 export const writeDocument = (document: WordDocument): Promise<Uint8Array> => {
-  const author = withoutControls(document.issuer.join(" "));
+  const author = stripInvalidXmlChars(document.issuer.join(" "));
   const pageNumber = new Paragraph({
     ...centred,
     children: [new TextRun({ children: [PageNumber.CURRENT] })],

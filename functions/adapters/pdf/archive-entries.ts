@@ -1,35 +1,37 @@
 import { createHash } from "node:crypto";
 import { PDFHexString, PDFString, type PDFDocument } from "pdf-lib";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { packed } from "./embedded-font.ts";
-import { srgbProfile } from "./srgb-profile.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { createCompressedStream } from "./embedded-font.ts";
+import { buildSrgbProfile } from "./srgb-profile.ts";
 
-/** What the document says about itself. */
-export type PaperFacts = {
+/** The metadata of a generated PDF. */
+export type PdfMetadata = {
   readonly title: string;
   readonly subject: string;
   readonly author: string;
   readonly keywords: readonly string[];
-  /** Day of the paper; a draft has none. */
+  /** The document's date; null for a draft. */
   readonly date: string | null;
-  /** Everything the paper shows: the file's identifier is its digest, and the file carries it as JSON. */
+  /**
+   * All data shown in the document. It is embedded as JSON, and its hash is the file identifier.
+   */
   readonly data: unknown;
 };
 
-const profile = srgbProfile();
+const profile = buildSrgbProfile();
 
 /**
- * Gives a document what an archive asks for (PDF/A-3, which alone lets data be attached, at level A):
- * information and XMP that agree, an identifier, the meaning of its colours, its language, its data.
+ * Adds the entries required by PDF/A-3a: matching Info and XMP metadata, a file identifier, an
+ * output intent and the language. Also attaches the data as JSON, which is why part 3 is used.
  */
-export const addArchiveEntries = (document: PDFDocument, facts: PaperFacts): void => {
+export const addPdfAEntries = (document: PDFDocument, info: PdfMetadata): void => {
   const { context, catalog } = document;
-  const data = canonical(facts.data);
+  const data = canonicalJson(info.data);
   const id = PDFHexString.of(createHash("sha256").update(data).digest("hex").slice(0, 32));
   context.trailerInfo.ID = context.obj([id, id]);
-  context.trailerInfo.Info = context.register(context.obj(informationOf(facts)));
+  context.trailerInfo.Info = context.register(context.obj(buildInfoDictionary(info)));
 
-  const metadata = context.stream(Buffer.from(xmpPacket(facts)), {
+  const metadata = context.stream(Buffer.from(renderXmpPacket(info)), {
     Type: "Metadata",
     Subtype: "XML",
   });
@@ -38,9 +40,9 @@ export const addArchiveEntries = (document: PDFDocument, facts: PaperFacts): voi
     S: "GTS_PDFA1",
     OutputConditionIdentifier: PDFString.of("sRGB IEC61966-2.1"),
     Info: PDFString.of("sRGB IEC61966-2.1"),
-    DestOutputProfile: context.register(packed(context, profile, { N: 3 })),
+    DestOutputProfile: context.register(createCompressedStream(context, profile, { N: 3 })),
   });
-  const attached = attachment(document, facts, data);
+  const attached = addDataAttachment(document, info, data);
   const entries = context.obj({
     Lang: PDFString.of("vi-VN"),
     Metadata: context.register(metadata),
@@ -55,13 +57,16 @@ export const addArchiveEntries = (document: PDFDocument, facts: PaperFacts): voi
 
 const fileName = "du-lieu-van-ban.json";
 
-const attachment = (document: PDFDocument, { date }: PaperFacts, data: string) => {
+const addDataAttachment = (document: PDFDocument, { date }: PdfMetadata, data: string) => {
   const { context } = document;
   const bytes = Buffer.from(data);
-  const file = packed(context, bytes, {
+  const file = createCompressedStream(context, bytes, {
     Type: "EmbeddedFile",
     Subtype: "application/json",
-    Params: { Size: bytes.length, ...(date !== null && { ModDate: PDFString.of(dayOf(date)) }) },
+    Params: {
+      Size: bytes.length,
+      ...(date !== null && { ModDate: PDFString.of(formatPdfDay(date)) }),
+    },
   });
   return context.register(
     context.obj({
@@ -75,8 +80,8 @@ const attachment = (document: PDFDocument, { date }: PaperFacts, data: string) =
   );
 };
 
-const informationOf = ({ title, subject, author, keywords, date }: PaperFacts) => {
-  const day = date === null ? undefined : PDFString.of(dayOf(date));
+const buildInfoDictionary = ({ title, subject, author, keywords, date }: PdfMetadata) => {
+  const day = date === null ? undefined : PDFString.of(formatPdfDay(date));
   return {
     Title: PDFHexString.fromText(title),
     Subject: PDFHexString.fromText(subject),
@@ -88,12 +93,17 @@ const informationOf = ({ title, subject, author, keywords, date }: PaperFacts) =
   };
 };
 
-/** The day begins in Vietnam, which has one time zone and no summer time. */
-const dayOf = (date: string) => `D:${date.replaceAll("-", "")}000000+07'00'`;
+/**
+ * Formats midnight in Vietnam as a PDF date. Vietnam has one time zone and no daylight saving time.
+ */
+const formatPdfDay = (date: string) => `D:${date.replaceAll("-", "")}000000+07'00'`;
 
-/** What a document says about itself, as archives read it: the same as its information dictionary, and the level of PDF/A. */
-const xmpPacket = (facts: PaperFacts): string => {
-  const day = facts.date === null ? undefined : `${facts.date}T00:00:00+07:00`;
+/**
+ * Renders the XMP metadata: the same values as the Info dictionary, plus the PDF/A conformance
+ * level.
+ */
+const renderXmpPacket = (info: PdfMetadata): string => {
+  const day = info.date === null ? undefined : `${info.date}T00:00:00+07:00`;
   const dates = day === undefined ? [] : [`<xmp:CreateDate>${day}</xmp:CreateDate>`];
   return [
     '<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>',
@@ -106,11 +116,11 @@ const xmpPacket = (facts: PaperFacts): string => {
     ' xmlns:pdf="http://ns.adobe.com/pdf/1.3/">',
     "<pdfaid:part>3</pdfaid:part><pdfaid:conformance>A</pdfaid:conformance>",
     "<dc:format>application/pdf</dc:format>",
-    `<dc:title>${translated(facts.title)}</dc:title>`,
-    `<dc:description>${translated(facts.subject)}</dc:description>`,
-    `<dc:creator><rdf:Seq><rdf:li>${escaped(facts.author)}</rdf:li></rdf:Seq></dc:creator>`,
+    `<dc:title>${renderLangAlt(info.title)}</dc:title>`,
+    `<dc:description>${renderLangAlt(info.subject)}</dc:description>`,
+    `<dc:creator><rdf:Seq><rdf:li>${escapeXml(info.author)}</rdf:li></rdf:Seq></dc:creator>`,
     "<dc:language><rdf:Bag><rdf:li>vi-VN</rdf:li></rdf:Bag></dc:language>",
-    `<pdf:Keywords>${escaped(facts.keywords.join(", "))}</pdf:Keywords>`,
+    `<pdf:Keywords>${escapeXml(info.keywords.join(", "))}</pdf:Keywords>`,
     "<pdf:Producer>Suy Tôn</pdf:Producer>",
     "<xmp:CreatorTool>Suy Tôn</xmp:CreatorTool>",
     ...dates,
@@ -120,8 +130,8 @@ const xmpPacket = (facts: PaperFacts): string => {
   ].join("\n");
 };
 
-const translated = (text: string) =>
-  `<rdf:Alt><rdf:li xml:lang="x-default">${escaped(text)}</rdf:li></rdf:Alt>`;
+const renderLangAlt = (text: string) =>
+  `<rdf:Alt><rdf:li xml:lang="x-default">${escapeXml(text)}</rdf:li></rdf:Alt>`;
 
-const escaped = (text: string) =>
+const escapeXml = (text: string) =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");

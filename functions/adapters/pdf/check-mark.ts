@@ -1,53 +1,62 @@
-import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
-import { codeOf } from "./code-of.ts";
-import { mm, type Box } from "./measures.ts";
-import { number, type Pen } from "./pen.ts";
-import { stack, type Piece } from "./piece.ts";
-import type { Tag } from "./tag.ts";
-import { textBlock } from "./text-block.ts";
+import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
+import { buildQrCode } from "./code-of.ts";
+import { mm, type HorizontalSpan } from "./measures.ts";
+import { formatPdfNumber, type Pen } from "./pen.ts";
+import { stackBlocks, type LayoutBlock } from "./piece.ts";
+import type { StructureTag } from "./tag.ts";
+import { layoutText } from "./text-block.ts";
 
-const side = 21 * mm;
+const qrCodeSize = 21 * mm;
 
-type Checked = Pick<DecisionPaper, "verifyUrl" | "audit">;
+type VerificationData = Pick<DecisionDocument, "verifyUrl" | "audit">;
 
-/** The QR code with the address and the digests beside it, by which a reader checks the paper. */
-export const checkMark = ({ verifyUrl, audit }: Checked, column: Box): Piece[] => {
+/**
+ * Lays out the QR code, URL and audit hashes with which a reader verifies the document. Empty if
+ * there is no URL.
+ */
+export const layoutVerificationBlock = (
+  { verifyUrl, audit }: VerificationData,
+  column: HorizontalSpan,
+): LayoutBlock[] => {
   if (verifyUrl === undefined) return [];
-  const box = { x: column.x + side + 6, width: column.width - side - 6 };
+  const box = { x: column.x + qrCodeSize + 6, width: column.width - qrCodeSize - 6 };
   const lines = [
     `Kiểm tra văn bản: ${verifyUrl}`,
     ...(audit?.tally === undefined ? [] : [`Kiểm phiếu: ${audit.tally}`]),
     ...(audit?.chain === undefined ? [] : [`Nhật ký: ${audit.chain}`]),
-  ].flatMap((text) => textBlock([{ text, style: "regular", size: 7 }], box, { gap: 2 }));
-  const words = stack(lines);
+  ].flatMap((text) => layoutText([{ text, style: "regular", size: 7 }], box, { gap: 2 }));
+  const caption = stackBlocks(lines);
 
   return [
     {
-      height: Math.max(side, words.height),
+      height: Math.max(qrCodeSize, caption.height),
       gap: 10,
       draw: (pen, top) => {
-        const [x, y] = [column.x, pen.up(top)];
-        const figure: Tag = {
+        const [x, y] = [column.x, pen.toPdfY(top)];
+        const figure: StructureTag = {
           role: "Figure",
           alt: `Mã QR dẫn đến ${verifyUrl}`,
-          box: [x, y - side, x + side, y],
+          box: [x, y - qrCodeSize, x + qrCodeSize, y],
         };
-        pen.as(figure, () => {
-          pen.repeated(`code ${verifyUrl}`, top, (once) => {
-            drawCode(once, verifyUrl, x, 0);
+        pen.withTag(figure, () => {
+          pen.drawShared(`code ${verifyUrl}`, top, (sharedPen) => {
+            drawQrCode(sharedPen, verifyUrl, x, 0);
           });
         });
-        words.draw(pen, top);
+        caption.draw(pen, top);
       },
     },
   ];
 };
 
-/** Below and right of a point (PDF's coordinates). */
-const drawCode = (pen: Pen, address: string, x: number, y: number) => {
-  const code = codeOf(address);
+/** Draws the QR code with its top left corner at the given point, in PDF coordinates. */
+const drawQrCode = (pen: Pen, url: string, x: number, y: number) => {
+  const code = buildQrCode(url);
   const bars = code.bars.map(({ column, row, length }) => `${column} ${row} ${length} 1 re`);
-  // Squares of length 1, rows downwards, so that neighbours share their edges to the last digit.
-  const square = number(side / code.size, 4);
-  pen.raw(`${square} 0 0 -${square} ${number(x)} ${number(y)} cm 0 g ${bars.join(" ")} f`);
+  // Use unit squares with rows running downwards, so that rounding leaves no gaps between
+  // neighbours.
+  const square = formatPdfNumber(qrCodeSize / code.size, 4);
+  pen.raw(
+    `${square} 0 0 -${square} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 0 g ${bars.join(" ")} f`,
+  );
 };

@@ -1,194 +1,220 @@
 import type {
   CertificateHolder,
-  CertificatesPaper,
+  CertificatesDocument,
 } from "../../../schemas/papers/certificate-paper.ts";
-import { certificateInk, drawBorder, insideBorder } from "./certificate-border.ts";
-import { checkMark } from "./check-mark.ts";
-import { dateInWords, nation, numberInWords, signatureColumn } from "./decree-parts.ts";
-import { type Box, mm, sheet, type Sheet } from "./measures.ts";
-import { type PaperDocument, paperDocument } from "./paper-document.ts";
+import {
+  certificateColours,
+  drawCertificateBorder,
+  certificateTextInset,
+} from "./certificate-border.ts";
+import { layoutVerificationBlock } from "./check-mark.ts";
+import {
+  formatOfficialDate,
+  nationalHeading,
+  formatDocumentNumber,
+  layoutSignatureColumn,
+} from "./decree-parts.ts";
+import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./measures.ts";
+import { type PdfBuilder, createPdfBuilder } from "./paper-document.ts";
 import type { Pen } from "./pen.ts";
-import { type Piece, stack } from "./piece.ts";
-import { stampedRoom } from "./stamped-room.ts";
-import { ruleUnder, textBlock } from "./text-block.ts";
-import type { Run } from "./typeset.ts";
+import { type LayoutBlock, stackBlocks } from "./piece.ts";
+import { layoutSealArea } from "./stamped-room.ts";
+import { layoutUnderline, layoutText } from "./text-block.ts";
+import type { TextRun } from "./typeset.ts";
 
-/** A4 on its side. */
-const landscape: Sheet = { width: sheet.height, height: sheet.width };
+/** A4 landscape. */
+const landscape: PageSize = { width: a4Portrait.height, height: a4Portrait.width };
 
-const inner: Box = { x: insideBorder, width: landscape.width - 2 * insideBorder };
-const record: Box = { x: inner.x + 4 * mm, width: 92 * mm };
-const signature: Box = { x: inner.x + inner.width - 108 * mm, width: 108 * mm };
-const middle: Box = { x: inner.x + 8 * mm, width: inner.width - 16 * mm };
-const [top, bottom] = [insideBorder, landscape.height - insideBorder];
+const inner: HorizontalSpan = {
+  x: certificateTextInset,
+  width: landscape.width - 2 * certificateTextInset,
+};
+const recordBox: HorizontalSpan = { x: inner.x + 4 * mm, width: 92 * mm };
+const signature: HorizontalSpan = { x: inner.x + inner.width - 108 * mm, width: 108 * mm };
+const middle: HorizontalSpan = { x: inner.x + 8 * mm, width: inner.width - 16 * mm };
+const [top, bottom] = [certificateTextInset, landscape.height - certificateTextInset];
 
-/** The certificates of a decision, a page for each holder: the same bytes for the same paper. */
-export const drawCertificates = async (paper: CertificatesPaper): Promise<Uint8Array> => {
-  const document = await paperDocument({
-    title: paper.words.title,
-    subject: paper.merit,
-    author: paper.issuer.join(" "),
-    keywords: [paper.award.toLocaleLowerCase("vi"), "thi đua", "khen thưởng"],
-    date: paper.date,
-    data: paper,
+/**
+ * Renders a decision's certificates as a PDF, one page per awardee. The output is deterministic.
+ */
+export const drawCertificates = async (content: CertificatesDocument): Promise<Uint8Array> => {
+  const document = await createPdfBuilder({
+    title: content.words.title,
+    subject: content.merit,
+    author: content.issuer.join(" "),
+    keywords: [content.award.toLocaleLowerCase("vi"), "thi đua", "khen thưởng"],
+    date: content.date,
+    data: content,
   });
-  for (const holder of paper.holders) {
+  for (const holder of content.holders) {
     const pen = document.addPage(landscape);
-    // From the lower edge, because the frame is drawn in PDF's own coordinates.
-    pen.repeated("border", landscape.height, drawBorder);
-    drawTexts(pen, paper, holder, document);
-    if (paper.mode === "mock") drawSample(pen, paper.words.sample);
+    // Anchored at the bottom edge, because the border is drawn in PDF coordinates.
+    pen.drawShared("border", landscape.height, drawCertificateBorder);
+    drawTexts(pen, content, holder, document);
+    if (content.mode === "mock") drawSampleNotice(pen, content.words.sample);
   }
   return document.finish();
 };
 
 const drawTexts = (
   pen: Pen,
-  paper: CertificatesPaper,
+  content: CertificatesDocument,
   holder: CertificateHolder,
-  document: PaperDocument,
+  document: PdfBuilder,
 ) => {
-  const signed = stack(certificateSignature(paper, document, signature));
-  const [above, below] = [certificateNumber(paper, record), certificateCode(paper, record)];
+  const signatureBlock = stackBlocks(layoutSignature(content, document, signature));
+  const [above, below] = [
+    layoutDecisionNumber(content, recordBox),
+    layoutQrCode(content, recordBox),
+  ];
   const roll = bottom - below.height - rollHeight;
 
-  const head = certificateHead(paper, inner);
+  const head = layoutHeading(content, inner);
   head.draw(pen, top);
-  const room = { from: top + head.height + 10, to: bottom - signed.height - 12 };
-  const body = certificateBody(paper, holder, middle, room.to - room.from);
-  body.draw(pen, room.from + (room.to - room.from - body.height) / 2);
+  const bodyArea = { from: top + head.height + 10, to: bottom - signatureBlock.height - 12 };
+  const body = layoutBody(content, holder, middle, bodyArea.to - bodyArea.from);
+  body.draw(pen, bodyArea.from + (bodyArea.to - bodyArea.from - body.height) / 2);
 
-  signed.draw(pen, bottom - signed.height);
+  signatureBlock.draw(pen, bottom - signatureBlock.height);
   above.draw(pen, roll - above.height);
-  rollLine(paper, holder, record).draw(pen, roll);
+  layoutRollNumber(content, holder, recordBox).draw(pen, roll);
   below.draw(pen, bottom - below.height);
 };
 
-/** Outside the frame, where it spoils nothing and cannot be overlooked. */
-const drawSample = (pen: Pen, text: string) => {
-  const line = textBlock([{ text, style: "regular", size: 8.5 }], inner, { align: "centre" });
-  stack(line).draw(pen, landscape.height - 7.4 * mm);
+/** Draws the sample notice outside the border, where it is visible but covers nothing. */
+const drawSampleNotice = (pen: Pen, text: string) => {
+  const line = layoutText([{ text, style: "regular", size: 8.5 }], inner, { align: "centre" });
+  stackBlocks(line).draw(pen, landscape.height - 7.4 * mm);
 };
 
-const line = (text: string, box: Box) =>
-  textBlock([{ text, style: "regular", size: 12 }], box, { leading: 1.25 });
+const line = (text: string, box: HorizontalSpan) =>
+  layoutText([{ text, style: "regular", size: 12 }], box, { leading: 1.25 });
 
-/** Number and day of the decision, at the lower left. */
-const certificateNumber = (paper: CertificatesPaper, box: Box): Piece => {
-  const { words, number, code, date } = paper;
-  return stack([
-    ...line(`${words.decision} ${numberInWords(number)}/${code}`, box),
-    ...line(dateInWords(date), box),
+/** Lays out the decision's number and date, at the lower left. */
+const layoutDecisionNumber = (content: CertificatesDocument, box: HorizontalSpan): LayoutBlock => {
+  const { words: messages, number, code, date } = content;
+  return stackBlocks([
+    ...line(`${messages.decision} ${formatDocumentNumber(number)}/${code}`, box),
+    ...line(formatOfficialDate(date), box),
   ]);
 };
 
-/** The room of the line that differs from holder to holder. */
+/** The height reserved for the roll number, which differs per awardee. */
 const rollHeight = 12 * 1.25 + 3 * mm;
 
-/** The entry in the roll of honour, under number and day. */
-const rollLine = (
-  { words }: Pick<CertificatesPaper, "words">,
+/** Lays out the awardee's number in the roll of honour, below the decision's number and date. */
+const layoutRollNumber = (
+  { words: messages }: Pick<CertificatesDocument, "words">,
   { rollNumber }: CertificateHolder,
-  box: Box,
-): Piece => stack(line(`${words.roll} ${rollNumber}`, box));
+  box: HorizontalSpan,
+): LayoutBlock => stackBlocks(line(`${messages.roll} ${rollNumber}`, box));
 
-/** The code by which a reader checks the decision. */
-const certificateCode = ({ verifyUrl }: CertificatesPaper, box: Box): Piece =>
-  stack(checkMark({ verifyUrl }, box));
+/** Lays out the QR code for verifying the decision. */
+const layoutQrCode = ({ verifyUrl }: CertificatesDocument, box: HorizontalSpan): LayoutBlock =>
+  stackBlocks(layoutVerificationBlock({ verifyUrl }, box));
 
-/** Place, day, title, room for signature and seal, name, at the lower right. */
-const certificateSignature = (
-  paper: CertificatesPaper,
-  document: PaperDocument,
-  box: Box,
-): Piece[] => [
-  ...textBlock(
-    [{ text: `${paper.place}, ${dateInWords(paper.date)}`, style: "italic", size: 14 }],
+/** Lays out the place, date, title, signature and seal area, and name, at the lower right. */
+const layoutSignature = (
+  content: CertificatesDocument,
+  document: PdfBuilder,
+  box: HorizontalSpan,
+): LayoutBlock[] => [
+  ...layoutText(
+    [{ text: `${content.place}, ${formatOfficialDate(content.date)}`, style: "italic", size: 14 }],
     box,
     { align: "centre" },
   ),
-  ...signatureColumn(paper.signature, {
+  ...layoutSignatureColumn(content.signature, {
     box,
     size: 14,
-    room: byHand(stampedRoom(paper, document, box)),
+    signatureSpace: withoutSignatureField(layoutSealArea(content, document, box)),
   }),
 ];
 
-/** A certificate is stamped and signed on the print, so the file has no field for a signature. */
-const byHand = (room: Piece): Piece => ({
-  ...room,
+/** Certificates are signed and sealed on paper, so the PDF gets no signature field. */
+const withoutSignatureField = (block: LayoutBlock): LayoutBlock => ({
+  ...block,
   draw: (pen, top) => {
-    room.draw({ ...pen, signature: () => undefined }, top);
+    block.draw({ ...pen, addSignatureField: () => undefined }, top);
   },
 });
 
-type Text = Pick<CertificatesPaper, "authority" | "act" | "award" | "inscription" | "merit">;
+type Text = Pick<CertificatesDocument, "authority" | "act" | "award" | "inscription" | "merit">;
 
-/** State, motto and who gives, at the head of a certificate. */
-const certificateHead = ({ authority }: Pick<Text, "authority">, box: Box): Piece => {
+/** Lays out the state name, motto and awarding authority at the top. */
+const layoutHeading = (
+  { authority }: Pick<Text, "authority">,
+  box: HorizontalSpan,
+): LayoutBlock => {
   const line = (text: string, size: number, gap = 0) =>
-    textBlock([{ text, style: "bold", size }], box, { align: "centre", gap });
-  const motto = { text: nation.motto, style: "bold", size: 15 } as const;
-  return stack([
-    ...line(nation.name, 14),
+    layoutText([{ text, style: "bold", size }], box, { align: "centre", gap });
+  const motto = { text: nationalHeading.motto, style: "bold", size: 15 } as const;
+  return stackBlocks([
+    ...line(nationalHeading.name, 14),
     ...line(motto.text, motto.size),
-    ruleUnder([motto], 1, box),
+    layoutUnderline([motto], 1, box),
     ...line(authority, 15, 12),
   ]);
 };
 
 /**
- * What is given, to whom and what for. Letters grow smaller together until all of it fits a height,
- * and the name also until it takes no more than three lines, so that a long name is whole and large.
+ * Lays out the award, awardee and citation. All text shrinks together until it fits the height, and
+ * a long name also shrinks until it fits in three lines.
  */
-const certificateBody = (
+const layoutBody = (
   text: Text,
   holder: CertificateHolder,
-  box: Box,
+  box: HorizontalSpan,
   height: number,
-): Piece => {
+): LayoutBlock => {
   for (const scale of scales) {
-    const body = stack(bodyAt(text, holder, box, scale));
+    const body = stackBlocks(layoutBodyAtScale(text, holder, box, scale));
     if (body.height <= height) return body;
   }
-  return stack(bodyAt(text, holder, box, scales.at(-1) ?? 1));
+  return stackBlocks(layoutBodyAtScale(text, holder, box, scales.at(-1) ?? 1));
 };
 
 const scales = [1, 0.94, 0.88, 0.82, 0.76, 0.7, 0.64, 0.58, 0.52, 0.46] as const;
-const mostNameLines = 3;
+const maxNameLines = 3;
 
-const bodyAt = (
+const layoutBodyAtScale = (
   text: Text,
   { name, about }: CertificateHolder,
-  box: Box,
+  box: HorizontalSpan,
   scale: number,
-): Piece[] => {
-  const set = (run: Run, gap: number, mostLines = 2): Piece[] => {
-    const at = (size: number) =>
-      textBlock([{ ...run, size }], box, { align: "centre", gap: gap * scale, leading: 1.16 });
+): LayoutBlock[] => {
+  const fitText = (run: TextRun, gap: number, maxLines = 2): LayoutBlock[] => {
+    const layoutAtSize = (size: number) =>
+      layoutText([{ ...run, size }], box, { align: "centre", gap: gap * scale, leading: 1.16 });
     let size = run.size * scale;
-    while (at(size).length > mostLines && size > run.size * 0.45) size *= 0.94;
-    return at(size);
+    while (layoutAtSize(size).length > maxLines && size > run.size * 0.45) size *= 0.94;
+    return layoutAtSize(size);
   };
   return [
-    ...set({ text: text.act, style: "regular", size: 18 }, 0),
-    ...inked(set({ text: text.award, style: "bold", size: 46 }, 2, 1), certificateInk.red),
+    ...fitText({ text: text.act, style: "regular", size: 18 }, 0),
+    ...withColour(
+      fitText({ text: text.award, style: "bold", size: 46 }, 2, 1),
+      certificateColours.red,
+    ),
     ...(text.inscription === undefined
       ? []
-      : inked(set({ text: text.inscription, style: "bold", size: 20 }, 0), certificateInk.red)),
-    ...set({ text: name, style: "bold", size: 30 }, 12, mostNameLines),
-    ...(about === undefined ? [] : set({ text: about, style: "regular", size: 16 }, 4, 3)),
-    ...set({ text: text.merit, style: "italic", size: 18 }, 10, 3),
+      : withColour(
+          fitText({ text: text.inscription, style: "bold", size: 20 }, 0),
+          certificateColours.red,
+        )),
+    ...fitText({ text: name, style: "bold", size: 30 }, 12, maxNameLines),
+    ...(about === undefined ? [] : fitText({ text: about, style: "regular", size: 16 }, 4, 3)),
+    ...fitText({ text: text.merit, style: "italic", size: 18 }, 10, 3),
   ];
 };
 
-/** The same pieces in a colour (three parts of PDF's, each from 0 to 1). */
-const inked = (pieces: readonly Piece[], colour: string): Piece[] =>
-  pieces.map((piece) => ({
-    ...piece,
+/** Draws the blocks in a colour, given as three PDF RGB operands from 0 to 1. */
+const withColour = (blocks: readonly LayoutBlock[], colour: string): LayoutBlock[] =>
+  blocks.map((block) => ({
+    ...block,
     draw: (pen, top) => {
-      pen.inked(colour, () => {
-        piece.draw(pen, top);
+      pen.withColour(colour, () => {
+        block.draw(pen, top);
       });
     },
   }));

@@ -1,161 +1,207 @@
 import type {
   Appendix,
   Article,
-  DecisionPaper,
-  PaperAwardee,
+  DecisionDocument,
+  PrintedAwardee,
 } from "../../../schemas/papers/paper.ts";
-import { checkMark } from "./check-mark.ts";
+import { layoutVerificationBlock } from "./check-mark.ts";
 import {
-  dateInWords,
-  endedWith,
-  letterhead,
-  numberInWords,
-  numberLine,
-  paperName,
-  recipientLines,
-  signatureColumn,
+  formatOfficialDate,
+  withEndPunctuation,
+  layoutLetterhead,
+  formatDocumentNumber,
+  formatNumberLine,
+  layoutTitle,
+  layoutRecipients,
+  layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, flow } from "./draw-pages.ts";
+import { drawPages, paginate } from "./draw-pages.ts";
 import { fullWidth, mm } from "./measures.ts";
-import { type PaperDocument, paperDocument, type Stamps } from "./paper-document.ts";
-import { beside, kept, type Piece, space } from "./piece.ts";
-import { stampedRoom } from "./stamped-room.ts";
-import { table } from "./table.ts";
-import type { Tag } from "./tag.ts";
-import { paragraph, ruleUnder, type Setting, textBlock } from "./text-block.ts";
-import type { Run } from "./typeset.ts";
+import { type PdfBuilder, createPdfBuilder, type SealImages } from "./paper-document.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./piece.ts";
+import { layoutSealArea } from "./stamped-room.ts";
+import { layoutTable } from "./table.ts";
+import type { StructureTag } from "./tag.ts";
+import {
+  layoutParagraph,
+  layoutUnderline,
+  type TextBlockOptions,
+  layoutText,
+} from "./text-block.ts";
+import type { TextRun } from "./typeset.ts";
 
-/** The PDF of a decision: the same bytes for the same paper and stamps, unsigned. */
+/**
+ * Renders a decision as an unsigned PDF. The output is deterministic for the same data and images.
+ */
 export const drawDecision = async (
-  paper: DecisionPaper,
-  stamps: Stamps = {},
+  content: DecisionDocument,
+  images: SealImages = {},
 ): Promise<Uint8Array> => {
-  const document = await paperDocument(
+  const document = await createPdfBuilder(
     {
-      title: titleOf(paper),
-      subject: paper.subject,
-      author: paper.issuer.join(" "),
+      title: formatTitle(content),
+      subject: content.subject,
+      author: content.issuer.join(" "),
       keywords: ["quyết định", "thi đua", "khen thưởng"],
-      date: paper.date,
-      data: paper,
+      date: content.date,
+      data: content,
     },
-    stamps,
+    images,
   );
   const pagesAt = (size: number) =>
-    flow([...letterhead(paper), ...decisionBody(paper, size), ...closing(paper, document, size)]);
+    paginate([
+      ...layoutLetterhead(content),
+      ...layoutBody(content, size),
+      ...layoutClosing(content, document, size),
+    ]);
 
-  // The decree lets the text be 13 or 14: the larger, unless the smaller saves the second page.
+  // The decree allows 13 or 14 points. Use 14, unless 13 avoids a second page.
   const large = pagesAt(14);
   const small = large.length === 2 ? pagesAt(13) : large;
-  drawPages(document, paper.mode, small.length < large.length ? small : large);
-  if (paper.appendix) {
-    drawPages(document, paper.mode, flow(appendixPieces(paper, paper.appendix)));
+  drawPages(document, content.mode, small.length < large.length ? small : large);
+  if (content.appendix) {
+    drawPages(document, content.mode, paginate(layoutAppendix(content, content.appendix)));
   }
   return document.finish();
 };
 
-const titleOf = ({ number, code }: DecisionPaper) =>
+const formatTitle = ({ number, code }: DecisionDocument) =>
   number === null
     ? `Dự thảo Quyết định …/${code}`
-    : `Quyết định ${numberLine(number, code).replace("Số: ", "số ")}`;
+    : `Quyết định ${formatNumberLine(number, code).replace("Số: ", "số ")}`;
 
 const left = { x: fullWidth.x, width: 74 * mm };
 const right = { x: fullWidth.x + 80 * mm, width: fullWidth.width - 80 * mm };
 
 type Closing = Pick<
-  DecisionPaper,
+  DecisionDocument,
   "recipients" | "signature" | "mode" | "issuer" | "verifyUrl" | "audit"
 >;
 
-/** Recipients and the check on the left, signature and seal on the right; what is too much for the left goes on below. */
-const closing = (paper: Closing, document: PaperDocument, size: number): Piece[] => {
-  const room = stampedRoom(paper, document, right);
-  const signed = signatureColumn(paper.signature, { box: right, size, room });
-  const height = signed.reduce((total, piece) => total + piece.height, 0);
+/**
+ * Lays out recipients and the QR code on the left, and the signature and seal on the right.
+ * Overflow from the left continues below.
+ */
+const layoutClosing = (content: Closing, document: PdfBuilder, size: number): LayoutBlock[] => {
+  const signatureSpace = layoutSealArea(content, document, right);
+  const signatureBlocks = layoutSignatureColumn(content.signature, {
+    box: right,
+    size,
+    signatureSpace,
+  });
+  const height = signatureBlocks.reduce((total, block) => total + block.height, 0);
 
-  const items = [...recipientLines(paper.recipients, left), ...checkMark(paper, left)];
-  const fitting = countWithin(items, height);
+  const items = [
+    ...layoutRecipients(content.recipients, left),
+    ...layoutVerificationBlock(content, left),
+  ];
+  const fitting = countFitting(items, height);
   return [
-    { ...beside(signed, items.slice(0, fitting)), gap: 14, keep: true },
-    ...kept(items.slice(fitting)),
+    { ...sideBySide(signatureBlocks, items.slice(0, fitting)), gap: 14, keep: true },
+    ...keepWithNext(items.slice(fitting)),
   ];
 };
 
-const countWithin = (pieces: readonly Piece[], room: number): number => {
+const countFitting = (blocks: readonly LayoutBlock[], availableHeight: number): number => {
   let used = 0;
-  const over = pieces.findIndex(({ gap = 0, height }) => (used += gap + height) > room);
-  return over === -1 ? pieces.length : over;
+  const overflowIndex = blocks.findIndex(
+    ({ gap = 0, height }) => (used += gap + height) > availableHeight,
+  );
+  return overflowIndex === -1 ? blocks.length : overflowIndex;
 };
 
-type Body = Pick<DecisionPaper, "subject" | "authority" | "bases" | "articles">;
+type Body = Pick<DecisionDocument, "subject" | "authority" | "bases" | "articles">;
 
-/** From the name of the paper to its last full stop. */
-const decisionBody = (paper: Body, size: number): Piece[] => {
-  const centred = (text: string, tag: Tag) =>
-    kept(textBlock([{ text, style: "bold", size }], fullWidth, { align: "centre", gap: 12, tag }));
+/** Lays out the decision from its title to the end of its last article. */
+const layoutBody = (content: Body, size: number): LayoutBlock[] => {
+  const centred = (text: string, tag: StructureTag) =>
+    keepWithNext(
+      layoutText([{ text, style: "bold", size }], fullWidth, { align: "centre", gap: 12, tag }),
+    );
 
-  const articles = paper.articles.flatMap((article, index) =>
-    articleRuns(article, index + 1, index === paper.articles.length - 1, size).map((runs) =>
-      paragraph(runs),
+  const articles = content.articles.flatMap((article, index) =>
+    buildArticleRuns(article, index + 1, index === content.articles.length - 1, size).map((runs) =>
+      layoutParagraph(runs),
     ),
   );
   const before = articles.slice(0, -1).flat();
-  const last = articles.at(-1) ?? [];
+  const lastArticle = articles.at(-1) ?? [];
 
   return [
-    ...paperName("QUYẾT ĐỊNH", paper.subject, size),
-    ...centred(paper.authority, { role: "P" }),
-    ...paper.bases.flatMap((basis, index) => {
-      const mark = index === paper.bases.length - 1 ? "." : ";";
-      return paragraph([{ text: endedWith(basis, mark), style: "italic", size }]);
+    ...layoutTitle("QUYẾT ĐỊNH", content.subject, size),
+    ...centred(content.authority, { role: "P" }),
+    ...content.bases.flatMap((basis, index) => {
+      const mark = index === content.bases.length - 1 ? "." : ";";
+      return layoutParagraph([{ text: withEndPunctuation(basis, mark), style: "italic", size }]);
     }),
     ...centred("QUYẾT ĐỊNH:", { role: "H2" }),
     ...before,
-    // The signature must not stand on a page without any of the text above it.
-    ...last.slice(0, -2),
-    ...kept(last.slice(-2)),
+    // The signature must not be on a page without any body text.
+    ...lastArticle.slice(0, -2),
+    ...keepWithNext(lastArticle.slice(-2)),
   ];
 };
 
-/** The paragraphs of one `Điều`, its list included, each as the runs of its text. */
-const articleRuns = (article: Article, order: number, last: boolean, size: number): Run[][] => {
+/**
+ * Builds the text runs for each paragraph of one article (`Điều`), including its list of awardees.
+ */
+const buildArticleRuns = (
+  article: Article,
+  order: number,
+  isLast: boolean,
+  size: number,
+): TextRun[][] => {
   const listed = article.awardees ?? [];
   const texts = [
     ...article.paragraphs,
     ...listed.map((awardee, index) =>
-      endedWith(`${index + 1}. ${inline(awardee)}`, index === listed.length - 1 ? "." : ";"),
+      withEndPunctuation(
+        `${index + 1}. ${formatAwardee(awardee)}`,
+        index === listed.length - 1 ? "." : ";",
+      ),
     ),
   ];
   return texts.map((text, index) => {
-    const ended = last && index === texts.length - 1 ? endedWith(text, "./.") : text;
-    const body: Run = { text: index === 0 ? ` ${ended}` : ended, style: "regular", size };
+    const ended = isLast && index === texts.length - 1 ? withEndPunctuation(text, "./.") : text;
+    const body: TextRun = { text: index === 0 ? ` ${ended}` : ended, style: "regular", size };
     return index === 0 ? [{ text: `Điều ${order}.`, style: "bold", size }, body] : [body];
   });
 };
 
-const inline = ({ name, kind, place, note }: PaperAwardee) =>
+const formatAwardee = ({ name, kind, place, note }: PrintedAwardee) =>
   [name, kind, place, note].filter((part) => part !== undefined).join(", ");
 
-const fields = ["name", "kind", "place", "note"] as const satisfies readonly (keyof PaperAwardee)[];
+const fields = [
+  "name",
+  "kind",
+  "place",
+  "note",
+] as const satisfies readonly (keyof PrintedAwardee)[];
 
-const usual = {
+const defaultColumnTitles = {
   name: "Họ và tên / Tên tập thể",
   kind: "Chức vụ",
   place: "Đơn vị, địa phương",
   note: "Ghi chú",
 } as const;
 
-const shares = { name: 6, kind: 4, place: 6.5, note: 3.5 } as const;
+const columnShares = { name: 6, kind: 4, place: 6.5, note: 3.5 } as const;
 
-/** The columns of a list of awardees, and its rows from 01. */
-export const appendixTable = ({ columns, rows }: Pick<Appendix, "columns" | "rows">) => {
+/**
+ * Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from
+ * 01.
+ */
+export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" | "rows">) => {
   const shown = fields.filter(
     (field) => field === "name" || rows.some((row) => row[field] !== undefined),
   );
   return {
     columns: [
       { title: "TT", share: 1.2, align: "centre" } as const,
-      ...shown.map((field) => ({ title: columns?.[field] ?? usual[field], share: shares[field] })),
+      ...shown.map((field) => ({
+        title: columns?.[field] ?? defaultColumnTitles[field],
+        share: columnShares[field],
+      })),
     ],
     rows: rows.map((row, index) => [
       String(index + 1).padStart(2, "0"),
@@ -164,31 +210,31 @@ export const appendixTable = ({ columns, rows }: Pick<Appendix, "columns" | "row
   };
 };
 
-type Head = Pick<DecisionPaper, "number" | "code" | "date">;
+type Head = Pick<DecisionDocument, "number" | "code" | "date">;
 
-/** The words that tie a list to its decision. */
-export const belongsTo = (
+/** Formats the line that names the decision to which an appendix belongs. */
+export const formatAppendixReference = (
   { number, code, date }: Head,
   { decidedBy }: Pick<Appendix, "decidedBy">,
 ): string =>
-  `Kèm theo Quyết định số ${numberInWords(number)}/${code} ${dateInWords(date)} của ${decidedBy}`;
+  `Kèm theo Quyết định số ${formatDocumentNumber(number)}/${code} ${formatOfficialDate(date)} của ${decidedBy}`;
 
-/** The list of awardees with its heading, which names the decision it belongs to. */
-const appendixPieces = (paper: Head, appendix: Appendix): Piece[] => {
-  const heading: Tag = { role: "H1" };
-  const centred = (text: string, style: "bold" | "italic", setting: Setting) =>
-    textBlock([{ text, style, size: 14 }], fullWidth, { align: "centre", ...setting });
-  const of = `(${belongsTo(paper, appendix)})`;
-  const { columns, rows } = appendixTable(appendix);
+/** Lays out the appendix: its heading, the reference to the decision, and the awardee table. */
+const layoutAppendix = (content: Head, appendix: Appendix): LayoutBlock[] => {
+  const heading: StructureTag = { role: "H1" };
+  const centred = (text: string, style: "bold" | "italic", options: TextBlockOptions) =>
+    layoutText([{ text, style, size: 14 }], fullWidth, { align: "centre", ...options });
+  const reference = `(${formatAppendixReference(content, appendix)})`;
+  const { columns, rows } = buildAppendixTable(appendix);
 
   return [
-    ...kept([
-      ...centred("Phụ lục", "bold", { tag: heading, goesOn: true }),
+    ...keepWithNext([
+      ...centred("Phụ lục", "bold", { tag: heading, tagContinues: true }),
       ...centred(appendix.title.toLocaleUpperCase("vi"), "bold", { tag: heading }),
-      ...centred(of, "italic", { gap: 2 }),
-      ruleUnder([{ text: of, style: "italic", size: 14 }], 0.4, fullWidth),
-      space(8),
+      ...centred(reference, "italic", { gap: 2 }),
+      layoutUnderline([{ text: reference, style: "italic", size: 14 }], 0.4, fullWidth),
+      spacer(8),
     ]),
-    ...table(columns, rows, fullWidth, 13),
+    ...layoutTable(columns, rows, fullWidth, 13),
   ];
 };

@@ -1,72 +1,82 @@
-import type { MinutesPaper, MinutesRound } from "../../../schemas/papers/paper.ts";
-import { checkMark } from "./check-mark.ts";
+import type { MinutesDocument, MinutesRound } from "../../../schemas/papers/paper.ts";
+import { layoutVerificationBlock } from "./check-mark.ts";
 import {
-  endedWith,
-  letterhead,
-  numberLine,
-  paperName,
-  recipientLines,
-  signatureColumn,
+  withEndPunctuation,
+  layoutLetterhead,
+  formatNumberLine,
+  layoutTitle,
+  layoutRecipients,
+  layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, flow } from "./draw-pages.ts";
+import { drawPages, paginate } from "./draw-pages.ts";
 import { fullWidth, mm } from "./measures.ts";
-import { memberTable, nomineeTable, rankingTable } from "./minutes-tables.ts";
-import { paperDocument } from "./paper-document.ts";
-import { beside, kept, type Piece, space, stack } from "./piece.ts";
-import { paragraph, textBlock } from "./text-block.ts";
-import type { Run } from "./typeset.ts";
+import { layoutMemberTable, layoutNomineeTable, layoutRankingTable } from "./minutes-tables.ts";
+import { createPdfBuilder } from "./paper-document.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer, stackBlocks } from "./piece.ts";
+import { layoutParagraph, layoutText } from "./text-block.ts";
+import type { TextRun } from "./typeset.ts";
 
-/** The PDF of a session's minutes, to be signed by secretary and chair: the same bytes for the same paper. */
-export const drawMinutes = async (paper: MinutesPaper): Promise<Uint8Array> => {
-  const document = await paperDocument({
-    title: `Biên bản ${numberLine(paper.number, paper.code).replace("Số: ", "số ")}`,
-    subject: paper.subject,
-    author: paper.issuer.join(" "),
+/**
+ * Renders a session's minutes as a PDF, to be signed by the secretary and chair. The output is
+ * deterministic.
+ */
+export const drawMinutes = async (content: MinutesDocument): Promise<Uint8Array> => {
+  const document = await createPdfBuilder({
+    title: `Biên bản ${formatNumberLine(content.number, content.code).replace("Số: ", "số ")}`,
+    subject: content.subject,
+    author: content.issuer.join(" "),
     keywords: ["biên bản", "bình xét", "suy tôn", "thi đua", "khen thưởng"],
-    date: paper.date,
-    data: paper,
+    date: content.date,
+    data: content,
   });
   const size = 13;
-  const pieces = [...letterhead(paper), ...minutesBody(paper, size), ...ending(paper, size)];
-  drawPages(document, paper.mode, flow(pieces));
+  const blocks = [
+    ...layoutLetterhead(content),
+    ...layoutBody(content, size),
+    ...layoutClosing(content, size),
+  ];
+  drawPages(document, content.mode, paginate(blocks));
   return document.finish();
 };
 
-/** Two signatures side by side, the members' beneath, then the recipients and what the paper is checked by. */
-const ending = (paper: MinutesPaper, size: number): Piece[] => {
+/**
+ * Lays out the two main signatures side by side, then the members' signatures, the recipients and
+ * the QR code.
+ */
+const layoutClosing = (content: MinutesDocument, size: number): LayoutBlock[] => {
   const half = fullWidth.width / 2;
-  const [left = [], right = []] = paper.signatures.map((block, index) =>
-    signatureColumn(block, {
+  const [left = [], right = []] = content.signatures.map((block, index) =>
+    layoutSignatureColumn(block, {
       box: { x: fullWidth.x + index * half, width: half },
       size,
-      room: space(27 * mm),
+      signatureSpace: spacer(27 * mm),
     }),
   );
   return [
-    // Members may sign on the next page: together they are half a page high.
-    { ...beside(left, right), gap: 14, keep: paper.coSigners === undefined },
-    ...kept(coSigners(paper, size)),
-    { ...space(10), keep: true },
-    ...kept([
-      ...recipientLines(paper.recipients, { x: fullWidth.x, width: half }),
-      ...checkMark(paper, fullWidth),
+    // The members' signatures may move to the next page, since they take up half a page.
+    { ...sideBySide(left, right), gap: 14, keep: content.coSigners === undefined },
+    ...keepWithNext(layoutCoSigners(content, size)),
+    { ...spacer(10), keep: true },
+    ...keepWithNext([
+      ...layoutRecipients(content.recipients, { x: fullWidth.x, width: half }),
+      ...layoutVerificationBlock(content, fullWidth),
     ]),
   ];
 };
 
-/** The members who sign beneath secretary and chair: three in a row, each with room over the name. */
-const coSigners = (
-  { coSigners: members = [] }: Pick<MinutesPaper, "coSigners">,
+/** Lays out the members' signatures, three per row, each with space above the name. */
+const layoutCoSigners = (
+  { coSigners: members = [] }: Pick<MinutesDocument, "coSigners">,
   size: number,
-): Piece[] => {
+): LayoutBlock[] => {
   if (members.length === 0) return [];
   const rows = Array.from({ length: Math.ceil(members.length / 3) }, (_, row) =>
     members.slice(row * 3, row * 3 + 3),
   );
   const width = fullWidth.width / 3;
   return [
-    ...kept(
-      textBlock([{ text: "CÁC THÀNH VIÊN", style: "bold", size }], fullWidth, {
+    ...keepWithNext(
+      layoutText([{ text: "CÁC THÀNH VIÊN", style: "bold", size }], fullWidth, {
         align: "centre",
         gap: 14,
       }),
@@ -76,116 +86,136 @@ const coSigners = (
       const columns = row.map(({ name, unit }, index) => {
         const box = { x: fullWidth.x + indent + index * width + 4, width: width - 8 };
         return [
-          space(20 * mm),
-          ...textBlock([{ text: name, style: "bold", size }], box, { align: "centre" }),
+          spacer(20 * mm),
+          ...layoutText([{ text: name, style: "bold", size }], box, { align: "centre" }),
           ...(unit === undefined
             ? []
-            : textBlock([{ text: unit, style: "regular", size: 11 }], box, { align: "centre" })),
+            : layoutText([{ text: unit, style: "regular", size: 11 }], box, { align: "centre" })),
         ];
       });
-      return columns.reduce<Piece>((all, column) => beside([all], [stack(column)]), space(0));
+      return columns.reduce<LayoutBlock>(
+        (all, column) => sideBySide([all], [stackBlocks(column)]),
+        spacer(0),
+      );
     }),
   ];
 };
 
-/** From the name of the minutes to their last full stop. */
-const minutesBody = (paper: MinutesPaper, size: number): Piece[] => {
-  const set = settingOf(size);
-  const { agenda = [], note = [] } = paper;
-  const deals = agenda.length > 0 || note.length > 0;
-  const numbered = headings(deals);
+/** Lays out the minutes from their title to the end of the conclusion. */
+const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
+  const layout = createLayout(size);
+  const { agenda = [], note = [] } = content;
+  const hasAgenda = agenda.length > 0 || note.length > 0;
+  const numbered = createHeadingNumberer(hasAgenda);
   return [
-    ...paperName("BIÊN BẢN", paper.subject, size),
-    space(6),
-    ...set.prose(
-      paper.bases.map((basis, index) =>
-        endedWith(basis, index === paper.bases.length - 1 ? "." : ";"),
+    ...layoutTitle("BIÊN BẢN", content.subject, size),
+    spacer(6),
+    ...layout.prose(
+      content.bases.map((basis, index) =>
+        withEndPunctuation(basis, index === content.bases.length - 1 ? "." : ";"),
       ),
       "italic",
     ),
-    ...set.prose(paper.opening),
-    ...set.heading(numbered("THÀNH PHẦN")),
-    ...set.prose(paper.officers),
-    ...keptLast(set.prose(paper.attendance)),
-    ...set.framed(memberTable(paper)),
-    ...(deals ? set.heading(numbered("NỘI DUNG")) : []),
-    ...set.prose(agenda.map((line, index) => `${index + 1}. ${line}`)),
-    ...set.prose(note.length === 0 ? [] : ["Ghi chú chuẩn bị gửi các thành viên:", ...note]),
-    ...set.heading(numbered("KẾT QUẢ BỎ PHIẾU")),
-    ...minutesVote(paper, set),
-    ...set.heading(numbered("KẾT LUẬN")),
-    ...ended(set.prose([...paper.result, ...paper.closing].map(lastMarked))),
+    ...layout.prose(content.opening),
+    ...layout.heading(numbered("THÀNH PHẦN")),
+    ...layout.prose(content.officers),
+    ...keepLastLine(layout.prose(content.attendance)),
+    ...layout.spacedTable(layoutMemberTable(content)),
+    ...(hasAgenda ? layout.heading(numbered("NỘI DUNG")) : []),
+    ...layout.prose(agenda.map((line, index) => `${index + 1}. ${line}`)),
+    ...layout.prose(note.length === 0 ? [] : ["Ghi chú chuẩn bị gửi các thành viên:", ...note]),
+    ...layout.heading(numbered("KẾT QUẢ BỎ PHIẾU")),
+    ...layoutVote(content, layout),
+    ...layout.heading(numbered("KẾT LUẬN")),
+    ...keepLastTwoLines(layout.prose([...content.result, ...content.closing].map(markEndOfText))),
   ];
 };
 
-const settingOf = (size: number): MinutesSetting => ({
-  heading: (text) => kept(paragraph([{ text, style: "bold", size }], { role: "H2" })),
+const createLayout = (size: number): MinutesLayout => ({
+  heading: (text) => keepWithNext(layoutParagraph([{ text, style: "bold", size }], { role: "H2" })),
   prose: (texts, style = "regular") =>
     texts.flatMap((text) => {
-      const lines = paragraph([{ text, style, size }]);
-      return text.endsWith(":") ? kept(lines) : lines;
+      const lines = layoutParagraph([{ text, style, size }]);
+      return text.endsWith(":") ? keepWithNext(lines) : lines;
     }),
-  framed: (rows) => {
-    // No row stands alone on a page of its own, and a short table stays whole.
-    const whole = rows.length <= 5 ? 0 : rows.length - 2;
+  spacedTable: (rows) => {
+    // Never leave a single row on its own page, and never split a short table.
+    const breakableRows = rows.length <= 5 ? 0 : rows.length - 2;
     return [
-      { ...space(6), keep: true },
-      ...rows.slice(0, whole),
-      ...kept(rows.slice(whole, -1)),
+      { ...spacer(6), keep: true },
+      ...rows.slice(0, breakableRows),
+      ...keepWithNext(rows.slice(breakableRows, -1)),
       ...rows.slice(-1),
-      space(6),
+      spacer(6),
     ];
   },
 });
 
-/** Gives each title the next Roman number. */
-const headings = (deals: boolean) => {
-  const numbers = deals ? ["I", "II", "III", "IV"] : ["I", "II", "III"];
+/** Creates a function that prefixes each heading with the next Roman numeral. */
+const createHeadingNumberer = (hasAgenda: boolean) => {
+  const numbers = hasAgenda ? ["I", "II", "III", "IV"] : ["I", "II", "III"];
   return (title: string): string => `${numbers.shift() ?? ""}. ${title}`;
 };
 
-const lastMarked = (text: string, index: number, all: readonly string[]) =>
-  index === all.length - 1 ? endedWith(text, "./.") : text;
+const markEndOfText = (text: string, index: number, all: readonly string[]) =>
+  index === all.length - 1 ? withEndPunctuation(text, "./.") : text;
 
-/** The last two lines stay with the signatures. */
-const ended = (pieces: readonly Piece[]) => [...pieces.slice(0, -2), ...kept(pieces.slice(-2))];
+/** Keeps the last two lines on the same page as the signatures. */
+const keepLastTwoLines = (blocks: readonly LayoutBlock[]) => [
+  ...blocks.slice(0, -2),
+  ...keepWithNext(blocks.slice(-2)),
+];
 
-/** What leads to a table stays with its head. */
-const keptLast = (pieces: readonly Piece[]) => [...pieces.slice(0, -1), ...kept(pieces.slice(-1))];
+/** Keeps the line that introduces a table on the same page as the table's header. */
+const keepLastLine = (blocks: readonly LayoutBlock[]) => [
+  ...blocks.slice(0, -1),
+  ...keepWithNext(blocks.slice(-1)),
+];
 
-/** How the parts of the minutes are set: under which heading, and as which kind of text. */
-type MinutesSetting = {
-  readonly heading: (text: string) => Piece[];
-  readonly prose: (texts: readonly string[], style?: Run["style"]) => Piece[];
-  /** A table with air around it. */
-  readonly framed: (rows: readonly Piece[]) => Piece[];
+/** Layout helpers for the headings, paragraphs and tables of the minutes. */
+type MinutesLayout = {
+  readonly heading: (text: string) => LayoutBlock[];
+  readonly prose: (texts: readonly string[], style?: TextRun["style"]) => LayoutBlock[];
+  /** Adds spacing around a table's rows. */
+  readonly spacedTable: (rows: readonly LayoutBlock[]) => LayoutBlock[];
 };
 
-/** The rule, every count with its numbers and ranks, the chair's word after a tie, and why some go back. */
-const minutesVote = (paper: MinutesPaper, set: MinutesSetting): Piece[] => {
-  const { threshold, rounds, chairDecision, unanimous, returned } = paper;
+/**
+ * Lays out the voting rule, each round's counts and ranking, the chair's tie-break, and the reasons
+ * for returned dossiers.
+ */
+const layoutVote = (content: MinutesDocument, layout: MinutesLayout): LayoutBlock[] => {
+  const { threshold, rounds, chairDecision, unanimous, returned } = content;
   return [
-    ...set.prose(threshold),
-    ...rounds.flatMap((round) => countOf(round, set)),
+    ...layout.prose(threshold),
+    ...rounds.flatMap((round) => layoutRound(round, layout)),
     ...(chairDecision
-      ? [...kept(set.prose(["Quyết định của chủ tọa"], "bold")), ...set.prose(chairDecision)]
+      ? [
+          ...keepWithNext(layout.prose(["Quyết định của chủ tọa"], "bold")),
+          ...layout.prose(chairDecision),
+        ]
       : []),
-    ...set.prose(unanimous === undefined ? [] : [unanimous]),
+    ...layout.prose(unanimous === undefined ? [] : [unanimous]),
     ...(returned
-      ? kept(set.prose(["Lý do trả lại hồ sơ (phiếu kín, không ghi người nêu)"], "bold"))
+      ? keepWithNext(layout.prose(["Lý do trả lại hồ sơ (phiếu kín, không ghi người nêu)"], "bold"))
       : []),
     ...(returned ?? []).flatMap(({ name, reasons }) => [
-      ...set.prose([`${name}:`, ...reasons.map((reason) => `- ${reason}`)]),
+      ...layout.prose([`${name}:`, ...reasons.map((reason) => `- ${reason}`)]),
     ]),
   ];
 };
 
-const countOf = ({ title, turnout, lists, ranking }: MinutesRound, set: MinutesSetting) => [
-  ...(title === undefined ? [] : kept(set.prose([title], "bold"))),
-  ...set.prose(turnout),
+const layoutRound = ({ title, turnout, lists, ranking }: MinutesRound, layout: MinutesLayout) => [
+  ...(title === undefined ? [] : keepWithNext(layout.prose([title], "bold"))),
+  ...layout.prose(turnout),
   ...lists.flatMap(({ award, nominees }) => [
-    ...kept(set.prose([`Hình thức khen thưởng: ${award}.`])),
-    ...set.framed(nomineeTable(nominees)),
+    ...keepWithNext(layout.prose([`Hình thức khen thưởng: ${award}.`])),
+    ...layout.spacedTable(layoutNomineeTable(nominees)),
   ]),
-  ...(ranking ? [...kept(set.prose([ranking.lead])), ...set.framed(rankingTable(ranking))] : []),
+  ...(ranking
+    ? [
+        ...keepWithNext(layout.prose([ranking.lead])),
+        ...layout.spacedTable(layoutRankingTable(ranking)),
+      ]
+    : []),
 ];

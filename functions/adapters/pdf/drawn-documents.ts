@@ -1,19 +1,25 @@
 import { PDFDocument, ParseSpeeds } from "pdf-lib";
 
-/** Documents whose files nobody has added to yet; one is forgotten with its bytes. */
-const drawn = new WeakMap<Uint8Array, PDFDocument>();
+/**
+ * Documents whose files have not been updated yet. An entry is garbage-collected with its bytes.
+ */
+const cache = new WeakMap<Uint8Array, PDFDocument>();
 
-/** Keeps a document beside the file that was just written of it, for whoever adds to that file next. */
-export const keepDrawn = (bytes: Uint8Array, document: PDFDocument): void => {
-  drawn.set(bytes, document);
+/**
+ * Caches the in-memory document for a freshly written PDF, so that signing does not have to parse
+ * it.
+ */
+export const cachePdfDocument = (bytes: Uint8Array, document: PDFDocument): void => {
+  cache.set(bytes, document);
 };
 
 /**
- * The document of a file, to be added to: the one it was written of, once, or the file read anew.
- * Reading the longest decision takes as long as drawing it, and a file is signed where it is drawn.
+ * Returns a PDF's document for an incremental update: from the cache on first use, otherwise by
+ * parsing. Parsing the longest decision takes as long as rendering it, and the same Lambda renders
+ * and signs.
  */
-export const documentOf = async (bytes: Uint8Array): Promise<PDFDocument> => {
-  const document = drawn.get(bytes);
+export const loadPdfForUpdate = async (bytes: Uint8Array): Promise<PDFDocument> => {
+  const document = cache.get(bytes);
   if (!document) {
     return PDFDocument.load(bytes, {
       forIncrementalUpdate: true,
@@ -21,8 +27,8 @@ export const documentOf = async (bytes: Uint8Array): Promise<PDFDocument> => {
       parseSpeed: ParseSpeeds.Fastest,
     });
   }
-  drawn.delete(bytes);
-  const { start, last } = referencesOf(bytes);
+  cache.delete(bytes);
+  const { start, last } = findXrefStream(bytes);
   const { context } = document;
   Object.assign(context.pdfFileDetails, {
     pdfSize: bytes.length,
@@ -30,22 +36,29 @@ export const documentOf = async (bytes: Uint8Array): Promise<PDFDocument> => {
     useObjectStreams: true,
     originalBytes: bytes,
   });
-  // The writer gave numbers to its streams and took them back; in the file they are taken.
+  // The writer allocated object numbers for its streams and then released them, but they are in use
+  // in the file.
   context.largestObjectNumber = last;
   document.takeSnapshot();
   return document;
 };
 
-/** Where the file's references begin, and their own number, which is its last. */
-const referencesOf = (bytes: Uint8Array): { readonly start: number; readonly last: number } => {
+/**
+ * Finds the offset of the cross-reference stream and its object number, which is the highest in the
+ * file.
+ */
+const findXrefStream = (bytes: Uint8Array): { readonly start: number; readonly last: number } => {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const ending = file.toString("latin1", bytes.length - 64);
-  const start = numberAt(/startxref\s+(\d+)\s+%%EOF\s*$/, ending);
-  return { start, last: numberAt(/^\s*(\d+) 0 obj/, file.toString("latin1", start, start + 32)) };
+  const start = matchNumber(/startxref\s+(\d+)\s+%%EOF\s*$/, ending);
+  return {
+    start,
+    last: matchNumber(/^\s*(\d+) 0 obj/, file.toString("latin1", start, start + 32)),
+  };
 };
 
-const numberAt = (pattern: RegExp, text: string): number => {
+const matchNumber = (pattern: RegExp, text: string): number => {
   const [, digits] = pattern.exec(text) ?? [];
-  if (digits === undefined) throw new RangeError("the file lacks its references");
+  if (digits === undefined) throw new RangeError("PDF has no readable cross-reference stream");
   return Number(digits);
 };

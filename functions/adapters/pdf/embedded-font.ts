@@ -1,48 +1,52 @@
 import { deflate } from "pako";
 import { type PDFContext, PDFName, type PDFRawStream, type PDFRef, PDFString } from "pdf-lib";
 import {
-  type FaceStyle,
-  fontFile,
+  type FontStyle,
+  buildFontFile,
   type FontTables,
   type Glyph,
-  tableOf,
-  typeFace,
+  getFontTable,
+  loadTypeface,
 } from "./type-face.ts";
 
-/** One cut in one document: it turns text into codes and remembers which letters the file must carry. */
-export type EmbeddedFont = ReturnType<typeof embeddedFont>;
+/**
+ * One font style within one PDF. Encodes text as glyph codes and tracks which glyphs must be
+ * embedded.
+ */
+export type EmbeddedFont = ReturnType<typeof createEmbeddedFont>;
 
-/** A cut that has not shown anything yet. */
-export const embeddedFont = (style: FaceStyle) => {
-  const face = typeFace(style);
+/** Creates an embedded font with no glyphs used yet. */
+export const createEmbeddedFont = (style: FontStyle) => {
+  const face = loadTypeface(style);
   const used = new Map<number, Glyph>();
-  /** Lists say the same words again and again. */
-  const known = new Map<string, string>();
+  /** Cache of encoded strings, since lists repeat the same words. */
+  const encodedCache = new Map<string, string>();
 
   return {
-    /** The text as hexadecimal digits, four for each letter. */
-    codes: (text: string): string => {
-      const before = known.get(text);
-      if (before !== undefined) return before;
+    /** Encodes text as four hexadecimal digits per glyph. */
+    encode: (text: string): string => {
+      const cached = encodedCache.get(text);
+      if (cached !== undefined) return cached;
       let codes = "";
       for (const character of text) {
         const glyph = face.glyphFor(character);
         codes += glyph.code;
-        // Two letters may share a glyph, as the spaces do: the plainer one is what is copied as text.
+        // Characters such as spaces may share a glyph. Map it to the lowest code point for copied
+        // text.
         const shared = used.get(glyph.id);
-        if (!shared || glyph.letter < shared.letter) used.set(glyph.id, glyph);
+        if (!shared || glyph.codePoint < shared.codePoint) used.set(glyph.id, glyph);
       }
-      known.set(text, codes);
+      encodedCache.set(text, codes);
       return codes;
     },
 
-    /** Writes the font with the letters used so far; undefined where nothing was shown. */
+    /** Embeds a subset with the glyphs used so far. Returns undefined if none were used. */
     embed: (context: PDFContext): PDFRef | undefined => {
       if (used.size === 0) return undefined;
       const name = `SUYTON+Tinos-${style}`;
-      const glyphs = [...used.values()].sort((one, two) => one.id - two.id);
-      const file = fontSubset(face.tables, used.keys());
-      const { ascent, descent, capHeight, box, italicAngle } = face.measures;
+      const glyphs = [...used.values()].sort((a, b) => a.id - b.id);
+      const file = buildFontSubset(face.tables, used.keys());
+      const { ascent, descent, capHeight, box, italicAngle } = face.metrics;
       const descriptor = context.obj({
         Type: "FontDescriptor",
         FontName: name,
@@ -53,7 +57,9 @@ export const embeddedFont = (style: FaceStyle) => {
         Descent: Math.round(descent),
         CapHeight: Math.round(capHeight),
         StemV: style.startsWith("bold") ? 140 : 80,
-        FontFile2: context.register(packed(context, file, { Length1: file.length })),
+        FontFile2: context.register(
+          createCompressedStream(context, file, { Length1: file.length }),
+        ),
       });
       const descendant = context.obj({
         Type: "Font",
@@ -66,7 +72,7 @@ export const embeddedFont = (style: FaceStyle) => {
           Supplement: 0,
         },
         FontDescriptor: context.register(descriptor),
-        W: widthsOf(glyphs),
+        W: buildWidthsArray(glyphs),
       });
       return context.register(
         context.obj({
@@ -75,7 +81,7 @@ export const embeddedFont = (style: FaceStyle) => {
           BaseFont: name,
           Encoding: PDFName.of("Identity-H"),
           DescendantFonts: [context.register(descendant)],
-          ToUnicode: context.register(packed(context, lettersOf(glyphs))),
+          ToUnicode: context.register(createCompressedStream(context, buildToUnicodeMap(glyphs))),
         }),
       );
     },
@@ -84,27 +90,27 @@ export const embeddedFont = (style: FaceStyle) => {
 
 const [serif, symbolic, italic] = [2, 4, 64] as const;
 
-/** `first [width width …]` for each stretch of neighbouring numbers. */
-const widthsOf = (glyphs: readonly Glyph[]): (number | number[])[] => {
+/** Builds the `W` array: `first [width width …]` for each run of consecutive glyph ids. */
+const buildWidthsArray = (glyphs: readonly Glyph[]): (number | number[])[] => {
   const widths: (number | number[])[] = [];
-  let stretch: number[] = [];
+  let run: number[] = [];
   glyphs.forEach(({ id, width }, index) => {
     if (glyphs[index - 1]?.id !== id - 1) {
-      stretch = [];
-      widths.push(id, stretch);
+      run = [];
+      widths.push(id, run);
     }
-    stretch.push(Math.round(width * 100) / 100);
+    run.push(Math.round(width * 100) / 100);
   });
   return widths;
 };
 
-/** Which letter each code is, so that text can be copied and read aloud. */
-const lettersOf = (glyphs: readonly Glyph[]): string => {
-  const lines = glyphs.map(({ code, letter }) => {
-    const text = Buffer.from(String.fromCodePoint(letter), "utf16le").swap16().toString("hex");
+/** Builds the ToUnicode CMap, so that text can be copied and read aloud. */
+const buildToUnicodeMap = (glyphs: readonly Glyph[]): string => {
+  const lines = glyphs.map(({ code, codePoint }) => {
+    const text = Buffer.from(String.fromCodePoint(codePoint), "utf16le").swap16().toString("hex");
     return `<${code}> <${text}>`;
   });
-  // The format takes a hundred in a row.
+  // A CMap block holds at most 100 entries.
   const blocks = Array.from({ length: Math.ceil(lines.length / 100) }, (_, index) => {
     const block = lines.slice(100 * index, 100 * (index + 1));
     return `${block.length} beginbfchar\n${block.join("\n")}\nendbfchar`;
@@ -120,10 +126,10 @@ const lettersOf = (glyphs: readonly Glyph[]): string => {
 };
 
 /**
- * A compressed stream, as small as it gets: the same bytes on every machine, which Node's own zlib
- * does not promise.
+ * Creates a PDF stream at maximum compression. Does not use Node's zlib, which does not guarantee
+ * the same bytes on every machine.
  */
-export const packed = (
+export const createCompressedStream = (
   context: PDFContext,
   content: string | Uint8Array,
   entries: Parameters<PDFContext["flateStream"]>[1] = {},
@@ -133,92 +139,98 @@ export const packed = (
 };
 
 /**
- * The font file with only some glyphs' outlines. Every glyph keeps its number, so a letter has the same
- * code in every document and nothing needs renumbering; the gaps compress to almost nothing.
+ * Builds a font file with the outlines of only the given glyphs. Glyph ids are preserved, so
+ * nothing needs renumbering; the gaps compress to almost nothing.
  */
-const fontSubset = (tables: FontTables, wanted: Iterable<number>): Uint8Array => {
-  const outlines = outlinesOf(tables);
-  const kept = withParts(wanted, outlines);
-  const count = Math.max(...kept) + 1;
+const buildFontSubset = (tables: FontTables, glyphIds: Iterable<number>): Uint8Array => {
+  const outlines = createOutlineReader(tables);
+  const included = withComponents(glyphIds, outlines);
+  const count = Math.max(...included) + 1;
 
-  const places = new DataView(new ArrayBuffer(4 * (count + 1)));
+  const offsets = new DataView(new ArrayBuffer(4 * (count + 1)));
   const parts: Uint8Array[] = [];
-  let at = 0;
+  let offset = 0;
   for (let glyph = 0; glyph < count; glyph++) {
-    places.setUint32(4 * glyph, at);
-    if (!kept.has(glyph)) continue;
+    offsets.setUint32(4 * glyph, offset);
+    if (!included.has(glyph)) continue;
     const { buffer, byteOffset, byteLength } = outlines(glyph);
     parts.push(new Uint8Array(buffer, byteOffset, byteLength));
-    at += byteLength;
+    offset += byteLength;
   }
-  places.setUint32(4 * count, at);
+  offsets.setUint32(4 * count, offset);
 
   const widths = new DataView(new ArrayBuffer(4 * count));
-  const measured = tableOf(tables, "hhea").getUint16(34);
-  const all = tableOf(tables, "hmtx");
-  for (const glyph of kept) {
-    const own = Math.min(glyph, measured - 1);
-    const bearing = glyph < measured ? 4 * glyph + 2 : 4 * measured + 2 * (glyph - measured);
-    widths.setUint16(4 * glyph, all.getUint16(4 * own));
-    widths.setInt16(4 * glyph + 2, all.getInt16(bearing));
+  const metricsCount = getFontTable(tables, "hhea").getUint16(34);
+  const metrics = getFontTable(tables, "hmtx");
+  for (const glyph of included) {
+    const metricsIndex = Math.min(glyph, metricsCount - 1);
+    const bearing =
+      glyph < metricsCount ? 4 * glyph + 2 : 4 * metricsCount + 2 * (glyph - metricsCount);
+    widths.setUint16(4 * glyph, metrics.getUint16(4 * metricsIndex));
+    widths.setInt16(4 * glyph + 2, metrics.getInt16(bearing));
   }
 
-  const longPlaces = 1;
-  return fontFile({
+  const longOffsetFormat = 1;
+  return buildFontFile({
     glyf: Buffer.concat(parts),
-    head: changed(tableOf(tables, "head"), (head) => {
-      head.setInt16(50, longPlaces);
+    head: copyAndPatch(getFontTable(tables, "head"), (head) => {
+      head.setInt16(50, longOffsetFormat);
     }),
-    hhea: changed(tableOf(tables, "hhea"), (hhea) => {
+    hhea: copyAndPatch(getFontTable(tables, "hhea"), (hhea) => {
       hhea.setUint16(34, count);
     }),
     hmtx: new Uint8Array(widths.buffer),
-    loca: new Uint8Array(places.buffer),
-    maxp: changed(tableOf(tables, "maxp"), (maxp) => {
+    loca: new Uint8Array(offsets.buffer),
+    maxp: copyAndPatch(getFontTable(tables, "maxp"), (maxp) => {
       maxp.setUint16(4, count);
     }),
   });
 };
 
-const outlinesOf = (tables: FontTables) => {
-  const [glyf, loca] = [tableOf(tables, "glyf"), tableOf(tables, "loca")];
-  const long = tableOf(tables, "head").getInt16(50) === 1;
-  const place = (glyph: number) =>
+const createOutlineReader = (tables: FontTables) => {
+  const [glyf, loca] = [getFontTable(tables, "glyf"), getFontTable(tables, "loca")];
+  const long = getFontTable(tables, "head").getInt16(50) === 1;
+  const glyphOffset = (glyph: number) =>
     long ? loca.getUint32(4 * glyph) : 2 * loca.getUint16(2 * glyph);
   return (glyph: number) =>
-    new DataView(glyf.buffer, glyf.byteOffset + place(glyph), place(glyph + 1) - place(glyph));
+    new DataView(
+      glyf.buffer,
+      glyf.byteOffset + glyphOffset(glyph),
+      glyphOffset(glyph + 1) - glyphOffset(glyph),
+    );
 };
 
-/** Glyph 0, which every font needs, the wanted ones, and those that they are composed of. */
-const withParts = (
-  wanted: Iterable<number>,
+/** Returns the given glyphs, their components, and glyph 0, which every font needs. */
+const withComponents = (
+  glyphIds: Iterable<number>,
   outlines: (glyph: number) => DataView,
 ): Set<number> => {
-  const kept = new Set([0, ...wanted]);
-  // A set is walked to its end even while it grows.
-  for (const glyph of kept) for (const part of partsOf(outlines(glyph))) kept.add(part);
-  return kept;
+  const included = new Set([0, ...glyphIds]);
+  // Iterating a Set also visits the entries added during the loop.
+  for (const glyph of included)
+    for (const part of getComponentGlyphs(outlines(glyph))) included.add(part);
+  return included;
 };
 
 const flags = { words: 0x1, scale: 0x8, more: 0x20, twoScales: 0x40, matrix: 0x80 } as const;
 
-const partsOf = (outline: DataView): number[] => {
+const getComponentGlyphs = (outline: DataView): number[] => {
   if (outline.byteLength === 0 || outline.getInt16(0) >= 0) return [];
   const parts: number[] = [];
-  let at = 10;
+  let offset = 10;
   let flag: number = flags.more;
   while (flag & flags.more) {
-    flag = outline.getUint16(at);
-    parts.push(outline.getUint16(at + 2));
-    at += 4 + (flag & flags.words ? 4 : 2);
-    if (flag & flags.scale) at += 2;
-    else if (flag & flags.twoScales) at += 4;
-    else if (flag & flags.matrix) at += 8;
+    flag = outline.getUint16(offset);
+    parts.push(outline.getUint16(offset + 2));
+    offset += 4 + (flag & flags.words ? 4 : 2);
+    if (flag & flags.scale) offset += 2;
+    else if (flag & flags.twoScales) offset += 4;
+    else if (flag & flags.matrix) offset += 8;
   }
   return parts;
 };
 
-const changed = (table: DataView, change: (copy: DataView) => void): Uint8Array => {
+const copyAndPatch = (table: DataView, change: (copy: DataView) => void): Uint8Array => {
   const copy = new Uint8Array(table.byteLength);
   copy.set(new Uint8Array(table.buffer, table.byteOffset, table.byteLength));
   change(new DataView(copy.buffer));

@@ -1,129 +1,145 @@
-import type { Sheet } from "./measures.ts";
-import { number, type Field, type Pen, type Shared } from "./pen.ts";
-import { ornament, type Artifact, type Tag } from "./tag.ts";
+import type { PageSize } from "./measures.ts";
+import { formatPdfNumber, type SignatureField, type Pen, type SharedPdfResources } from "./pen.ts";
+import { decorationArtifact, type ArtifactTag, type StructureTag } from "./tag.ts";
 
-/** A pen whose strokes collect as one content stream, each marked as what it is to a reader; or, if not a page's own, for what several pages show. */
-export const pagePen = (sheet: Sheet, shared: Shared, own = true): Pen => {
+/**
+ * Creates a pen that collects drawing operators into one tagged content stream. With `isPage`
+ * false, it draws an untagged form XObject that several pages share.
+ */
+export const createPagePen = (
+  pageSize: PageSize,
+  shared: SharedPdfResources,
+  isPage = true,
+): Pen => {
   const { font, drawing } = shared;
   const operators: string[] = [];
-  const marks: Tag[] = [];
-  const fields: Field[] = [];
-  let drawn: Tag | Artifact = ornament;
-  let open: Tag | Artifact | undefined;
-  /** Where PDF's points begin to count, below the upper edge. */
-  let base = own ? sheet.height : 0;
+  const marks: StructureTag[] = [];
+  const fields: SignatureField[] = [];
+  let currentTag: StructureTag | ArtifactTag = decorationArtifact;
+  let openTag: StructureTag | ArtifactTag | undefined;
+  /** The distance from the top edge to the origin of the PDF coordinates. */
+  let base = isPage ? pageSize.height : 0;
 
-  const up = (y: number) => base - y;
+  const toPdfY = (y: number) => base - y;
 
-  const close = () => {
-    if (open) operators.push("EMC");
-    open = undefined;
+  const closeMarkedContent = () => {
+    if (openTag) operators.push("EMC");
+    openTag = undefined;
   };
 
   const write = (content: string) => {
-    if (own && open !== drawn) {
-      close();
-      operators.push(drawn.role === "Artifact" ? artifact(drawn) : opening(drawn, marks.length));
-      if (drawn.role !== "Artifact") marks.push(drawn);
-      open = drawn;
+    if (isPage && openTag !== currentTag) {
+      closeMarkedContent();
+      operators.push(
+        currentTag.role === "Artifact"
+          ? beginArtifact(currentTag)
+          : beginTagged(currentTag, marks.length),
+      );
+      if (currentTag.role !== "Artifact") marks.push(currentTag);
+      openTag = currentTag;
     }
     operators.push(content);
   };
 
-  const as: Pen["as"] = (tag, draw) => {
-    const before = drawn;
-    drawn = tag;
+  const withTag: Pen["withTag"] = (tag, draw) => {
+    const before = currentTag;
+    currentTag = tag;
     draw();
-    drawn = before;
+    currentTag = before;
   };
 
-  const repeated: Pen["repeated"] = (key, top, draw) => {
+  const drawShared: Pen["drawShared"] = (key, top, draw) => {
     const name = drawing(key, () => {
-      const inner = pagePen(sheet, shared, false);
+      const inner = createPagePen(pageSize, shared, false);
       draw(inner);
       return inner;
     });
-    const lower = number(up(top));
+    const lower = formatPdfNumber(toPdfY(top));
     write(lower === "0" ? `/${name} Do` : `q 1 0 0 1 0 ${lower} cm /${name} Do Q`);
   };
 
-  const frame = (edges: readonly number[], top: number, bottom: number) => {
-    const [high, low] = [number(up(top)), number(up(bottom))];
-    const [left, right] = [number(edges[0] ?? 0), number(edges.at(-1) ?? 0)];
+  const drawGrid = (edges: readonly number[], top: number, bottom: number) => {
+    const [high, low] = [formatPdfNumber(toPdfY(top)), formatPdfNumber(toPdfY(bottom))];
+    const [left, right] = [formatPdfNumber(edges[0] ?? 0), formatPdfNumber(edges.at(-1) ?? 0)];
     const across = [high, low].map((y) => `${left} ${y} m ${right} ${y} l`);
-    const down = edges.map((x) => `${number(x)} ${high} m ${number(x)} ${low} l`);
+    const down = edges.map((x) => `${formatPdfNumber(x)} ${high} m ${formatPdfNumber(x)} ${low} l`);
     write(`0.5 w ${[...across, ...down].join(" ")} S`);
   };
 
   return {
-    sheet,
-    up,
+    pageSize,
+    toPdfY,
     marks,
     fields,
-    as,
+    withTag,
 
     content: () => {
-      close();
+      closeMarkedContent();
       return operators.join("\n");
     },
 
-    shifted: (top, draw) => {
+    withOrigin: (top, draw) => {
       const before = base;
-      close();
-      operators.push(`q 1 0 0 1 0 ${number(up(top))} cm`);
+      closeMarkedContent();
+      operators.push(`q 1 0 0 1 0 ${formatPdfNumber(toPdfY(top))} cm`);
       base = top;
       draw();
       base = before;
-      close();
+      closeMarkedContent();
       operators.push("Q");
     },
 
-    repeated,
+    drawShared,
 
-    inked: (colour, draw) => {
-      close();
+    withColour: (colour, draw) => {
+      closeMarkedContent();
       operators.push(`q ${colour} rg`);
       draw();
-      close();
+      closeMarkedContent();
       operators.push("Q");
     },
 
-    line: (words, x, baseline, { stretch = 0, followed = false } = {}) => {
+    drawText: (messages, x, baseline, { extraSpacing = 0, continues = false } = {}) => {
       let face = "";
-      let shown = "";
-      const shows: string[] = [];
-      words.forEach((word, index) => {
-        const wanted = `/${word.style} ${number(word.size)} Tf `;
-        const { codes } = font(word.style);
-        if (wanted !== face) {
-          if (shown !== "") shows.push(shownAs(face, shown));
-          face = wanted;
-          shown = "";
+      let glyphCodes = "";
+      const textOperators: string[] = [];
+      messages.forEach((word, index) => {
+        const fontOperator = `/${word.style} ${formatPdfNumber(word.size)} Tf `;
+        const { encode } = font(word.style);
+        if (fontOperator !== face) {
+          if (glyphCodes !== "") textOperators.push(showText(face, glyphCodes));
+          face = fontOperator;
+          glyphCodes = "";
         }
         if (index > 0 && word.spaced) {
-          shown += codes(" ");
-          if (stretch > 0) shown += `>${number((-stretch * 1000) / word.size)}<`;
+          glyphCodes += encode(" ");
+          if (extraSpacing > 0)
+            glyphCodes += `>${formatPdfNumber((-extraSpacing * 1000) / word.size)}<`;
         }
-        shown += codes(word.text);
-        // Not seen, but a voice would run two words into one without it.
-        if (followed && index === words.length - 1) shown += codes(" ");
+        glyphCodes += encode(word.text);
+        // An invisible trailing space stops screen readers from joining two words across lines.
+        if (continues && index === messages.length - 1) glyphCodes += encode(" ");
       });
-      shows.push(shownAs(face, shown));
-      write(`BT ${number(x)} ${number(up(baseline))} Td ${shows.join(" ")} ET`);
+      textOperators.push(showText(face, glyphCodes));
+      write(
+        `BT ${formatPdfNumber(x)} ${formatPdfNumber(toPdfY(baseline))} Td ${textOperators.join(" ")} ET`,
+      );
     },
 
-    stroke: (x1, y1, x2, y2, width = 0.5) => {
-      const from = `${number(x1)} ${number(up(y1))} m`;
-      write(`${number(width)} w ${from} ${number(x2)} ${number(up(y2))} l S`);
+    drawLine: (x1, y1, x2, y2, width = 0.5) => {
+      const from = `${formatPdfNumber(x1)} ${formatPdfNumber(toPdfY(y1))} m`;
+      write(
+        `${formatPdfNumber(width)} w ${from} ${formatPdfNumber(x2)} ${formatPdfNumber(toPdfY(y2))} l S`,
+      );
     },
 
-    grid: (edges, top, bottom) => {
-      // Rows are alike but for their height, and there are many.
+    drawGrid: (edges, top, bottom) => {
+      // Table rows differ only in height, so their borders are shared between rows.
       const height = bottom - top;
-      if (!own) frame(edges, top, bottom);
+      if (!isPage) drawGrid(edges, top, bottom);
       else {
-        repeated(`grid ${edges.join(" ")} ${number(height)}`, top, (once) => {
-          once.grid(edges, 0, height);
+        drawShared(`grid ${edges.join(" ")} ${formatPdfNumber(height)}`, top, (sharedPen) => {
+          sharedPen.drawGrid(edges, 0, height);
         });
       }
     },
@@ -132,25 +148,27 @@ export const pagePen = (sheet: Sheet, shared: Shared, own = true): Pen => {
       write(`q ${content} Q`);
     },
 
-    turned: (text, style, size, { x, y, angle }) => {
+    rotatedText: (text, style, size, { x, y, angle }) => {
       const [cos, sin, back] = [Math.cos(angle), Math.sin(angle), -Math.sin(angle)].map((part) =>
-        number(part, 4),
+        formatPdfNumber(part, 4),
       );
-      const matrix = [cos, sin, back, cos, number(x), number(y), "Tm"].join(" ");
-      return `BT /${style} ${number(size)} Tf ${matrix} <${font(style).codes(text)}> Tj ET`;
+      const matrix = [cos, sin, back, cos, formatPdfNumber(x), formatPdfNumber(y), "Tm"].join(" ");
+      return `BT /${style} ${formatPdfNumber(size)} Tf ${matrix} <${font(style).encode(text)}> Tj ET`;
     },
 
-    signature: (place, alt) => {
-      fields.push({ place, tag: { role: "Form", alt } });
+    addSignatureField: (area, alt) => {
+      fields.push({ area, tag: { role: "Form", alt } });
     },
   };
 };
 
-/** Codes in their face; the array is for what stands apart from its neighbour. */
-const shownAs = (face: string, codes: string) =>
+/**
+ * Builds the text-showing operator: `TJ` if the codes contain spacing adjustments, otherwise `Tj`.
+ */
+const showText = (face: string, codes: string) =>
   codes.includes(">") ? `${face}[<${codes}>]TJ` : `${face}<${codes}>Tj`;
 
-const opening = ({ role }: Tag, id: number) => `/${role} <</MCID ${id}>> BDC`;
+const beginTagged = ({ role }: StructureTag, id: number) => `/${role} <</MCID ${id}>> BDC`;
 
-const artifact = ({ kind }: Artifact) =>
+const beginArtifact = ({ kind }: ArtifactTag) =>
   kind === undefined ? "/Artifact BMC" : `/Artifact <</Type /${kind}>> BDC`;

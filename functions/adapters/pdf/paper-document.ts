@@ -9,88 +9,91 @@ import {
   PDFStreamWriter,
   PDFString,
 } from "pdf-lib";
-import { addArchiveEntries, type PaperFacts } from "./archive-entries.ts";
-import { keepDrawn } from "./drawn-documents.ts";
-import { embeddedFont, packed } from "./embedded-font.ts";
-import { sheet, type Sheet } from "./measures.ts";
-import { pagePen } from "./page-pen.ts";
-import type { Pen, Rectangle, Shared } from "./pen.ts";
-import { structure } from "./structure.ts";
+import { addPdfAEntries, type PdfMetadata } from "./archive-entries.ts";
+import { cachePdfDocument } from "./drawn-documents.ts";
+import { createEmbeddedFont, createCompressedStream } from "./embedded-font.ts";
+import { a4Portrait, type PageSize } from "./measures.ts";
+import { createPagePen } from "./page-pen.ts";
+import type { Pen, Rectangle, SharedPdfResources } from "./pen.ts";
+import { createStructureTree } from "./structure.ts";
 
-/** Pictures that a configured organisation puts on its papers, PNG with a transparent ground. */
-export type Stamps = { readonly seal?: Uint8Array; readonly signature?: Uint8Array };
+/** The organisation's seal and signature images, as PNGs with a transparent background. */
+export type SealImages = { readonly seal?: Uint8Array; readonly signature?: Uint8Array };
 
-/** A document being drawn; `finish` gives the file, the same bytes for the same facts and strokes. */
-export type PaperDocument = Awaited<ReturnType<typeof paperDocument>>;
+/**
+ * A PDF under construction. `finish` returns the file, which is deterministic for the same metadata
+ * and drawing calls.
+ */
+export type PdfBuilder = Awaited<ReturnType<typeof createPdfBuilder>>;
 
-/** Opens an empty document that is made to be archived. */
-export const paperDocument = async (facts: PaperFacts, stamps: Stamps = {}) => {
+/** Creates a builder for an empty, tagged PDF/A document. */
+export const createPdfBuilder = async (metadata: PdfMetadata, sealImages: SealImages = {}) => {
   const document = await PDFDocument.create({ updateMetadata: false });
   const { context, catalog } = document;
   const images = {
-    ...(stamps.seal && { seal: (await document.embedPng(stamps.seal)).ref }),
-    ...(stamps.signature && { signature: (await document.embedPng(stamps.signature)).ref }),
+    ...(sealImages.seal && { seal: (await document.embedPng(sealImages.seal)).ref }),
+    ...(sealImages.signature && { signature: (await document.embedPng(sealImages.signature)).ref }),
   };
-  const { shared, resources } = sharedParts(context);
+  const { shared, resources } = createSharedResources(context);
   const pens: Pen[] = [];
 
   return {
-    /** Whether the organisation's own picture is to be shown there. */
-    has: (image: keyof Stamps) => images[image] !== undefined,
+    /** Returns whether the given image was supplied. */
+    hasImage: (image: keyof SealImages) => images[image] !== undefined,
 
-    addPage: (size: Sheet = sheet): Pen => {
-      const added = pagePen(size, shared);
-      pens.push(added);
-      return added;
+    addPage: (size: PageSize = a4Portrait): Pen => {
+      const pen = createPagePen(size, shared);
+      pens.push(pen);
+      return pen;
     },
 
     finish: async (): Promise<Uint8Array> => {
-      addArchiveEntries(document, facts);
-      const all = resources(images);
-      const elements = structure(context);
-      for (const { content, marks, fields, sheet: size } of pens) {
+      addPdfAEntries(document, metadata);
+      const pageResources = resources(images);
+      const elements = createStructureTree(context);
+      for (const { content, marks, fields, pageSize: size } of pens) {
         const page = document.addPage([size.width, size.height]);
         const entries = context.obj({
-          Contents: context.register(packed(context, content())),
-          Resources: all,
+          Contents: context.register(createCompressedStream(context, content())),
+          Resources: pageResources,
           StructParents: elements.addMarks(page.ref, marks),
-          // Seals are transparent; the page says in which colours they are mixed.
+          // Seals are transparent, so the page must declare its blending colour space.
           Group: { Type: "Group", S: "Transparency", CS: "DeviceRGB" },
           Tabs: "S",
         });
         for (const [name, value] of entries.entries()) page.node.set(name, value);
-        for (const { place, tag } of fields) {
-          const field = addSignatureField(document, page, { place, name: tag.alt ?? "" });
+        for (const { area, tag } of fields) {
+          const field = addSignatureField(document, page, { area, name: tag.alt ?? "" });
           const key = elements.addAnnotation(page.ref, field.reference, tag);
           field.dictionary.set(PDFName.of("StructParent"), PDFNumber.of(key));
         }
       }
       catalog.set(PDFName.of("StructTreeRoot"), elements.finish());
       await document.flush();
-      const writer = PDFStreamWriter.forContext(context, Infinity, true, objectsTogether);
+      const writer = PDFStreamWriter.forContext(context, Infinity, true, objectsPerStream);
       const bytes = await writer.serializeToBuffer();
-      keepDrawn(bytes, document);
+      cachePdfDocument(bytes, document);
       return bytes;
     },
   };
 };
 
-/** In one compressed stream: more are smaller, and slower to look one up in. */
-const objectsTogether = 400;
+/** Objects per compressed stream. More gives a smaller file but slower lookups. */
+const objectsPerStream = 400;
 
-type Named = { readonly place: Rectangle; readonly name: string };
+type SignatureFieldOptions = { readonly area: Rectangle; readonly name: string };
 
 /**
- * Adds an empty signature field where the seal is shown, so that signing only fills it in and the
- * unsigned file stays a prefix of the signed one.
+ * Adds an empty signature field over the seal. Signing only fills it in, so the unsigned file
+ * remains a prefix of the signed one.
  */
 const addSignatureField = (
   document: PDFDocument,
   page: PDFPage,
-  { place: { x, y, width, height }, name }: Named,
+  { area: { x, y, width, height }, name }: SignatureFieldOptions,
 ) => {
   const { context } = document;
-  // An empty picture: the page itself shows the seal, and the archive format asks for an appearance.
+  // PDF/A requires an appearance stream. It is empty because the page itself draws the seal.
   const appearance = context.stream("", {
     Type: "XObject",
     Subtype: "Form",
@@ -113,20 +116,23 @@ const addSignatureField = (
   return { reference, dictionary };
 };
 
-/** The cuts of a document and what its pages show alike; `resources` writes them once, for all pages. */
-const sharedParts = (context: PDFContext) => {
+/**
+ * Creates the fonts and form XObjects that all pages share. `resources` writes them to the document
+ * once.
+ */
+const createSharedResources = (context: PDFContext) => {
   const fonts = {
-    regular: embeddedFont("regular"),
-    bold: embeddedFont("bold"),
-    italic: embeddedFont("italic"),
-    boldItalic: embeddedFont("boldItalic"),
+    regular: createEmbeddedFont("regular"),
+    bold: createEmbeddedFont("bold"),
+    italic: createEmbeddedFont("italic"),
+    boldItalic: createEmbeddedFont("boldItalic"),
   };
   const drawings = new Map<string | object, { readonly name: string; readonly drawn: Pen }>();
-  const shared: Shared = {
+  const shared: SharedPdfResources = {
     font: (style) => fonts[style],
     drawing: (key, make) => {
-      const before = drawings.get(key);
-      if (before) return before.name;
+      const existing = drawings.get(key);
+      if (existing) return existing.name;
       const name = `shared${drawings.size + 1}`;
       drawings.set(key, { name, drawn: make() });
       return name;
@@ -143,10 +149,11 @@ const sharedParts = (context: PDFContext) => {
       });
       const Font = context.obj(Object.fromEntries(embedded));
       const ExtGState = context.obj({ inked: { Type: "ExtGState", ca: 0.8, CA: 0.8 } });
-      const within = context.register(context.obj({ Font, ExtGState, XObject: images }));
+      const formResources = context.register(context.obj({ Font, ExtGState, XObject: images }));
       const drawn = Array.from(
         drawings.values(),
-        (drawing) => [drawing.name, formOf(context, drawing.drawn, within)] as const,
+        (drawing) =>
+          [drawing.name, registerFormXObject(context, drawing.drawn, formResources)] as const,
       );
       const XObject = { ...Object.fromEntries(drawn), ...images };
       return context.register(context.obj({ Font, ExtGState, XObject }));
@@ -154,13 +161,13 @@ const sharedParts = (context: PDFContext) => {
   };
 };
 
-const formOf = (context: PDFContext, { content }: Pen, Resources: PDFRef): PDFRef =>
+const registerFormXObject = (context: PDFContext, { content }: Pen, Resources: PDFRef): PDFRef =>
   context.register(
-    packed(context, content(), {
+    createCompressedStream(context, content(), {
       Type: "XObject",
       Subtype: "Form",
-      // Upright or on its side.
-      BBox: [0, -sheet.height, sheet.height, sheet.height],
+      // Large enough for both portrait and landscape.
+      BBox: [0, -a4Portrait.height, a4Portrait.height, a4Portrait.height],
       Resources,
     }),
   );

@@ -1,36 +1,39 @@
 import type { Pen } from "./pen.ts";
 
-/** Something of a known height that is never divided between pages. */
-export type Piece = {
+/** A unit of PDF layout with a known height, which is never split across pages. */
+export type LayoutBlock = {
   readonly height: number;
-  /** Space kept above it, except at the top of a page. */
+  /** Space above the block, omitted at the top of a page. */
   readonly gap?: number;
-  /** It stays on the page of the piece after it. */
+  /** Keeps the block on the same page as the next one. */
   readonly keep?: boolean;
-  /** What is drawn first when this piece begins a page: the head of its table. */
-  readonly head?: Piece;
+  /** The table header to repeat if this block starts a page. */
+  readonly head?: LayoutBlock;
   readonly draw: (pen: Pen, top: number) => void;
 };
 
-/** Nothing but height. */
-export const space = (height: number): Piece => ({ height, draw: () => undefined });
+/** Creates an empty block of the given height. */
+export const spacer = (height: number): LayoutBlock => ({ height, draw: () => undefined });
 
-/** Several pieces as one, kept together. */
-export const stack = (pieces: readonly Piece[]): Piece => ({
-  height: pieces.reduce((total, piece, index) => total + gapOf(piece, index) + piece.height, 0),
+/** Stacks blocks vertically into one unbreakable block. */
+export const stackBlocks = (blocks: readonly LayoutBlock[]): LayoutBlock => ({
+  height: blocks.reduce((total, block, index) => total + gapBefore(block, index) + block.height, 0),
   draw: (pen, top) => {
-    let at = top;
-    pieces.forEach((piece, index) => {
-      at += gapOf(piece, index);
-      piece.draw(pen, at);
-      at += piece.height;
+    let y = top;
+    blocks.forEach((block, index) => {
+      y += gapBefore(block, index);
+      block.draw(pen, y);
+      y += block.height;
     });
   },
 });
 
-/** Two stacks with their tops in line. */
-export const beside = (left: readonly Piece[], right: readonly Piece[]): Piece => {
-  const columns = [stack(left), stack(right)];
+/** Places two columns of blocks side by side, aligned at the top. */
+export const sideBySide = (
+  left: readonly LayoutBlock[],
+  right: readonly LayoutBlock[],
+): LayoutBlock => {
+  const columns = [stackBlocks(left), stackBlocks(right)];
   return {
     height: Math.max(...columns.map(({ height }) => height)),
     draw: (pen, top) => {
@@ -39,8 +42,8 @@ export const beside = (left: readonly Piece[], right: readonly Piece[]): Piece =
   };
 };
 
-/** The same pieces, none of which leaves the one after it. */
-export const kept = (pieces: readonly Piece[]): Piece[] =>
-  pieces.map((piece) => ({ ...piece, keep: true }));
+/** Marks each block to stay on the same page as the next one. */
+export const keepWithNext = (blocks: readonly LayoutBlock[]): LayoutBlock[] =>
+  blocks.map((block) => ({ ...block, keep: true }));
 
-const gapOf = (piece: Piece, index: number) => (index === 0 ? 0 : (piece.gap ?? 0));
+const gapBefore = (block: LayoutBlock, index: number) => (index === 0 ? 0 : (block.gap ?? 0));

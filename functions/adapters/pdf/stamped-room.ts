@@ -1,49 +1,56 @@
-import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
-import { type Box, mm } from "./measures.ts";
-import type { PaperDocument } from "./paper-document.ts";
-import { number, type Pen, type Rectangle } from "./pen.ts";
-import type { Piece } from "./piece.ts";
-import { typeFace } from "./type-face.ts";
+import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
+import { type HorizontalSpan, mm } from "./measures.ts";
+import type { PdfBuilder } from "./paper-document.ts";
+import { formatPdfNumber, type Pen, type Rectangle } from "./pen.ts";
+import type { LayoutBlock } from "./piece.ts";
+import { loadTypeface } from "./type-face.ts";
 
-/** Across, as the seals of agencies are made. */
+/** The standard diameter of an agency's seal. */
 const sealDiameter = 36 * mm;
 
-/** Size of the picture of a signature. */
+/** The printed size of the signature image. */
 const signatureSize = { width: 48 * mm, height: 19 * mm } as const;
 
-type Signed = Pick<DecisionPaper, "mode" | "issuer">;
+type SealAreaData = Pick<DecisionDocument, "mode" | "issuer">;
 
-/** Room between title and name: the signature in its middle, and the seal over the signature's left third. */
-export const stampedRoom = (paper: Signed, document: PaperDocument, box: Box): Piece => ({
+/**
+ * Lays out the area between the signer's title and name: the signature is centred and the seal
+ * overlaps its left third. Blank in a draft.
+ */
+export const layoutSealArea = (
+  content: SealAreaData,
+  document: PdfBuilder,
+  box: HorizontalSpan,
+): LayoutBlock => ({
   height: sealDiameter + 2 * mm,
   draw: (pen, top) => {
-    if (paper.mode === "draft") return;
-    pen.repeated(`stamps ${box.x}`, top, (once) => {
-      const { signature, seal } = placesAround(once.up(mm + sealDiameter / 2), box);
-      if (paper.mode === "mock") {
-        drawMockSignature(once, signature.x, signature.y);
-        const middle = { x: seal.x + sealDiameter / 2, y: seal.y + sealDiameter / 2 };
-        drawMockSeal(once, middle.x, middle.y, paper.issuer.join(" "));
+    if (content.mode === "draft") return;
+    pen.drawShared(`stamps ${box.x}`, top, (sharedPen) => {
+      const { signature, seal } = positionImages(sharedPen.toPdfY(mm + sealDiameter / 2), box);
+      if (content.mode === "mock") {
+        drawMockSignature(sharedPen, signature.x, signature.y);
+        const centre = { x: seal.x + sealDiameter / 2, y: seal.y + sealDiameter / 2 };
+        drawMockSeal(sharedPen, centre.x, centre.y, content.issuer.join(" "));
       } else {
-        if (document.has("signature")) drawImage(once, "signature", signature);
-        if (document.has("seal")) drawImage(once, "seal", seal);
+        if (document.hasImage("signature")) drawImage(sharedPen, "signature", signature);
+        if (document.hasImage("seal")) drawImage(sharedPen, "seal", seal);
       }
     });
-    const { seal } = placesAround(pen.up(top + mm + sealDiameter / 2), box);
-    pen.signature(seal, `Chữ ký số của ${paper.issuer.join(" ")}`);
+    const { seal } = positionImages(pen.toPdfY(top + mm + sealDiameter / 2), box);
+    pen.addSignatureField(seal, `Chữ ký số của ${content.issuer.join(" ")}`);
   },
 });
 
-/** Where signature and seal stand about a height (PDF's coordinates). */
-const placesAround = (middle: number, box: Box) => {
+/** Positions the signature and seal, vertically centred on a PDF y coordinate. */
+const positionImages = (centreY: number, box: HorizontalSpan) => {
   const signature = {
     x: box.x + (box.width - signatureSize.width) / 2,
-    y: middle - signatureSize.height / 2,
+    y: centreY - signatureSize.height / 2,
     ...signatureSize,
   };
   const seal = {
     x: signature.x + signature.width / 3 - sealDiameter,
-    y: middle - sealDiameter / 2,
+    y: centreY - sealDiameter / 2,
     width: sealDiameter,
     height: sealDiameter,
   };
@@ -51,10 +58,12 @@ const placesAround = (middle: number, box: Box) => {
 };
 
 const drawImage = (pen: Pen, name: string, { x, y, width, height }: Rectangle) => {
-  pen.raw(`${number(width)} 0 0 ${number(height)} ${number(x)} ${number(y)} cm /${name} Do`);
+  pen.raw(
+    `${formatPdfNumber(width)} 0 0 ${formatPdfNumber(height)} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm /${name} Do`,
+  );
 };
 
-/** Points of the pen's way in hundredths of the picture: a start, then curves of three points each. */
+/** The sample signature's path, in percent of its size: a start point, then Bézier curves. */
 const start = [4, 38] as const;
 const curves = [
   [10, 70, 20, 98, 25, 88],
@@ -71,32 +80,36 @@ const curves = [
 ] as const;
 const flourish = "18 22 m 40 10 70 8 94 26 c";
 
-/** Draws a made-up signature in blue with its lower left corner at a point (PDF's coordinates). */
+/** Draws a sample signature in blue, with its lower left corner at the given PDF coordinates. */
 const drawMockSignature = (pen: Pen, x: number, y: number): void => {
-  const matrix = `${number(signatureSize.width / 100, 4)} 0 0 ${number(signatureSize.height / 100, 4)}`;
-  const way = curves.map((curve) => `${curve.join(" ")} c`).join(" ");
-  const path = `${start.join(" ")} m ${way} ${flourish} S`;
+  const matrix = `${formatPdfNumber(signatureSize.width / 100, 4)} 0 0 ${formatPdfNumber(signatureSize.height / 100, 4)}`;
+  const curvePath = curves.map((curve) => `${curve.join(" ")} c`).join(" ");
+  const path = `${start.join(" ")} m ${curvePath} ${flourish} S`;
   pen.raw(
-    `/inked gs 0.06 0.2 0.66 RG 1 J 1 j ${matrix} ${number(x)} ${number(y)} cm 1.3 w ${path}`,
+    `/inked gs 0.06 0.2 0.66 RG 1 J 1 j ${matrix} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 1.3 w ${path}`,
   );
 };
 
 const red = "0.82 0.06 0.1";
 
-/** Draws the sample seal around a point (PDF's coordinates): a red ring with the body's name, and MẪU in its middle. */
-const drawMockSeal = (pen: Pen, x: number, y: number, body: string): void => {
+/**
+ * Draws the sample seal centred on the given PDF coordinates: a red ring with the issuer's name and
+ * MẪU (sample) in the middle.
+ */
+const drawMockSeal = (pen: Pen, x: number, y: number, issuer: string): void => {
   const radius = sealDiameter / 2;
-  const ring = (at: number, width: number) => `${number(width)} w ${circle(x, y, at)} S`;
+  const ring = (ringRadius: number, width: number) =>
+    `${formatPdfNumber(width)} w ${circlePath(x, y, ringRadius)} S`;
   const rings = [ring(radius - 1.2, 2.4), ring(radius - 4, 0.6), ring(radius * 0.62, 0.8)];
 
   const around = { x, y, radius: radius * 0.705 };
   pen.raw(
     [
       `/inked gs ${red} RG ${red} rg ${rings.join(" ")}`,
-      ...arc(pen, body.toLocaleUpperCase("vi"), { ...around, span: 4.6, top: true }),
-      ...arc(pen, "• MẪU •", { ...around, span: 1.2, top: false }),
-      middle(pen, "MẪU", 17, x, y - 3),
-      middle(pen, "KHÔNG CÓ GIÁ TRỊ", 4.6, x, y - 11),
+      ...arcText(pen, issuer.toLocaleUpperCase("vi"), { ...around, span: 4.6, top: true }),
+      ...arcText(pen, "• MẪU •", { ...around, span: 1.2, top: false }),
+      centredText(pen, "MẪU", 17, x, y - 3),
+      centredText(pen, "KHÔNG CÓ GIÁ TRỊ", 4.6, x, y - 11),
     ].join(" "),
   );
 };
@@ -105,14 +118,14 @@ type Arc = {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
-  /** Radians the text may take. */
+  /** The maximum angle that the text may cover, in radians. */
   readonly span: number;
   readonly top: boolean;
 };
 
-/** Letters standing on a ring, spread evenly; smaller when the name is long. */
-const arc = (pen: Pen, text: string, { x, y, radius, span, top }: Arc): string[] => {
-  const { width } = typeFace("bold");
+/** Builds the operators for text along a circular arc. Long text is set smaller. */
+const arcText = (pen: Pen, text: string, { x, y, radius, span, top }: Arc): string[] => {
+  const { width } = loadTypeface("bold");
   const size = Math.min(8, (8 * span * radius) / width(text, 8));
   const foot = top ? radius : radius + size * 0.66;
   const turn = top ? -1 : 1;
@@ -121,26 +134,26 @@ const arc = (pen: Pen, text: string, { x, y, radius, span, top }: Arc): string[]
     const half = (turn * width(letter, size)) / radius / 2;
     angle += half;
     const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
-    const lean = angle + turn * (Math.PI / 2);
+    const rotation = angle + turn * (Math.PI / 2);
     const back = width(letter, size) / 2;
     angle += half;
-    return pen.turned(letter, "bold", size, {
-      x: x + foot * dx - back * Math.cos(lean),
-      y: y + foot * dy - back * Math.sin(lean),
-      angle: lean,
+    return pen.rotatedText(letter, "bold", size, {
+      x: x + foot * dx - back * Math.cos(rotation),
+      y: y + foot * dy - back * Math.sin(rotation),
+      angle: rotation,
     });
   });
 };
 
-const middle = (pen: Pen, text: string, size: number, x: number, y: number) => {
-  const at = x - typeFace("bold").width(text, size) / 2;
-  return pen.turned(text, "bold", size, { x: at, y, angle: 0 });
+const centredText = (pen: Pen, text: string, size: number, x: number, y: number) => {
+  const left = x - loadTypeface("bold").width(text, size) / 2;
+  return pen.rotatedText(text, "bold", size, { x: left, y, angle: 0 });
 };
 
-/** The path of a circle, as four curves. */
-const circle = (x: number, y: number, radius: number): string => {
+/** Builds the path of a circle from four Bézier curves. */
+const circlePath = (x: number, y: number, radius: number): string => {
   const bend = radius * 0.5523;
-  const point = (dx: number, dy: number) => `${number(x + dx)} ${number(y + dy)}`;
+  const point = (dx: number, dy: number) => `${formatPdfNumber(x + dx)} ${formatPdfNumber(y + dy)}`;
   return [
     `${point(radius, 0)} m`,
     `${point(radius, bend)} ${point(bend, radius)} ${point(0, radius)} c`,

@@ -1,68 +1,71 @@
 import { PDFHexString, PDFRef, type PDFContext, type PDFObject } from "pdf-lib";
-import type { Tag } from "./tag.ts";
+import type { StructureTag } from "./tag.ts";
 
-/** A stretch of marked content of a page, or an annotation on it. */
-type Part = { readonly page: PDFRef } & (
+/** A marked-content sequence or an annotation on a page. */
+type ContentRef = { readonly page: PDFRef } & (
   | { readonly mark: number }
   | { readonly annotation: PDFRef }
 );
 
 type Element = {
-  readonly tag: Tag;
+  readonly tag: StructureTag;
   readonly ref: PDFRef;
   readonly parent: PDFRef;
-  readonly kids: (PDFRef | Part)[];
+  readonly kids: (PDFRef | ContentRef)[];
 };
 
-/** The elements of a document in the order in which they are first met, which is the order of reading. */
-export const structure = (context: PDFContext) => {
+/**
+ * Creates a builder for a tagged PDF's structure tree. Elements are ordered by first use, which is
+ * the reading order.
+ */
+export const createStructureTree = (context: PDFContext) => {
   const root = context.nextRef();
-  const whole: Element = {
+  const documentElement: Element = {
     tag: { role: "Document" },
     ref: context.nextRef(),
     parent: root,
     kids: [],
   };
-  const known = new Map<Tag, Element>();
+  const elementsByTag = new Map<StructureTag, Element>();
   const parents: (PDFRef | PDFRef[])[] = [];
 
-  const elementOf = (tag: Tag): Element => {
-    const before = known.get(tag);
-    if (before) return before;
-    const parent = tag.within ? elementOf(tag.within) : whole;
+  const getOrCreateElement = (tag: StructureTag): Element => {
+    const existing = elementsByTag.get(tag);
+    if (existing) return existing;
+    const parent = tag.parent ? getOrCreateElement(tag.parent) : documentElement;
     const element: Element = { tag, ref: context.nextRef(), parent: parent.ref, kids: [] };
     parent.kids.push(element.ref);
-    known.set(tag, element);
+    elementsByTag.set(tag, element);
     return element;
   };
 
   return {
-    /** Takes the marks of a page, in their order; gives the number by which the page finds them. */
-    addMarks: (page: PDFRef, marks: readonly Tag[]): number => {
+    /** Registers a page's marked content in order, and returns the page's `StructParents` key. */
+    addMarks: (page: PDFRef, marks: readonly StructureTag[]): number => {
       const elements = marks.map((tag, mark) => {
-        const element = elementOf(tag);
+        const element = getOrCreateElement(tag);
         element.kids.push({ page, mark });
         return element.ref;
       });
       return parents.push(elements) - 1;
     },
 
-    /** Takes an annotation; gives the number by which it finds its element. */
-    addAnnotation: (page: PDFRef, annotation: PDFRef, tag: Tag): number => {
-      const element = elementOf(tag);
+    /** Registers an annotation and returns its `StructParent` key. */
+    addAnnotation: (page: PDFRef, annotation: PDFRef, tag: StructureTag): number => {
+      const element = getOrCreateElement(tag);
       element.kids.push({ page, annotation });
       return parents.push(element.ref) - 1;
     },
 
-    /** Writes everything; gives what the catalogue names. */
+    /** Writes the tree and returns its root, for the catalog's `StructTreeRoot`. */
     finish: (): PDFRef => {
-      for (const element of [whole, ...known.values()]) {
-        context.assign(element.ref, dictionaryOf(context, element));
+      for (const element of [documentElement, ...elementsByTag.values()]) {
+        context.assign(element.ref, buildElementDictionary(context, element));
       }
       const numbers = parents.flatMap((entry, index) => [index, entry]);
       const top = context.obj({
         Type: "StructTreeRoot",
-        K: whole.ref,
+        K: documentElement.ref,
         ParentTree: context.register(context.obj({ Nums: numbers })),
         ParentTreeNextKey: parents.length,
       });
@@ -72,10 +75,10 @@ export const structure = (context: PDFContext) => {
   };
 };
 
-const dictionaryOf = (context: PDFContext, { tag, parent, kids }: Element): PDFObject => {
-  const page = kids.find(isPart)?.page;
-  const written = kids.map((kid) => (isPart(kid) ? partOf(kid, page) : kid));
-  const attributes = attributesOf(tag);
+const buildElementDictionary = (context: PDFContext, { tag, parent, kids }: Element): PDFObject => {
+  const page = kids.find(isContentRef)?.page;
+  const written = kids.map((kid) => (isContentRef(kid) ? encodeContentRef(kid, page) : kid));
+  const attributes = buildAttributes(tag);
   return context.obj({
     S: tag.role,
     P: parent,
@@ -86,16 +89,16 @@ const dictionaryOf = (context: PDFContext, { tag, parent, kids }: Element): PDFO
   });
 };
 
-const isPart = (kid: PDFRef | Part): kid is Part => !(kid instanceof PDFRef);
+const isContentRef = (kid: PDFRef | ContentRef): kid is ContentRef => !(kid instanceof PDFRef);
 
-/** A mark on the element's own page is its number alone. */
-const partOf = (part: Part, page: PDFRef | undefined) => {
+/** Marked content on the element's own page is referenced by its MCID alone. */
+const encodeContentRef = (part: ContentRef, page: PDFRef | undefined) => {
   if ("annotation" in part) return { Type: "OBJR", Obj: part.annotation, Pg: part.page };
   if (part.page === page) return part.mark;
   return { Type: "MCR", Pg: part.page, MCID: part.mark };
 };
 
-const attributesOf = ({ role, box }: Tag) => {
+const buildAttributes = ({ role, box }: StructureTag) => {
   if (role === "TH") return { O: "Table", Scope: "Column" };
   if (box) return { O: "Layout", BBox: [...box] };
   return undefined;

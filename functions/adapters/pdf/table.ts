@@ -1,10 +1,10 @@
-import type { Box } from "./measures.ts";
-import { type Piece, stack } from "./piece.ts";
-import { pagination, type Tag } from "./tag.ts";
-import { textBlock } from "./text-block.ts";
+import type { HorizontalSpan } from "./measures.ts";
+import { type LayoutBlock, stackBlocks } from "./piece.ts";
+import { paginationArtifact, type StructureTag } from "./tag.ts";
+import { layoutText } from "./text-block.ts";
 
-/** One column: its head, its share of the width, and how its cells stand. */
-export type Column = {
+/** A PDF table column: its title, relative width and text alignment. */
+export type PdfTableColumn = {
   readonly title: string;
   readonly share: number;
   readonly align?: "left" | "centre";
@@ -12,38 +12,38 @@ export type Column = {
 
 const padding = { side: 4, above: 2.5, below: 3.5 } as const;
 
-/** A ruled table as one piece for each row; a row that begins a page is preceded by the head. */
-export const table = (
-  columns: readonly Column[],
+/** Lays out a bordered table as one block per row. The header row repeats on each new page. */
+export const layoutTable = (
+  columns: readonly PdfTableColumn[],
   rows: readonly (readonly string[])[],
-  { x, width }: Box,
+  { x, width }: HorizontalSpan,
   size: number,
-): Piece[] => {
+): LayoutBlock[] => {
   const total = columns.reduce((sum, { share }) => sum + share, 0);
-  let at = x;
-  const boxes = columns.map(({ share }): Box => {
-    const box = { x: at, width: (width * share) / total };
-    at += box.width;
+  let left = x;
+  const boxes = columns.map(({ share }): HorizontalSpan => {
+    const box = { x: left, width: (width * share) / total };
+    left += box.width;
     return box;
   });
 
-  const whole: Tag = { role: "Table" };
-  const row = (cells: readonly string[], head: boolean): Piece => {
-    const within: Tag = { role: "TR", within: whole };
+  const tableTag: StructureTag = { role: "Table" };
+  const layoutRow = (cells: readonly string[], head: boolean): LayoutBlock => {
+    const rowTag: StructureTag = { role: "TR", parent: tableTag };
     const stacks = boxes.map((box, index) => {
       const inner = { x: box.x + padding.side, width: box.width - 2 * padding.side };
       const align = head ? "centre" : (columns[index]?.align ?? "left");
       const run = { text: cells[index] ?? "", style: head ? "bold" : "regular", size } as const;
-      const tag = { role: head ? "TH" : "TD", within } as const;
-      const lines = textBlock([run], inner, { align, leading: 1.15, tag });
-      return stack(lines.length > 0 ? lines : [emptyCell(tag)]);
+      const tag = { role: head ? "TH" : "TD", parent: rowTag } as const;
+      const lines = layoutText([run], inner, { align, leading: 1.15, tag });
+      return stackBlocks(lines.length > 0 ? lines : [emptyCell(tag)]);
     });
     const inside = Math.max(size * 1.15, ...stacks.map(({ height }) => height));
     const height = padding.above + inside + padding.below;
     return {
       height,
       draw: (pen, top) => {
-        pen.grid([x, ...boxes.map((box) => box.x + box.width)], top, top + height);
+        pen.drawGrid([x, ...boxes.map((box) => box.x + box.width)], top, top + height);
         for (const cell of stacks) {
           const slack = head ? (inside - cell.height) / 2 : 0;
           cell.draw(pen, top + padding.above + slack);
@@ -52,40 +52,40 @@ export const table = (
     };
   };
 
-  const head = row(
+  const head = layoutRow(
     columns.map(({ title }) => title),
     true,
   );
-  const again: Piece = {
+  const repeatedHeader: LayoutBlock = {
     height: head.height,
     draw: (pen, top) => {
-      pen.as(pagination, () => {
-        pen.repeated(head, top, (once) => {
-          head.draw(once, 0);
+      pen.withTag(paginationArtifact, () => {
+        pen.drawShared(head, top, (sharedPen) => {
+          head.draw(sharedPen, 0);
         });
       });
     },
   };
   return [
     { ...head, keep: true },
-    ...rows.map((cells) => ({ ...shifted(row(cells, false)), head: again })),
+    ...rows.map((cells) => ({ ...withOwnOrigin(layoutRow(cells, false)), head: repeatedHeader })),
   ];
 };
 
-const shifted = ({ height, draw }: Piece): Piece => ({
+const withOwnOrigin = ({ height, draw }: LayoutBlock): LayoutBlock => ({
   height,
   draw: (pen, top) => {
-    pen.shifted(top, () => {
+    pen.withOrigin(top, () => {
       draw(pen, top);
     });
   },
 });
 
-/** Nothing to see, but the row keeps its number of cells. */
-const emptyCell = (tag: Tag): Piece => ({
+/** An empty cell is still tagged, so that every row has the same number of cells. */
+const emptyCell = (tag: StructureTag): LayoutBlock => ({
   height: 0,
   draw: (pen) => {
-    pen.as(tag, () => {
+    pen.withTag(tag, () => {
       pen.raw("");
     });
   },

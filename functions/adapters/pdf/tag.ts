@@ -1,5 +1,8 @@
-/** What a part of a paper is to somebody who hears it read. One object is one element, however many lines and pages it takes. */
-export type Tag = {
+/**
+ * A tagged-PDF structure element, for screen readers. Each object is one element, even if it spans
+ * several lines or pages.
+ */
+export type StructureTag = {
   readonly role:
     | "Document"
     | "H1"
@@ -14,18 +17,18 @@ export type Tag = {
     | "TD"
     | "Figure"
     | "Form";
-  readonly within?: Tag;
-  /** What to say instead of showing it. */
+  readonly parent?: StructureTag;
+  /** Alternative text. */
   readonly alt?: string;
-  /** Where a figure stands, in PDF's coordinates: left, bottom, right, top. */
+  /** A figure's bounding box in PDF coordinates: left, bottom, right, top. */
   readonly box?: readonly number[];
 };
 
-/** What is seen and not read: rules, seals, the page's furniture. */
-export type Artifact = { readonly role: "Artifact"; readonly kind?: "Pagination" };
+/** Marks PDF content that screen readers skip, such as rules, seals and page numbers. */
+export type ArtifactTag = { readonly role: "Artifact"; readonly kind?: "Pagination" };
 
-/** Rules, frames and seals. */
-export const ornament: Artifact = { role: "Artifact" };
+/** The artifact tag for rules, borders and seals. */
+export const decorationArtifact: ArtifactTag = { role: "Artifact" };
 
-/** Page numbers and whatever else a new page repeats. */
-export const pagination: Artifact = { role: "Artifact", kind: "Pagination" };
+/** The artifact tag for page numbers and other content repeated on each page. */
+export const paginationArtifact: ArtifactTag = { role: "Artifact", kind: "Pagination" };

@@ -4,53 +4,58 @@ import { tinosBold } from "./fonts/tinos-bold.ts";
 import { tinosItalic } from "./fonts/tinos-italic.ts";
 import { tinosRegular } from "./fonts/tinos-regular.ts";
 
-/** The four cuts of the paper's serif. */
-export type FaceStyle = "regular" | "bold" | "italic" | "boldItalic";
+/** The four styles of the serif font used in PDFs. */
+export type FontStyle = "regular" | "bold" | "italic" | "boldItalic";
 
-const packed: Readonly<Record<FaceStyle, string>> = {
+const compressedFonts: Readonly<Record<FontStyle, string>> = {
   regular: tinosRegular,
   bold: tinosBold,
   italic: tinosItalic,
   boldItalic: tinosBoldItalic,
 };
 
-const parsed = new Map<FaceStyle, TypeFace>();
+const fontCache = new Map<FontStyle, Typeface>();
 
-/** One cut, unpacked and parsed once in the life of the process because that costs more than drawing a page. */
-export const typeFace = (style: FaceStyle): TypeFace => {
-  const face = parsed.get(style) ?? parse(style);
-  parsed.set(style, face);
+/**
+ * Returns the parsed font for a style. It is cached per process, because parsing costs more than
+ * drawing a page.
+ */
+export const loadTypeface = (style: FontStyle): Typeface => {
+  const face = fontCache.get(style) ?? parseTypeface(style);
+  fontCache.set(style, face);
   return face;
 };
 
-/** A parsed cut: its tables and measures, the glyph of each letter, and how wide a text runs at a size. */
-type TypeFace = ReturnType<typeof parse>;
+/** A parsed font: its tables and metrics, glyph lookup and text measurement. */
+type Typeface = ReturnType<typeof parseTypeface>;
 
-/** A letter's shape: its number in the file, the number as text shows it, its width, and its letter. */
+/**
+ * A glyph: its id in the font file, the id in hexadecimal, its width and its Unicode code point.
+ */
 export type Glyph = {
   readonly id: number;
   readonly code: string;
   readonly width: number;
-  readonly letter: number;
+  readonly codePoint: number;
 };
 
-const parse = (style: FaceStyle) => {
-  const bytes = new Uint8Array(brotliDecompressSync(Buffer.from(packed[style], "base64")));
-  const tables = fontTables(bytes);
-  const [head, lines] = [tableOf(tables, "head"), tableOf(tables, "hhea")];
+const parseTypeface = (style: FontStyle) => {
+  const bytes = new Uint8Array(brotliDecompressSync(Buffer.from(compressedFonts[style], "base64")));
+  const tables = parseFontTables(bytes);
+  const [head, lines] = [getFontTable(tables, "head"), getFontTable(tables, "hhea")];
   const thousandths = (units: number) => (units * 1000) / head.getUint16(18);
-  const glyphFor = glyphsOf(tables, thousandths);
+  const glyphFor = createGlyphLookup(tables, thousandths);
 
   return {
     bytes,
     tables,
-    /** Lengths in thousandths of the size, as PDF counts. */
-    measures: {
+    /** Font metrics in thousandths of the font size, as PDF expects. */
+    metrics: {
       ascent: thousandths(lines.getInt16(4)),
       descent: thousandths(lines.getInt16(6)),
-      capHeight: thousandths(tableOf(tables, "OS/2").getInt16(88)),
+      capHeight: thousandths(getFontTable(tables, "OS/2").getInt16(88)),
       box: [36, 38, 40, 42].map((side) => thousandths(head.getInt16(side))),
-      italicAngle: tableOf(tables, "post").getInt32(4) / 65_536,
+      italicAngle: getFontTable(tables, "post").getInt32(4) / 65_536,
     },
     glyphFor,
     width: (text: string, size: number) => {
@@ -61,52 +66,59 @@ const parse = (style: FaceStyle) => {
   };
 };
 
-/** Stands for what the face lacks: □. */
-const substitute = 0x25a1;
+/** The replacement for characters that the font lacks: □. */
+const replacementCodePoint = 0x25a1;
 
-/** The paper's text is in composed form and unkerned, so one character is one glyph. */
-const glyphsOf = (tables: FontTables, thousandths: (units: number) => number) => {
-  const numbers = glyphNumbers(tableOf(tables, "cmap"));
-  const widths = tableOf(tables, "hmtx");
-  const measured = tableOf(tables, "hhea").getUint16(34);
-  const known = new Map<string, Glyph>();
+/** Text is NFC-normalised and not kerned, so each character maps to one glyph. */
+const createGlyphLookup = (tables: FontTables, thousandths: (units: number) => number) => {
+  const glyphIds = parseCmap(getFontTable(tables, "cmap"));
+  const widths = getFontTable(tables, "hmtx");
+  const metricsCount = getFontTable(tables, "hhea").getUint16(34);
+  const cache = new Map<string, Glyph>();
   return (character: string): Glyph => {
-    const before = known.get(character);
-    if (before) return before;
-    const wanted = character.codePointAt(0) ?? substitute;
-    const letter = numbers.has(wanted) ? wanted : substitute;
-    const id = numbers.get(letter) ?? 0;
-    const width = thousandths(widths.getUint16(4 * Math.min(id, measured - 1)));
-    const glyph = { id, code: id.toString(16).padStart(4, "0"), width, letter };
-    // What the face has is limited, what somebody may type is not.
-    if (letter === wanted) known.set(character, glyph);
+    const cached = cache.get(character);
+    if (cached) return cached;
+    const requested = character.codePointAt(0) ?? replacementCodePoint;
+    const codePoint = glyphIds.has(requested) ? requested : replacementCodePoint;
+    const id = glyphIds.get(codePoint) ?? 0;
+    const width = thousandths(widths.getUint16(4 * Math.min(id, metricsCount - 1)));
+    const glyph = { id, code: id.toString(16).padStart(4, "0"), width, codePoint };
+    // Cache only characters that the font has, so that user input cannot grow the cache without
+    // bound.
+    if (codePoint === requested) cache.set(character, glyph);
     return glyph;
   };
 };
 
-/** Which glyph shows a letter: the first map of the file, in segments (format 4), which all four cuts have. */
-const glyphNumbers = (map: DataView): ReadonlyMap<number, number> => {
-  const numbers = new Map<number, number>();
-  const at = map.getUint32(8);
-  const all = map.getUint16(at + 6);
-  for (let segment = at + 14; segment < at + 14 + all; segment += 2) {
-    const [end, first] = [map.getUint16(segment), map.getUint16(segment + all + 2)];
-    const shift = map.getUint16(segment + 2 * all + 2);
-    const place = segment + 3 * all + 2;
-    const offset = map.getUint16(place);
-    for (let letter = first; letter <= end && letter < 0xffff; letter++) {
-      const listed = offset === 0 ? letter : map.getUint16(place + offset + 2 * (letter - first));
-      if (listed !== 0) numbers.set(letter, (listed + shift) & 0xffff);
+/**
+ * Parses the code point to glyph id mapping from the first cmap subtable, which has format 4 in all
+ * four styles.
+ */
+const parseCmap = (map: DataView): ReadonlyMap<number, number> => {
+  const glyphIds = new Map<number, number>();
+  const position = map.getUint32(8);
+  const arrayBytes = map.getUint16(position + 6);
+  for (let segment = position + 14; segment < position + 14 + arrayBytes; segment += 2) {
+    const [end, first] = [map.getUint16(segment), map.getUint16(segment + arrayBytes + 2)];
+    const shift = map.getUint16(segment + 2 * arrayBytes + 2);
+    const rangeOffsetPosition = segment + 3 * arrayBytes + 2;
+    const offset = map.getUint16(rangeOffsetPosition);
+    for (let codePoint = first; codePoint <= end && codePoint < 0xffff; codePoint++) {
+      const listed =
+        offset === 0
+          ? codePoint
+          : map.getUint16(rangeOffsetPosition + offset + 2 * (codePoint - first));
+      if (listed !== 0) glyphIds.set(codePoint, (listed + shift) & 0xffff);
     }
   }
-  return numbers;
+  return glyphIds;
 };
 
-/** The tables of a TrueType file by their tags, as views of its bytes. */
+/** The tables of a TrueType file, keyed by tag, as views of its bytes. */
 export type FontTables = ReadonlyMap<string, DataView>;
 
-/** Finds the tables of a TrueType file. */
-const fontTables = (file: Uint8Array): FontTables => {
+/** Parses the table directory of a TrueType file. */
+const parseFontTables = (file: Uint8Array): FontTables => {
   const view = new DataView(file.buffer, file.byteOffset, file.byteLength);
   const tables = new Map<string, DataView>();
   for (let index = 0; index < view.getUint16(4); index++) {
@@ -118,18 +130,18 @@ const fontTables = (file: Uint8Array): FontTables => {
   return tables;
 };
 
-/** One table, which every font has. */
-export const tableOf = (tables: FontTables, tag: string): DataView => {
+/** Returns a required TrueType table. Throws if the font lacks it. */
+export const getFontTable = (tables: FontTables, tag: string): DataView => {
   const table = tables.get(tag);
-  if (!table) throw new TypeError(`the font has no table ${tag}`);
+  if (!table) throw new TypeError(`Font has no ${tag} table`);
   return table;
 };
 
-/** A TrueType file of some tables, with the sums that the format asks for. */
-export const fontFile = (tables: Readonly<Record<string, Uint8Array>>): Uint8Array => {
-  const entries = Object.entries(tables).sort(([one], [two]) => (one < two ? -1 : 1));
+/** Assembles a TrueType file from tables, including the required checksums. */
+export const buildFontFile = (tables: Readonly<Record<string, Uint8Array>>): Uint8Array => {
+  const entries = Object.entries(tables).sort(([a], [b]) => (a < b ? -1 : 1));
   const power = Math.floor(Math.log2(entries.length));
-  const lengths = entries.map(([, bytes]) => padded(bytes.length));
+  const lengths = entries.map(([, bytes]) => alignTo4(bytes.length));
   const file = new Uint8Array(
     12 + 16 * entries.length + lengths.reduce((total, length) => total + length, 0),
   );
@@ -140,29 +152,30 @@ export const fontFile = (tables: Readonly<Record<string, Uint8Array>>): Uint8Arr
   view.setUint16(8, power);
   view.setUint16(10, 16 * (entries.length - 2 ** power));
 
-  let at = 12 + 16 * entries.length;
+  let position = 12 + 16 * entries.length;
   let head = 0;
   entries.forEach(([tag, bytes], index) => {
     const record = 12 + 16 * index;
     file.set(Buffer.from(tag, "latin1"), record);
-    file.set(bytes, at);
+    file.set(bytes, position);
     if (tag === "head") {
-      head = at;
+      head = position;
       view.setUint32(head + 8, 0);
     }
-    view.setUint32(record + 4, sumOf(view, at, padded(bytes.length)));
-    view.setUint32(record + 8, at);
+    view.setUint32(record + 4, computeChecksum(view, position, alignTo4(bytes.length)));
+    view.setUint32(record + 8, position);
     view.setUint32(record + 12, bytes.length);
-    at += padded(bytes.length);
+    position += alignTo4(bytes.length);
   });
-  view.setUint32(head + 8, (0xb1b0_afba - sumOf(view, 0, file.length)) >>> 0);
+  view.setUint32(head + 8, (0xb1b0_afba - computeChecksum(view, 0, file.length)) >>> 0);
   return file;
 };
 
-const padded = (length: number) => (length + 3) & ~3;
+const alignTo4 = (length: number) => (length + 3) & ~3;
 
-const sumOf = (view: DataView, from: number, length: number) => {
+const computeChecksum = (view: DataView, from: number, length: number) => {
   let sum = 0;
-  for (let at = from; at < from + length; at += 4) sum = (sum + view.getUint32(at)) >>> 0;
+  for (let position = from; position < from + length; position += 4)
+    sum = (sum + view.getUint32(position)) >>> 0;
   return sum;
 };

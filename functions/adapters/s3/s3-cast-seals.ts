@@ -1,16 +1,18 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import type { CastSeals } from "../../ports/ballots.ts";
-import { s3LockedMarks, type Stamping } from "./s3-locked-marks.ts";
+import type { ParticipationLog } from "../../ports/ballots.ts";
+import { s3LockedMarks, type RecordSigning } from "./s3-locked-marks.ts";
 
-/** That somebody has voted, stamped by what casts. */
-export const s3CastSeals = (bucket: string, stamping: Stamping): CastSeals => {
-  const marks = s3LockedMarks(bucket, stamping);
-  const voted = (sessionId: Id, round: number) => ({
+/**
+ * Creates the write-once S3 log of who voted. Each record is signed with the ballot signing key.
+ */
+export const s3ParticipationLog = (bucket: string, signing: RecordSigning): ParticipationLog => {
+  const marks = s3LockedMarks(bucket, signing);
+  const roundScope = (sessionId: Id, round: number) => ({
     folder: `casts/${sessionId}/${round}/`,
     of: { sessionId, round },
   });
   return {
-    add: (sessionId, round, personId, at) => marks.add(voted(sessionId, round), personId, at),
-    all: (sessionId, round) => marks.all(voted(sessionId, round)),
+    add: (sessionId, round, personId, at) => marks.add(roundScope(sessionId, round), personId, at),
+    listVoterIds: (sessionId, round) => marks.listPersonIds(roundScope(sessionId, round)),
   };
 };

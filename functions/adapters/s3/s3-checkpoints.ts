@@ -4,43 +4,49 @@ import {
   PutObjectCommand,
   S3Client,
 } from "@aws-sdk/client-s3";
-import { type KeptCheckpoint, SignedCheckpoint } from "../../../schemas/checkpoint.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import type { Checkpoints } from "../../ports/audit.ts";
-import type { KeptFile } from "../../ports/decisions.ts";
-import { calling, failureOf } from "../aws-failure.ts";
-import type { EllipticCheck } from "../kms/kms-elliptic-key.ts";
-import { firstVersions, keptSeconds } from "./s3-versions.ts";
+import { type LoadedCheckpoint, SignedCheckpoint } from "../../../schemas/checkpoint.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import type { CheckpointStore } from "../../ports/audit.ts";
+import type { StoredFileRef } from "../../ports/decisions.ts";
+import { callAws, mapAwsError } from "../aws-failure.ts";
+import type { RecordVerifier } from "../kms/kms-elliptic-key.ts";
+import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
 
 type Signing = {
-  readonly sign: (thing: object) => Promise<string>;
-  readonly check: () => Promise<EllipticCheck>;
+  readonly sign: (record: object) => Promise<string>;
+  readonly check: () => Promise<RecordVerifier>;
 };
 
 const Prefix = "checkpoints/";
-/** Keys are listed in their order, so the newest has the smallest. */
-const mostNumbers = 9_999_999_999;
-const keyOf = (number: number) => `${Prefix}${String(mostNumbers - number).padStart(10, "0")}.json`;
-const numberOf = (key: string) => mostNumbers - Number.parseInt(key.slice(Prefix.length), 10);
+/**
+ * S3 lists keys in ascending order, so numbers are subtracted from this to put the newest first.
+ */
+const maxNumber = 9_999_999_999;
+const buildKey = (number: number) =>
+  `${Prefix}${String(maxNumber - number).padStart(10, "0")}.json`;
+const parseNumber = (key: string) => maxNumber - Number.parseInt(key.slice(Prefix.length), 10);
 
-/** Checkpoints in the bucket of decisions, signed with a key of their own, locked, written once. */
-export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): Checkpoints => {
+/**
+ * Creates the S3 checkpoint store in the decision bucket. Checkpoints are signed with their own key
+ * and protected by Object Lock.
+ */
+export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): CheckpointStore => {
   const client = new S3Client({});
 
-  const read = async ({ key, versionId }: KeptFile): Promise<KeptCheckpoint> => {
-    const { Body } = await calling(
+  const read = async ({ key, versionId }: StoredFileRef): Promise<LoadedCheckpoint> => {
+    const { Body } = await callAws(
       client.send(new GetObjectCommand({ Bucket, Key: key, VersionId: versionId })),
     );
-    const { success, data } = SignedCheckpoint.safeParse(jsonOf(await textOf(Body)));
-    const signed = success && (await check())(data.checkpoint, data.signature);
-    return { number: numberOf(key), checkpoint: signed ? data.checkpoint : undefined };
+    const { success, data } = SignedCheckpoint.safeParse(tryParseJson(await readText(Body)));
+    const isAuthentic = success && (await check())(data.checkpoint, data.signature);
+    return { number: parseNumber(key), checkpoint: isAuthentic ? data.checkpoint : undefined };
   };
 
   return {
-    newest: async () => {
-      // Whatever somebody else laid before it has no signature of ours.
-      for await (const file of firstVersions(client, { Bucket, Prefix, MaxKeys: 2 })) {
+    findLatest: async () => {
+      // Skip any object without a valid signature.
+      for await (const file of listFirstVersions(client, { Bucket, Prefix, MaxKeys: 2 })) {
         const { checkpoint } = await read(file);
         if (checkpoint) return checkpoint;
       }
@@ -53,33 +59,33 @@ export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): Checkpo
         await client.send(
           new PutObjectCommand({
             Bucket,
-            Key: keyOf(checkpoint.number),
+            Key: buildKey(checkpoint.number),
             Body: JSON.stringify({ checkpoint, signature }),
             ContentType: "application/json",
             IfNoneMatch: "*",
             ObjectLockMode: "GOVERNANCE",
-            ObjectLockRetainUntilDate: new Date(after(checkpoint.at, keptSeconds)),
+            ObjectLockRetainUntilDate: new Date(addSeconds(checkpoint.at, objectLockSeconds)),
           }),
         );
         return true;
       } catch (error) {
         if (error instanceof Error && error.name === "PreconditionFailed") return false;
-        throw failureOf(error);
+        throw mapAwsError(error);
       }
     },
 
-    all: async () => {
-      const files: KeptFile[] = [];
-      for await (const file of firstVersions(client, { Bucket, Prefix })) files.push(file);
-      return fewAtOnce(files.reverse(), read);
+    listAll: async () => {
+      const files: StoredFileRef[] = [];
+      for await (const file of listFirstVersions(client, { Bucket, Prefix })) files.push(file);
+      return mapInBatches(files.reverse(), read);
     },
   };
 };
 
-const textOf = async (body: GetObjectCommandOutput["Body"]): Promise<string> =>
+const readText = async (body: GetObjectCommandOutput["Body"]): Promise<string> =>
   body ? body.transformToString() : "";
 
-const jsonOf = (text: string): unknown => {
+const tryParseJson = (text: string): unknown => {
   try {
     return JSON.parse(text);
   } catch {

@@ -6,16 +6,19 @@ import {
 } from "@aws-sdk/client-s3";
 import { createHash } from "node:crypto";
 import type { IssuedFile } from "../../../schemas/decision.ts";
-import type { DecisionArchive, KeptFile } from "../../ports/decisions.ts";
-import { calling, failureOf } from "../aws-failure.ts";
-import { firstVersions } from "./s3-versions.ts";
+import type { DecisionArchive, StoredFileRef } from "../../ports/decisions.ts";
+import { callAws, mapAwsError } from "../aws-failure.ts";
+import { listFirstVersions } from "./s3-versions.ts";
 
-/** Issued decisions, written once: a second write of the same name meets `If-None-Match`. */
+/**
+ * Creates the write-once S3 archive of issued decisions. `If-None-Match` prevents overwriting a
+ * file.
+ */
 export const s3DecisionArchive = (Bucket: string): DecisionArchive => {
   const client = new S3Client({});
 
-  const there = async (key: string): Promise<IssuedFile> => {
-    const head = await calling(client.send(new HeadObjectCommand({ Bucket, Key: key })));
+  const describeExisting = async (key: string): Promise<IssuedFile> => {
+    const head = await callAws(client.send(new HeadObjectCommand({ Bucket, Key: key })));
     return {
       key,
       versionId: head.VersionId ?? "null",
@@ -25,7 +28,7 @@ export const s3DecisionArchive = (Bucket: string): DecisionArchive => {
   };
 
   return {
-    keep: async (name, bytes, until) => {
+    saveIfAbsent: async (name, bytes, retainUntil) => {
       const key = `decisions/${name}`;
       const sha256 = createHash("sha256").update(bytes).digest("hex");
       try {
@@ -38,25 +41,26 @@ export const s3DecisionArchive = (Bucket: string): DecisionArchive => {
             IfNoneMatch: "*",
             Metadata: { sha256 },
             ObjectLockMode: "GOVERNANCE",
-            ObjectLockRetainUntilDate: new Date(until),
+            ObjectLockRetainUntilDate: new Date(retainUntil),
           }),
         );
         return { key, versionId: VersionId ?? "null", sha256, size: bytes.length };
       } catch (error) {
-        if (error instanceof Error && error.name === "PreconditionFailed") return there(key);
-        throw failureOf(error);
+        if (error instanceof Error && error.name === "PreconditionFailed")
+          return describeExisting(key);
+        throw mapAwsError(error);
       }
     },
     read: async (file) => {
-      const { Body } = await calling(
+      const { Body } = await callAws(
         client.send(new GetObjectCommand({ Bucket, Key: file.key, VersionId: file.versionId })),
       );
       return Body ? Body.transformToByteArray() : new Uint8Array();
     },
-    below: async (name) => {
-      const files: KeptFile[] = [];
-      const where = { Bucket, Prefix: `decisions/${name}/` };
-      for await (const file of firstVersions(client, where)) files.push(file);
+    listByPrefix: async (name) => {
+      const files: StoredFileRef[] = [];
+      const listing = { Bucket, Prefix: `decisions/${name}/` };
+      for await (const file of listFirstVersions(client, listing)) files.push(file);
       return files;
     },
   };

@@ -1,69 +1,74 @@
 import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import * as z from "zod";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { calling, failureOf } from "../aws-failure.ts";
-import { digest } from "../dynamodb/keys.ts";
-import type { EllipticCheck, EllipticSigner } from "../kms/kms-elliptic-key.ts";
-import { firstVersions, keptSeconds } from "./s3-versions.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { callAws, mapAwsError } from "../aws-failure.ts";
+import { sha256Hex } from "../dynamodb/keys.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-elliptic-key.ts";
+import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
 
-/** Stamps what is kept, and tells it from what somebody else wrote. */
-export type Stamping = {
-  readonly stamp: EllipticSigner;
-  readonly check: () => Promise<EllipticCheck>;
+/** A signer and verifier for stored records, to detect ones that this application did not write. */
+export type RecordSigning = {
+  readonly stamp: RecordSigner;
+  readonly check: () => Promise<RecordVerifier>;
 };
 
-/** What persons are marked for, and the folder that their marks lie in. */
-type Matter = { readonly folder: string; readonly of: object };
+/** The S3 prefix for a set of marks, and the fields (`of`) that are signed with each. */
+type MarkScope = { readonly folder: string; readonly of: object };
 
-/** That something holds for a person, for good. */
+/** Permanent, signed records of a fact about a person, such as having voted in a round. */
 export type LockedMarks = {
-  readonly add: (matter: Matter, personId: string, at: Instant) => Promise<void>;
-  /** Everybody who was marked for it. */
-  readonly all: (matter: Matter) => Promise<readonly string[]>;
+  readonly add: (scope: MarkScope, personId: string, at: Instant) => Promise<void>;
+  /** Lists the ids of the people with a validly signed mark in the scope. */
+  readonly listPersonIds: (scope: MarkScope) => Promise<readonly string[]>;
 };
 
-const Kept = z.object({ personId: z.string(), stamp: z.string() });
+const StoredMark = z.object({ personId: z.string(), stamp: z.string() });
 
-/** Marks in the bucket of decisions: stamped, locked, written once. */
-export const s3LockedMarks = (Bucket: string, { stamp, check }: Stamping): LockedMarks => {
+/**
+ * Creates the S3 store of permanent marks about people. Each is signed, written once and protected
+ * by Object Lock.
+ */
+export const s3LockedMarks = (Bucket: string, { stamp, check }: RecordSigning): LockedMarks => {
   const client = new S3Client({});
 
   return {
     add: async ({ folder, of }, personId, at) => {
-      const kept = { personId, stamp: await stamp({ ...of, personId }) };
+      const mark = { personId, stamp: await stamp({ ...of, personId }) };
       try {
         await client.send(
           new PutObjectCommand({
             Bucket,
-            Key: `${folder}${digest(personId)}.json`,
-            Body: JSON.stringify(kept),
+            Key: `${folder}${sha256Hex(personId)}.json`,
+            Body: JSON.stringify(mark),
             ContentType: "application/json",
             IfNoneMatch: "*",
             ObjectLockMode: "GOVERNANCE",
-            ObjectLockRetainUntilDate: new Date(after(at, keptSeconds)),
+            ObjectLockRetainUntilDate: new Date(addSeconds(at, objectLockSeconds)),
           }),
         );
       } catch (error) {
         if (error instanceof Error && error.name === "PreconditionFailed") return;
-        throw failureOf(error);
+        throw mapAwsError(error);
       }
     },
 
-    all: async ({ folder: Prefix, of }) => {
+    listPersonIds: async ({ folder: Prefix, of }) => {
       const files = [];
-      for await (const file of firstVersions(client, { Bucket, Prefix })) files.push(file);
-      const right = files.length === 0 ? undefined : await check();
-      const found = await fewAtOnce(files, async ({ key, versionId }) => {
-        const { Body } = await calling(
+      for await (const file of listFirstVersions(client, { Bucket, Prefix })) files.push(file);
+      const verifySignature = files.length === 0 ? undefined : await check();
+      const personIds = await mapInBatches(files, async ({ key, versionId }) => {
+        const { Body } = await callAws(
           client.send(new GetObjectCommand({ Bucket, Key: key, VersionId: versionId })),
         );
-        const { data } = Kept.safeParse(JSON.parse((await Body?.transformToString()) ?? "{}"));
-        const { personId = "", stamp: given = "" } = data ?? {};
-        return right?.({ ...of, personId }, given) ? [personId] : [];
+        const { data } = StoredMark.safeParse(
+          JSON.parse((await Body?.transformToString()) ?? "{}"),
+        );
+        const { personId = "", stamp: signature = "" } = data ?? {};
+        return verifySignature?.({ ...of, personId }, signature) ? [personId] : [];
       });
-      return found.flat();
+      return personIds.flat();
     },
   };
 };

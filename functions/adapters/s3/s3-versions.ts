@@ -3,38 +3,41 @@ import {
   type ListObjectVersionsCommandOutput,
   type S3Client,
 } from "@aws-sdk/client-s3";
-import type { KeptFile } from "../../ports/decisions.ts";
-import { calling } from "../aws-failure.ts";
+import type { StoredFileRef } from "../../ports/decisions.ts";
+import { callAws } from "../aws-failure.ts";
 
-/** How long what is written once is locked: 70 years. */
-export const keptSeconds = 70 * 366 * 86_400;
+/** The Object Lock retention period for write-once files: 70 years. */
+export const objectLockSeconds = 70 * 366 * 86_400;
 
-type Where = {
+type ListOptions = {
   readonly Bucket: string;
   readonly Prefix: string;
-  /** Versions asked for at once. */
+  /** Versions per list request. */
   readonly MaxKeys?: number;
 };
 
-/** The files below a prefix by their keys, each as it was first written, though it was covered up since. */
-export const firstVersions = async function* (
+/**
+ * Iterates over the first version of each S3 object under a prefix, in key order, ignoring later
+ * overwrites and delete markers.
+ */
+export const listFirstVersions = async function* (
   client: S3Client,
-  where: Where,
-): AsyncGenerator<KeptFile> {
-  let last: KeptFile | undefined;
-  let from: { KeyMarker?: string; VersionIdMarker?: string } | undefined = {};
-  while (from) {
-    const page: ListObjectVersionsCommandOutput = await calling(
-      client.send(new ListObjectVersionsCommand({ ...where, ...from })),
+  options: ListOptions,
+): AsyncGenerator<StoredFileRef> {
+  let last: StoredFileRef | undefined;
+  let markers: { KeyMarker?: string; VersionIdMarker?: string } | undefined = {};
+  while (markers) {
+    const page: ListObjectVersionsCommandOutput = await callAws(
+      client.send(new ListObjectVersionsCommand({ ...options, ...markers })),
     );
-    // Of one key the newest come first.
+    // S3 lists the versions of a key newest first.
     for (const { Key: key, VersionId: versionId } of page.Versions ?? []) {
       if (key === undefined || versionId === undefined) continue;
       if (last && last.key !== key) yield last;
       last = { key, versionId };
     }
     const { IsTruncated, NextKeyMarker: KeyMarker, NextVersionIdMarker: VersionIdMarker } = page;
-    from =
+    markers =
       IsTruncated === true && KeyMarker !== undefined
         ? { KeyMarker, ...(VersionIdMarker !== undefined && { VersionIdMarker }) }
         : undefined;

@@ -3,45 +3,56 @@ import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
 import { type Mail, type MailKind, MailRecord } from "../../../schemas/mail.ts";
-import { mailbox } from "../../../schemas/header-text.ts";
-import { asSent } from "../../platform/mails/letter.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { formatMailAddress } from "../../../schemas/header-text.ts";
+import { withMailLayout } from "../../platform/mails/letter.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import type { Mailer } from "../../ports/mail.ts";
-import { type LinkMaking, mailWithLink, withSecret } from "../dynamodb/dynamo-links.ts";
-import { keys, lists } from "../dynamodb/keys.ts";
-import { mailPut, waitingRecord } from "../dynamodb/kept-mail.ts";
+import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/dynamo-links.ts";
+import { keys, indexPartitions } from "../dynamodb/keys.ts";
+import { buildMailItem, buildPendingMailRecord } from "../dynamodb/kept-mail.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
-import type { Write } from "../dynamodb/table-writes.ts";
+import type { TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 
-/** A service that is away is not asked for every mail of a long list. */
-const secondsToRest = 20;
+/**
+ * After SES fails, sending pauses for this long, so that a long list does not wait on an outage
+ * once per email.
+ */
+const outagePauseSeconds = 20;
 
-/** How often a mail is tried at once while the service takes only so many a second. */
-const triesAtOnce = 4;
-const tooFast = new Set(["TooManyRequestsException", "ThrottlingException"]);
-
-/** Whoever wrote a mail sends it at once; only after that long has the sweep anything to do. */
-const secondsOfItsWriter = 300;
-
-/** How long a mail without a link is tried; one with a link, as long as the link would work. */
-const secondsToTry = 14 * 86_400;
-
-/** Mails without a link that ask for the same thing every day until it is done. */
-const asksAgain = new Set<MailKind>(["reminder", "waiting-for-session", "waiting-for-decision"]);
+/** Immediate attempts per email when SES throttles. */
+const maxThrottledAttempts = 4;
+const throttlingErrors = new Set(["TooManyRequestsException", "ThrottlingException"]);
 
 /**
- * Sends through SES. A mail is a record first and keeps its words until it has gone, so one that the
- * service does not take goes later. One whose sending was cut off goes again: twice is better than never.
+ * The Lambda that queued an email sends it immediately. The sweep retries it only after this long.
+ */
+const sweepGraceSeconds = 300;
+
+/**
+ * How long an email without a link is retried. One with a link is retried until the link expires.
+ */
+const retryWindowSeconds = 14 * 86_400;
+
+/** Kinds of email without a link that repeat daily until the task is done. */
+const recurringKinds = new Set<MailKind>([
+  "reminder",
+  "waiting-for-session",
+  "waiting-for-decision",
+]);
+
+/**
+ * Creates the SES mailer. Each email stays in the outbox with its content until it is sent, so
+ * failures are retried. Delivery is at least once: an interrupted send is repeated.
  */
 export const sesMailer = (
   table: WorkTable,
-  world: LinkMaking,
+  deps: LinkIssuerDeps,
   { from, helpLine }: { readonly from: string; readonly helpLine: string },
 ): Mailer => {
-  const { clock } = world;
+  const { clock } = deps;
   const sesClient = new SESv2Client({
     maxAttempts: 2,
     requestHandler: {
@@ -51,160 +62,176 @@ export const sesMailer = (
     },
   });
   const [, name = "", address = from] = /^(.*?) *<(.+)>$/.exec(from) ?? [];
-  const sender = mailbox(name, address);
+  const sender = formatMailAddress(name, address);
   const find = (id: string) => table.get(MailRecord, keys.mail(id));
-  let restsUntil = "";
+  let pausedUntil = "";
 
-  /** Whether the service took the mail. */
-  const post = async (mail: Mail, tried = 1): Promise<boolean> => {
+  /** Sends one email and returns whether SES accepted it. */
+  const sendViaSes = async (mail: Mail, attempt = 1): Promise<boolean> => {
     try {
-      const { text, html } = asSent(mail, helpLine);
-      const written = (Data: string) => ({ Data, Charset: "UTF-8" });
+      const { text, html } = withMailLayout(mail, helpLine);
+      const toContent = (Data: string) => ({ Data, Charset: "UTF-8" });
       await sesClient.send(
         new SendEmailCommand({
           FromEmailAddress: sender,
-          Destination: { ToAddresses: [mailbox(mail.to.name, mail.to.email)] },
+          Destination: { ToAddresses: [formatMailAddress(mail.to.name, mail.to.email)] },
           Content: {
             Simple: {
-              // The service takes no subject of several lines.
-              Subject: written(mail.subject.replaceAll(/\s+/gu, " ")),
-              Body: { Text: written(text), Html: written(html) },
+              // SES rejects a subject with line breaks.
+              Subject: toContent(mail.subject.replaceAll(/\s+/gu, " ")),
+              Body: { Text: toContent(text), Html: toContent(html) },
               Headers: [{ Name: "Auto-Submitted", Value: "auto-generated" }],
             },
           },
-          // By this a mail that comes back is known, however soon that is.
+          // The tag identifies the email in a bounce event, however early that arrives.
           EmailTags: [{ Name: "mail", Value: mail.id }],
         }),
       );
       return true;
     } catch (error) {
-      if (tried < triesAtOnce && error instanceof Error && tooFast.has(error.name)) {
+      if (
+        attempt < maxThrottledAttempts &&
+        error instanceof Error &&
+        throttlingErrors.has(error.name)
+      ) {
         await sleep(randomInt(500, 1500));
-        return post(mail, tried + 1);
+        return sendViaSes(mail, attempt + 1);
       }
       reportMailFailure(error, mail);
-      // A refusal is about this mail, or this account; anything else may be over soon.
-      const refused = error instanceof Error && error.name === "MessageRejected";
-      if (!refused) restsUntil = after(clock.now(), secondsToRest);
+      // A rejection concerns this email or account. Any other error may be a temporary outage.
+      const isRejected = error instanceof Error && error.name === "MessageRejected";
+      if (!isRejected) pausedUntil = addSeconds(clock.now(), outagePauseSeconds);
       return false;
     }
   };
 
-  /** Notes how a mail ended, unless it has come back meanwhile or another copy was noted. */
-  const end = async (mail: Mail, at: string, how: Partial<MailRecord>, more: Write[] = []) => {
-    const { waiting: _gone, ...record } = waitingRecord(mail, at);
+  /** Records an email's final state, unless a bounce or another send was recorded first. */
+  const recordOutcome = async (
+    mail: Mail,
+    at: string,
+    outcome: Partial<MailRecord>,
+    extraWrites: TableWrite[] = [],
+  ) => {
+    const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, at);
     try {
       await table.write([
-        { put: mailPut({ ...record, ...how }), when: { state: "pending" } },
-        ...more,
+        { put: buildMailItem({ ...record, ...outcome }), when: { state: "pending" } },
+        ...extraWrites,
       ]);
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
-      if (more.length > 0) await table.write(more);
+      if (extraWrites.length > 0) await table.write(extraWrites);
     }
   };
 
-  /** Whether there is nothing left to do for a mail that waits. */
-  const leave = async (mail: Mail, at: string): Promise<boolean> => {
+  /** Tries to deliver a queued email. Returns false if it needs a retry. */
+  const deliver = async (mail: Mail, at: string): Promise<boolean> => {
     if (mail.mayWait) return true;
-    // The sweep sends it when its time has come, if it is still wanted.
+    // The sweep sends it when it is due, if it is still needed.
     if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
-    if (clock.now() < restsUntil) return false;
-    const linked = await mailWithLink(table, world, mail, at);
-    if (!linked) {
-      await end(mail, at, { state: "dropped" });
+    if (clock.now() < pausedUntil) return false;
+    const prepared = await issueMailLink(table, deps, mail, at);
+    if (!prepared) {
+      await recordOutcome(mail, at, { state: "dropped" });
       return true;
     }
-    if (!(await post(linked.ready))) return false;
-    await end(mail, at, { state: "sent", sentAt: clock.now() }, linked.replaced);
+    if (!(await sendViaSes(prepared.mail))) return false;
+    await recordOutcome(mail, at, { state: "sent", sentAt: clock.now() }, prepared.revocations);
     return true;
   };
 
-  const sendOne = async (mail: Mail): Promise<boolean> => {
+  const queueAndDeliver = async (mail: Mail): Promise<boolean> => {
     const at = clock.now();
     try {
-      await table.write([{ put: mailPut(waitingRecord(mail, at)), when: "absent" }]);
+      await table.write([{ put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" }]);
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
       const earlier = await find(mail.id);
       if (earlier?.state !== "pending") return true;
-      // Many steps find at once that the mail of the day is missing: whoever was first sends it.
-      const isLeaving = mail.kind === "daily" && earlier.at >= after(at, -secondsOfItsWriter);
-      return isLeaving || leave(mail, earlier.at);
+      // Many steps may queue the same daily digest at once. Only the first sends it.
+      const isBeingSent = mail.kind === "daily" && earlier.at >= addSeconds(at, -sweepGraceSeconds);
+      return isBeingSent || deliver(mail, earlier.at);
     }
-    return leave(mail, at);
+    return deliver(mail, at);
   };
 
   return {
     has: async (mailId) => (await find(mailId)) !== undefined,
 
     send: async (...mails) => {
-      await fewAtOnce(mails, sendOne, 5);
+      await mapInBatches(mails, queueAndDeliver, 5);
     },
 
-    sendFor: async (held, mail) => {
+    sendDigest: async (held, mail) => {
       const at = clock.now();
       try {
-        await table.write([{ put: mailPut(waitingRecord(mail, at)), when: "absent" }]);
-        // Until it has left they go on waiting: the mail of the next day may take its place.
-        if (!(await leave(mail, at)) || held.length === 0) return;
+        await table.write([
+          { put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" },
+        ]);
+        // Held emails stay queued until the digest is sent, since the next day's digest may replace
+        // it.
+        if (!(await deliver(mail, at)) || held.length === 0) return;
         await table.write(
-          held.map(({ waiting: _said, ...record }): Write => ({
-            put: mailPut({ ...record, state: "joined", sentAt: clock.now() }),
+          held.map(({ waiting: _waiting, ...record }): TableWrite => ({
+            put: buildMailItem({ ...record, state: "joined", sentAt: clock.now() }),
             when: { state: "pending" },
           })),
         );
       } catch (error) {
-        // Somebody else was faster, and has sent it.
+        // A concurrent invocation already sent it.
         if (!(error instanceof StaleWrite)) throw error;
       }
     },
 
     sendSecret: async (mail, secret) => {
       const at = clock.now();
-      const { waiting: _gone, ...record } = waitingRecord(mail, at);
-      await table.write([{ put: mailPut(record) }]);
-      const sent = await post(withSecret(mail, secret));
-      await end(mail, at, sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" });
+      const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, at);
+      await table.write([{ put: buildMailItem(record) }]);
+      const sent = await sendViaSes(insertMailSecret(mail, secret));
+      await recordOutcome(
+        mail,
+        at,
+        sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" },
+      );
       return sent;
     },
 
-    sendWritten: async (...mails) => {
+    sendQueued: async (...mails) => {
       const send = (mail: Mail) =>
-        leave(mail, clock.now()).catch((error: unknown) => reportMailFailure(error, mail));
-      return (await fewAtOnce(mails, send, 5)).every(Boolean);
+        deliver(mail, clock.now()).catch((error: unknown) => reportMailFailure(error, mail));
+      return (await mapInBatches(mails, send, 5)).every(Boolean);
     },
 
-    sendWaiting: async (asWanted) => {
-      const left = after(clock.now(), -secondsOfItsWriter);
-      const listed = await table.all(z.unknown(), {
+    retryPending: async (refresh) => {
+      const cutoff = addSeconds(clock.now(), -sweepGraceSeconds);
+      const rows = await table.queryAll(z.unknown(), {
         index: "byDue",
-        partition: lists.dueOf("MAILS"),
+        partition: indexPartitions.dueOf("MAILS"),
       });
-      // One that cannot be read keeps none of the others waiting, and neither does one that fails.
-      const waiting = listed.flatMap(parseMailRecord).filter(({ at }) => at <= clock.now());
+      // An unreadable or failing record must not block the others.
+      const waiting = rows.flatMap(parseMailRecord).filter(({ at }) => at <= clock.now());
       const sendAgain = async ({ id, at }: MailRecord): Promise<boolean> => {
-        const { state, waiting: mail } = (await find(id)) ?? {}; // The list may lag behind.
+        const { state, waiting: mail } = (await find(id)) ?? {}; // The index is eventually consistent.
         if (state !== "pending" || !mail) return true;
-        const wanted = waiting.some((one) => replaces(one, mail, at))
+        const current = waiting.some((queued) => supersedes(queued, mail, at))
           ? undefined
-          : await asWanted(mail);
-        const over = (mail.link?.expires ?? after(at, secondsToTry)) <= clock.now();
-        if (wanted && !over) return leave(wanted, at);
-        await end(mail, at, { state: wanted ? "bounced" : "dropped" });
+          : await refresh(mail);
+        const isExpired = (mail.link?.expires ?? addSeconds(at, retryWindowSeconds)) <= clock.now();
+        if (current && !isExpired) return deliver(current, at);
+        await recordOutcome(mail, at, { state: current ? "bounced" : "dropped" });
         return true;
       };
-      const due = waiting.filter(({ at }) => at < left);
+      const due = waiting.filter(({ at }) => at < cutoff);
       const retry = (record: MailRecord) =>
         sendAgain(record).catch((error: unknown) => reportMailFailure(error, record));
-      const gone = await fewAtOnce(due, retry, 5);
-      return gone.filter(Boolean).length;
+      const results = await mapInBatches(due, retry, 5);
+      return results.filter(Boolean).length;
     },
   };
 };
 
-/** Whether a mail that waits too asks the same person for the same thing, and was written later. */
-const replaces = (
+/** Returns whether a later queued email asks the same person for the same thing. */
+const supersedes = (
   { at, waiting }: MailRecord,
   { kind, to, subject, link }: Mail,
   since: string,
@@ -213,5 +240,5 @@ const replaces = (
   const { link: newer } = waiting;
   return link
     ? newer?.purpose === link.purpose && newer.subjectId === link.subjectId
-    : asksAgain.has(kind) && waiting.kind === kind && waiting.subject === subject;
+    : recurringKinds.has(kind) && waiting.kind === kind && waiting.subject === subject;
 };

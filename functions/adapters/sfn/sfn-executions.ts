@@ -5,27 +5,31 @@ import {
   SFNClient,
   StartExecutionCommand,
 } from "@aws-sdk/client-sfn";
-import type { Executions, Run } from "../../ports/workflows.ts";
-import { calling, failureOf } from "../aws-failure.ts";
+import type { WorkflowClient, ExecutionRef } from "../../ports/workflows.ts";
+import { callAws, mapAwsError } from "../aws-failure.ts";
 
-/** Where each machine is; asked for only by functions that may start or look. */
+/**
+ * The state machine ARNs. They are read lazily, because only Lambdas that start or inspect a
+ * workflow have them configured.
+ */
 type MachineArns = {
   readonly nomination: () => string;
   readonly session: () => string;
   readonly decision: () => string;
 };
 
-/** A name serves once; a workflow that is started anew has its number behind the id. */
-const nameOf = ({ id, runs = 1 }: Run): string => (runs === 1 ? id : `${id}-${runs}`);
+/** An execution name can be used only once, so a restart appends its run number to the id. */
+const buildExecutionName = ({ id, runs = 1 }: ExecutionRef): string =>
+  runs === 1 ? id : `${id}-${runs}`;
 
-const named = (error: unknown, ...names: readonly string[]) =>
+const hasErrorName = (error: unknown, ...names: readonly string[]) =>
   error instanceof Error && names.includes(error.name);
 
-/** What Step Functions gives at one question. */
-const mostListed = 1_000;
+/** The Step Functions limit on results per list request. */
+const maxListResults = 1_000;
 
-/** The machines on Step Functions. An execution bears the id of its record. */
-export const sfnExecutions = (arns: MachineArns): Executions => {
+/** Creates the Step Functions workflow client. Each execution is named after its record's id. */
+export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
   const client = new SFNClient({});
 
   const start = async (stateMachineArn: string, name: string, input: object) => {
@@ -34,24 +38,29 @@ export const sfnExecutions = (arns: MachineArns): Executions => {
         new StartExecutionCommand({ stateMachineArn, name, input: JSON.stringify(input) }),
       );
     } catch (error) {
-      // It runs already, or it has ended: either way it was started, once.
-      if (!named(error, "ExecutionAlreadyExists")) throw failureOf(error);
+      // The execution is running or has finished, so starting it again is a no-op.
+      if (!hasErrorName(error, "ExecutionAlreadyExists")) throw mapAwsError(error);
     }
   };
 
   return {
-    startNomination: ({ id, runs, route, current, visit, state }) =>
-      start(arns.nomination(), nameOf({ id, runs }), {
+    startNomination: ({ id, runs, route, current, visit: stageSeq, state }) =>
+      start(arns.nomination(), buildExecutionName({ id, runs }), {
         nominationId: id,
         stages: route,
         current,
-        // Of a returned dossier, the stage that returned it: its answer leads to the wait for the next one.
-        visit: state === "returned" ? visit - 1 : Math.max(1, visit),
+        // For a returned dossier, start at the stage that returned it. Its recorded answer leads to
+        // the wait for a revision.
+        visit: state === "returned" ? stageSeq - 1 : Math.max(1, stageSeq),
       }),
     startSession: ({ id, round, runs }, secondsToAnswer) =>
-      start(arns.session(), nameOf({ id, runs }), { sessionId: id, round, secondsToAnswer }),
+      start(arns.session(), buildExecutionName({ id, runs }), {
+        sessionId: id,
+        round,
+        secondsToAnswer,
+      }),
     startDecision: ({ id, runs }, secondsToAnswer) =>
-      start(arns.decision(), nameOf({ id, runs }), { decisionId: id, secondsToAnswer }),
+      start(arns.decision(), buildExecutionName({ id, runs }), { decisionId: id, secondsToAnswer }),
 
     resume: async (taskToken, result) => {
       try {
@@ -60,18 +69,23 @@ export const sfnExecutions = (arns: MachineArns): Executions => {
         );
         return "resumed";
       } catch (error) {
-        if (named(error, "TaskTimedOut", "TaskDoesNotExist", "InvalidToken")) return "already-gone";
-        throw failureOf(error);
+        if (hasErrorName(error, "TaskTimedOut", "TaskDoesNotExist", "InvalidToken"))
+          return "already-gone";
+        throw mapAwsError(error);
       }
     },
 
-    gaveUp: async (machine) => {
+    loadFailureCheck: async (machine) => {
       const stateMachineArn = arns[machine]();
       const lists = await Promise.all(
         (["FAILED", "TIMED_OUT", "ABORTED"] as const).map((statusFilter) =>
-          calling(
+          callAws(
             client.send(
-              new ListExecutionsCommand({ stateMachineArn, statusFilter, maxResults: mostListed }),
+              new ListExecutionsCommand({
+                stateMachineArn,
+                statusFilter,
+                maxResults: maxListResults,
+              }),
             ),
           ),
         ),
@@ -79,18 +93,18 @@ export const sfnExecutions = (arns: MachineArns): Executions => {
       const names = new Set(
         lists.flatMap(({ executions = [] }) => executions.map(({ name }) => name)),
       );
-      return (record) => names.has(nameOf(record));
+      return (record) => names.has(buildExecutionName(record));
     },
 
-    look: async (machine, record) => {
-      const name = nameOf(record);
+    getStatus: async (machine, record) => {
+      const name = buildExecutionName(record);
       const executionArn = `${arns[machine]().replace(":stateMachine:", ":execution:")}:${name}`;
       try {
         const { status } = await client.send(new DescribeExecutionCommand({ executionArn }));
         return status === "RUNNING" ? "running" : "ended";
       } catch (error) {
-        if (named(error, "ExecutionDoesNotExist")) return "absent";
-        throw failureOf(error);
+        if (hasErrorName(error, "ExecutionDoesNotExist")) return "absent";
+        throw mapAwsError(error);
       }
     },
   };

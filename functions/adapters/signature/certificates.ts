@@ -2,73 +2,76 @@ import { fromBER } from "asn1js";
 import { X509Certificate } from "node:crypto";
 import { Certificate } from "pkijs";
 
-type Trust = {
-  /** Roots that are believed, in DER. */
+type TrustOptions = {
+  /** The trusted root certificates, in DER. */
   readonly roots: readonly Uint8Array[];
-  /** The moment at which every certificate must be valid. */
+  /** The time at which every certificate must be valid. */
   readonly at: Date;
 };
 
 /**
- * What is wrong with the way from a certificate to a root that is believed; nothing, when it holds.
- * The first certificate is the one in question, the others are searched for those above it.
+ * Validates the chain from the first certificate to a trusted root, using the others as
+ * intermediates. Returns error messages; empty if the chain is valid.
  */
-export const trustFaults = (
-  [own, ...others]: readonly X509Certificate[],
-  { roots, at }: Trust,
+export const validateCertificateChain = (
+  [leaf, ...others]: readonly X509Certificate[],
+  { roots, at }: TrustOptions,
 ): string[] => {
-  if (!own) return ["there is no certificate"];
-  const believed = roots.map((root) => new X509Certificate(root));
-  const above = [...believed, ...others];
-  let here = own;
-  for (let step = 0; step <= longest; step += 1) {
-    const expired = validityFault(here, at);
-    if (expired !== undefined) return [expired];
-    if (believed.some((root) => root.raw.equals(here.raw))) return [];
-    const issuer = above.find((each) => each.ca && issued(each, here));
-    if (!issuer || issuer.raw.equals(here.raw)) {
-      return [`the issuer of ${nameOf(here)} is not known: ${oneLine(here.issuer)}`];
+  if (!leaf) return ["there is no certificate"];
+  const trusted = roots.map((root) => new X509Certificate(root));
+  const candidates = [...trusted, ...others];
+  let current = leaf;
+  for (let step = 0; step <= maxChainLength; step += 1) {
+    const validityError = checkValidityPeriod(current, at);
+    if (validityError !== undefined) return [validityError];
+    if (trusted.some((root) => root.raw.equals(current.raw))) return [];
+    const issuer = candidates.find((candidate) => candidate.ca && isIssuerOf(candidate, current));
+    if (!issuer || issuer.raw.equals(current.raw)) {
+      return [`the issuer of ${formatSubject(current)} is not trusted: ${oneLine(current.issuer)}`];
     }
-    here = issuer;
+    current = issuer;
   }
-  return ["the certificates lead in a circle"];
+  return ["the certificate chain is circular or too long"];
 };
 
-const longest = 8;
+const maxChainLength = 8;
 
-/** What is wrong with the dates of a certificate at a moment. */
-const validityFault = (certificate: X509Certificate, at: Date): string | undefined => {
+/** Returns an error message if the certificate is not valid at the given time. */
+const checkValidityPeriod = (certificate: X509Certificate, at: Date): string | undefined => {
   const [from, to] = [certificate.validFromDate, certificate.validToDate];
-  if (at < from) return `${nameOf(certificate)} is valid only from ${from.toISOString()}`;
-  if (at > to) return `${nameOf(certificate)} has expired at ${to.toISOString()}`;
+  if (at < from) return `${formatSubject(certificate)} is valid only from ${from.toISOString()}`;
+  if (at > to) return `${formatSubject(certificate)} expired at ${to.toISOString()}`;
   return undefined;
 };
 
-const issued = (issuer: X509Certificate, certificate: X509Certificate): boolean =>
+const isIssuerOf = (issuer: X509Certificate, certificate: X509Certificate): boolean =>
   certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 
-const nameOf = ({ subject }: X509Certificate) => oneLine(subject);
+const formatSubject = ({ subject }: X509Certificate) => oneLine(subject);
 const oneLine = (name: string) => name.replaceAll("\n", ", ");
 
-/** The certificates of a PEM file in their order; throws when one of them is none. */
-export const certificatesIn = (pem: Uint8Array | undefined): X509Certificate[] => {
+/** Parses the certificates of a PEM file, in order. Throws if one is malformed. */
+export const parsePemCertificates = (pem: Uint8Array | undefined): X509Certificate[] => {
   const text = Buffer.from(pem ?? []).toString("latin1");
-  const each = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/gu;
-  return [...text.matchAll(each)].map(([one]) => new X509Certificate(one));
+  const pemPattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/gu;
+  return [...text.matchAll(pemPattern)].map(([block]) => new X509Certificate(block));
 };
 
-/** The common name as it is written in the certificate; Node's own text of it escapes marks. */
-export const certificateName = (certificate: X509Certificate): string => {
+/**
+ * Returns a certificate's common name verbatim. Node's `subject` string would escape special
+ * characters.
+ */
+export const getCommonName = (certificate: X509Certificate): string => {
   const { subject } = new Certificate({ schema: fromBER(Uint8Array.from(certificate.raw)).result });
-  const named = subject.typesAndValues.find(({ type }) => type === oid.commonName);
-  return named?.value.valueBlock.value ?? "";
+  const attribute = subject.typesAndValues.find(({ type }) => type === oid.commonName);
+  return attribute?.value.valueBlock.value ?? "";
 };
 
-/** Whether a certificate vouches for itself: a root, which no signature carries along. */
-export const isRoot = (certificate: X509Certificate): boolean =>
+/** Returns whether a certificate is self-signed. */
+export const isRootCertificate = (certificate: X509Certificate): boolean =>
   certificate.checkIssued(certificate) && certificate.verify(certificate.publicKey);
 
-/** The names that certificates and signatures give to their parts. */
+/** The ASN.1 object identifiers used in certificates and signatures. */
 export const oid = {
   commonName: "2.5.4.3",
   organisation: "2.5.4.10",

@@ -12,27 +12,31 @@ import {
   SignerInfo,
 } from "pkijs";
 import { oid } from "./certificates.ts";
-import type { Signer } from "./kms-signer.ts";
+import type { DigestSigner } from "./kms-signer.ts";
 
-/** A time stamp over a signature: RFC 3161's token, in DER. */
-export type Stamp = (signature: Uint8Array) => Promise<Uint8Array>;
+/** Obtains an RFC 3161 time stamp token, in DER, for a signature value. */
+export type TimeStamper = (signature: Uint8Array) => Promise<Uint8Array>;
 
 /**
- * Makes, for a certificate and those above it, the CMS of a CAdES baseline B signature over something
- * with the given SHA-256 digest; with a stamp, of baseline T. It names no time itself: PAdES wants
- * that in the document, and so the same input gives the same bytes.
+ * Creates a builder of detached CMS signatures over a SHA-256 digest: CAdES baseline B, or baseline
+ * T with a time stamp. The CMS has no signing time, which PAdES puts in the PDF, so the same input
+ * gives the same bytes.
  */
-export const detachedCms = (chain: readonly Uint8Array[]) => {
-  const [own] = chain;
-  if (!own) throw new TypeError("a signature needs a certificate");
-  const certificates = chain.map((der) => new Certificate({ schema: asn1(der) }));
+export const createDetachedCmsBuilder = (chain: readonly Uint8Array[]) => {
+  const [leaf] = chain;
+  if (!leaf) throw new TypeError("Cannot sign with an empty certificate chain");
+  const certificates = chain.map((der) => new Certificate({ schema: parseAsn1(der) }));
 
-  return async (digest: Uint8Array, sign: Signer["sign"], stamp?: Stamp): Promise<Uint8Array> => {
-    const attributes = signedAttributes(digest, own);
-    const toSign = new Set({ value: attributes.map((each) => each.toSchema()) }).toBER();
+  return async (
+    digest: Uint8Array,
+    sign: DigestSigner["sign"],
+    timeStamper?: TimeStamper,
+  ): Promise<Uint8Array> => {
+    const attributes = buildSignedAttributes(digest, leaf);
+    const toSign = new Set({ value: attributes.map((attribute) => attribute.toSchema()) }).toBER();
     const signature = await sign(createHash("sha256").update(new Uint8Array(toSign)).digest());
-    const token = stamp && (await stamp(signature));
-    const signed = signedData(certificates, attributes, { signature, token });
+    const token = timeStamper && (await timeStamper(signature));
+    const signed = buildSignedData(certificates, attributes, { signature, token });
     const content = new ContentInfo({
       contentType: oid.signedData,
       content: signed.toSchema(true),
@@ -41,7 +45,7 @@ export const detachedCms = (chain: readonly Uint8Array[]) => {
   };
 };
 
-const signedData = (
+const buildSignedData = (
   certificates: Certificate[],
   attributes: Attribute[],
   { signature, token }: { readonly signature: Uint8Array; readonly token: Uint8Array | undefined },
@@ -55,7 +59,7 @@ const signedData = (
     signerInfos: [
       new SignerInfo({
         version: 1,
-        sid: identityOf(certificates),
+        sid: buildSignerId(certificates),
         digestAlgorithm: sha256,
         signedAttrs: new SignedAndUnsignedAttributes({ type: 0, attributes }),
         signatureAlgorithm: new AlgorithmIdentifier({
@@ -63,11 +67,11 @@ const signedData = (
           algorithmParams: new Null(),
         }),
         signature: octets(signature),
-        // Beside what is signed, since it is made over the signature itself.
+        // An unsigned attribute, because the time stamp covers the signature itself.
         ...(token && {
           unsignedAttrs: new SignedAndUnsignedAttributes({
             type: 1,
-            attributes: [new Attribute({ type: oid.timeStampToken, values: [asn1(token)] })],
+            attributes: [new Attribute({ type: oid.timeStampToken, values: [parseAsn1(token)] })],
           }),
         }),
       }),
@@ -75,13 +79,16 @@ const signedData = (
   });
 };
 
-const asn1 = (der: Uint8Array) => fromBER(Uint8Array.from(der)).result;
+const parseAsn1 = (der: Uint8Array) => fromBER(Uint8Array.from(der)).result;
 
-const identityOf = ([own]: readonly Certificate[]) =>
-  own && new IssuerAndSerialNumber({ issuer: own.issuer, serialNumber: own.serialNumber });
+const buildSignerId = ([leaf]: readonly Certificate[]) =>
+  leaf && new IssuerAndSerialNumber({ issuer: leaf.issuer, serialNumber: leaf.serialNumber });
 
-/** What is signed besides the document: its digest, and which certificate vouches. In DER's order of a set. */
-const signedAttributes = (digest: Uint8Array, certificate: Uint8Array): Attribute[] => {
+/**
+ * Builds the signed attributes (content type, document digest and signing certificate) in DER set
+ * order.
+ */
+const buildSignedAttributes = (digest: Uint8Array, certificate: Uint8Array): Attribute[] => {
   const certificateHash = createHash("sha256").update(certificate).digest();
   const essCertificate = new Sequence({ value: [octets(certificateHash)] });
   const attributes = [
@@ -93,7 +100,7 @@ const signedAttributes = (digest: Uint8Array, certificate: Uint8Array): Attribut
     }),
   ];
   const encoded = (attribute: Attribute) => Buffer.from(attribute.toSchema().toBER());
-  return attributes.sort((one, two) => Buffer.compare(encoded(one), encoded(two)));
+  return attributes.sort((a, b) => Buffer.compare(encoded(a), encoded(b)));
 };
 
 const octets = (bytes: Uint8Array) => new OctetString({ valueHex: Uint8Array.from(bytes).buffer });

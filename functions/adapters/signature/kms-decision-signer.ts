@@ -2,121 +2,146 @@ import { createHash, createPublicKey, X509Certificate } from "node:crypto";
 import { timeStampRules } from "../../../schemas/catalogue/time-stamp-rules.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
 import type { DecisionSigner } from "../../ports/decisions.ts";
-import { certificatesIn, isRoot } from "./certificates.ts";
-import { detachedCms, type Stamp } from "./detached-cms.ts";
-import { kmsSigner, type Signer } from "./kms-signer.ts";
-import { mockCertificate } from "./mock-certificate.ts";
+import { parsePemCertificates, isRootCertificate } from "./certificates.ts";
+import { createDetachedCmsBuilder, type TimeStamper } from "./detached-cms.ts";
+import { kmsSigner, type DigestSigner } from "./kms-signer.ts";
+import { getSampleCertificate } from "./mock-certificate.ts";
 import type { SealFiles } from "./s3-seal.ts";
-import { sealFaults } from "./seal-faults.ts";
-import type { SignatureFacts } from "./signature-facts.ts";
-import { signaturePlaceholder } from "./signature-placeholder.ts";
-import { type TimeAuthority, timeAuthority } from "./time-authority.ts";
+import { validateSealFiles } from "./seal-faults.ts";
+import type { SignatureMetadata } from "./signature-facts.ts";
+import { addSignaturePlaceholder } from "./signature-placeholder.ts";
+import { type TimeAuthority, createTimeAuthorityClient } from "./time-authority.ts";
 
 type Options = {
-  /** The organisation's own seal and certificate; a sample certificate is made when left out. */
+  /**
+   * Loads the organisation's seal and certificate. If omitted, a sample certificate is generated.
+   */
   readonly seal?: (() => Promise<SealFiles>) | undefined;
-  /** A time authority, and the roots that its word is taken for. */
+  /** The time-stamping authority's URL and its trusted roots. */
   readonly time?: { readonly url: string; readonly roots: () => Promise<SealFiles> } | undefined;
 };
 
-/** The Alliance's signature by a key in KMS. An unfit certificate stops it: it never signs as a sample instead. */
+/**
+ * Creates the signer that signs decisions for the Alliance with a KMS key. If the configured
+ * certificate is invalid it throws, and never falls back to the sample.
+ */
 export const kmsDecisionSigner = (keyId: string, { seal, time }: Options = {}): DecisionSigner => {
   const chain = async () =>
-    certificatesIn((await seal?.())?.certificate)
-      .filter((each) => !isRoot(each))
+    parsePemCertificates((await seal?.())?.certificate)
+      .filter((certificate) => !isRootCertificate(certificate))
       .map(({ raw }) => new Uint8Array(raw));
   const signer = kmsSigner(keyId, seal && chain);
-  let fit = "";
-  const mustBeFit = async (at: string) => {
+  let validatedDay = "";
+  const assertSealValid = async (at: string) => {
     const day = at.slice(0, 10);
-    if (!seal || fit === day) return;
-    const facts = { publicKey: await signer.publicKey(), at: new Date(at), timed: !!time };
-    const faults = sealFaults(await seal(), facts);
-    if (faults.length > 0) throw new IllegalMove(`seal: ${faults.join("; ")}`);
-    fit = day;
+    if (!seal || validatedDay === day) return;
+    const details = {
+      publicKey: await signer.publicKey(),
+      at: new Date(at),
+      hasTimeAuthority: !!time,
+    };
+    const errors = validateSealFiles(await seal(), details);
+    if (errors.length > 0)
+      throw new IllegalMove(`Seal configuration is invalid: ${errors.join("; ")}`);
+    validatedDay = day;
   };
-  const stamping = async () => {
+  const loadTimeAuthority = async () => {
     if (!time) return undefined;
-    const roots = certificatesIn((await time.roots()).timeRoots).map(({ raw }) => raw);
-    return timeAuthority({ url: time.url, roots });
+    const roots = parsePemCertificates((await time.roots()).timeRoots).map(({ raw }) => raw);
+    return createTimeAuthorityClient({ url: time.url, roots });
   };
   return async ({ bytes, at, reason }) => {
-    await mustBeFit(at);
+    await assertSealValid(at);
     const name = "Liên minh Hợp tác xã Việt Nam";
-    return signPdf({ pdf: bytes, signer, time: await stamping(), at, reason, name });
+    return signPdf({ pdf: bytes, signer, time: await loadTimeAuthority(), at, reason, name });
   };
 };
 
-/** What to sign, with what, and what the signature says of itself. */
-export type SigningRequest = SignatureFacts & {
+/** The PDF to sign, the signer, and the signature's metadata. */
+export type SigningRequest = SignatureMetadata & {
   readonly pdf: Uint8Array;
-  readonly signer: Signer;
-  /** Asked for a stamp over the signature; without one it is of PAdES baseline B, with one of T. */
+  readonly signer: DigestSigner;
+  /** With a time-stamping authority the signature is PAdES baseline T; without one, baseline B. */
   readonly time?: TimeAuthority | undefined;
-  readonly whenSilent?: typeof timeStampRules.whenSilent;
+  readonly whenSilent?: typeof timeStampRules.onNoResponse;
 };
 
 /**
- * Puts the organisation's PAdES signature on a PDF as an addition at its end: the file given stays,
- * byte for byte, the beginning of the file returned, and earlier signatures stay valid.
+ * Adds the organisation's PAdES signature to a PDF as an incremental update. The input remains a
+ * byte-for-byte prefix of the output, so earlier signatures stay valid.
  */
 export const signPdf = async (request: SigningRequest): Promise<Uint8Array> => {
-  const { time, whenSilent = timeStampRules.whenSilent, ...untimed } = request;
-  if (!time) return signed(untimed);
+  const { time, whenSilent = timeStampRules.onNoResponse, ...untimed } = request;
+  if (!time) return embedSignature(untimed);
   try {
     const at = new Date(request.at);
-    return await signed(untimed, (signature) => time(signature, at));
+    return await embedSignature(untimed, (signature) => time(signature, at));
   } catch (error) {
     if (!(error instanceof Unavailable) || whenSilent === "wait") throw error;
-    return signed({ ...untimed, reason: `${request.reason}${withoutStamp}` });
+    return embedSignature({ ...untimed, reason: `${request.reason}${missingTimeStampNote}` });
   }
 };
 
-/** Stands in the signature's reason, so that nobody wonders later where the stamp is. */
-const withoutStamp = "; không có dấu thời gian vì cơ quan cấp dấu thời gian không trả lời";
+/**
+ * Appended to the signature's reason to explain that the time-stamping authority did not respond.
+ */
+const missingTimeStampNote = "; không có dấu thời gian vì cơ quan cấp dấu thời gian không trả lời";
 
-/** Room for the stamps of the usual authorities; a longer one is given its own. */
-const usualStamp = 6 * 1024;
-/** A stamp of the same authority may be a few bytes longer the next time. */
-const slack = 64;
+/**
+ * Space reserved for a typical time stamp. If it is larger, the PDF is signed again with more
+ * space.
+ */
+const timeStampReserveBytes = 6 * 1024;
+/** The same authority's next time stamp may be a few bytes longer. */
+const slackBytes = 64;
 
-const signed = async (
-  { pdf, signer, ...facts }: Omit<SigningRequest, "time" | "whenSilent">,
-  stamp?: Stamp,
+const embedSignature = async (
+  { pdf, signer, ...details }: Omit<SigningRequest, "time" | "whenSilent">,
+  timeStamper?: TimeStamper,
 ): Promise<Uint8Array> => {
-  const chain = (await signer.certificate?.()) ?? [await mockCertificate(signer)];
-  const keyLength = await signatureLength(signer, chain);
+  const chain = (await signer.certificate?.()) ?? [await getSampleCertificate(signer)];
+  const keyLength = await getSignatureLength(signer, chain);
 
-  // Everything but its digits is known beforehand, so a signature of zeros has the real one's length.
+  // The CMS length does not depend on the signature value, so measure it with zeros.
   const zeros = () => Promise.resolve(new Uint8Array(keyLength));
-  const cms = detachedCms(chain);
+  const cms = createDetachedCmsBuilder(chain);
   const blank = await cms(new Uint8Array(32), zeros);
 
-  const within = async (room: number): Promise<Uint8Array> => {
-    const { bytes, hole } = await signaturePlaceholder(pdf, facts, room);
+  const signWithReserve = async (reservedBytes: number): Promise<Uint8Array> => {
+    const { bytes, contentsRange } = await addSignaturePlaceholder(pdf, details, reservedBytes);
     const covered = createHash("sha256")
-      .update(bytes.subarray(0, hole.start))
-      .update(bytes.subarray(hole.end));
-    const signature = await cms(covered.digest(), signer.sign, stamp);
-    if (stamp && signature.length > room) return within(signature.length + slack);
-    if (signature.length > room) throw new RangeError("the signature has another length");
-    bytes.set(Buffer.from(Buffer.from(signature).toString("hex"), "latin1"), hole.start + 1);
+      .update(bytes.subarray(0, contentsRange.start))
+      .update(bytes.subarray(contentsRange.end));
+    const signature = await cms(covered.digest(), signer.sign, timeStamper);
+    if (timeStamper && signature.length > reservedBytes)
+      return signWithReserve(signature.length + slackBytes);
+    if (signature.length > reservedBytes)
+      throw new RangeError("Signature is longer than the space reserved for it");
+    bytes.set(
+      Buffer.from(Buffer.from(signature).toString("hex"), "latin1"),
+      contentsRange.start + 1,
+    );
     return bytes;
   };
-  return within(stamp ? blank.length + usualStamp : blank.length);
+  return signWithReserve(timeStamper ? blank.length + timeStampReserveBytes : blank.length);
 };
 
-/** Bytes of a signature by the key, which must be the one that the certificate vouches for. */
-const signatureLength = async (signer: Signer, [own]: readonly Uint8Array[]): Promise<number> => {
+/**
+ * Returns the key's signature length in bytes. Throws if the key does not match the certificate.
+ */
+const getSignatureLength = async (
+  signer: DigestSigner,
+  [leaf]: readonly Uint8Array[],
+): Promise<number> => {
   const key = createPublicKey({
     key: Buffer.from(await signer.publicKey()),
     format: "der",
     type: "spki",
   });
-  if (own && !new X509Certificate(own).publicKey.equals(key)) {
-    throw new TypeError("the certificate belongs to another key");
+  if (leaf && !new X509Certificate(leaf).publicKey.equals(key)) {
+    throw new TypeError("Certificate belongs to another key than the signing key");
   }
   const bits = key.asymmetricKeyDetails?.modulusLength;
-  if (bits === undefined) throw new TypeError("the key is not an RSA key");
+  if (bits === undefined) throw new TypeError("Signing key is not an RSA key");
   return bits / 8;
 };

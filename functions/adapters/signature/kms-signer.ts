@@ -1,28 +1,31 @@
 import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { createHash } from "node:crypto";
-import type { SigningKey } from "../../ports/decisions.ts";
-import { calling } from "../aws-failure.ts";
+import type { SigningKeyFingerprintLoader } from "../../ports/decisions.ts";
+import { callAws } from "../aws-failure.ts";
 
-/** Whoever keeps the organisation's key: it never sees the document, only a digest. */
-export type Signer = {
-  /** The public half, as SubjectPublicKeyInfo in DER. */
+/** Signs with the organisation's RSA key. It receives only a digest, never the document. */
+export type DigestSigner = {
+  /** Returns the public key as a DER SubjectPublicKeyInfo. */
   readonly publicKey: () => Promise<Uint8Array>;
-  /** RSASSA-PKCS1-v1_5 over a SHA-256 digest. */
+  /** Signs a SHA-256 digest with RSASSA-PKCS1-v1_5. */
   readonly sign: (digest: Uint8Array) => Promise<Uint8Array>;
-  /** The organisation's certificate and those above it, in DER; without it a sample one is made. */
+  /**
+   * Returns the organisation's certificate chain, in DER. If omitted, a sample certificate is
+   * generated.
+   */
   readonly certificate?: () => Promise<readonly Uint8Array[]>;
 };
 
-/** Signs with a key that never leaves KMS; its public half is asked for once. */
+/** Creates a digest signer for an RSA key in KMS. The public key is fetched once and cached. */
 export const kmsSigner = (
   keyId: string,
-  certificate?: Signer["certificate"],
+  certificate?: DigestSigner["certificate"],
   client = new KMSClient({}),
-): Signer => {
+): DigestSigner => {
   let publicKey: Promise<Uint8Array> | undefined;
-  const askForKey = async () => {
+  const fetchPublicKey = async () => {
     const { PublicKey } = await client.send(new GetPublicKeyCommand({ KeyId: keyId }));
-    if (!PublicKey) throw new TypeError("KMS answered without a public key");
+    if (!PublicKey) throw new TypeError("KMS returned no public key");
     return PublicKey;
   };
 
@@ -30,7 +33,7 @@ export const kmsSigner = (
     ...(certificate && { certificate }),
 
     publicKey: () => {
-      publicKey ??= askForKey().catch((error: unknown) => {
+      publicKey ??= fetchPublicKey().catch((error: unknown) => {
         publicKey = undefined;
         throw error;
       });
@@ -46,17 +49,20 @@ export const kmsSigner = (
           SigningAlgorithm: "RSASSA_PKCS1_V1_5_SHA_256",
         }),
       );
-      if (!Signature) throw new TypeError("KMS answered without a signature");
+      if (!Signature) throw new TypeError("KMS returned no signature");
       return Signature;
     },
   };
 };
 
-/** The digest of a signing key's public half, as KMS gives it; nothing can be signed with this. */
-export const kmsSigningKey = (keyId: string): SigningKey => {
+/**
+ * Creates a function that returns the SHA-256 fingerprint of a KMS key's public key. Needs no
+ * permission to sign.
+ */
+export const kmsKeyFingerprintLoader = (keyId: string): SigningKeyFingerprintLoader => {
   const signer = kmsSigner(keyId);
   return async () =>
     createHash("sha256")
-      .update(await calling(signer.publicKey()))
+      .update(await callAws(signer.publicKey()))
       .digest("hex");
 };

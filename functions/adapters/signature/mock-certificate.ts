@@ -19,45 +19,48 @@ import {
   RelativeDistinguishedNames,
   Time,
 } from "pkijs";
-import { certificateName, oid } from "./certificates.ts";
-import type { Signer } from "./kms-signer.ts";
+import { getCommonName, oid } from "./certificates.ts";
+import type { DigestSigner } from "./kms-signer.ts";
 
 const commonName = "MẪU – Liên minh Hợp tác xã Việt Nam (không có giá trị pháp lý)";
 
-const made = new Map<string, Promise<Uint8Array>>();
+const cache = new Map<string, Promise<Uint8Array>>();
 
-/** A certificate that the key signs for itself and that says it has no legal force: the same for the same key. */
-export const mockCertificate = async (signer: Signer): Promise<Uint8Array> => {
+/**
+ * Returns a self-signed sample certificate whose name says that it has no legal force. It is
+ * deterministic and cached per key.
+ */
+export const getSampleCertificate = async (signer: DigestSigner): Promise<Uint8Array> => {
   const publicKey = await signer.publicKey();
   const digest = createHash("sha256").update(publicKey).digest();
   const key = digest.toString("hex");
-  const certificate = made.get(key) ?? mint(signer, publicKey, digest);
-  made.set(key, certificate);
-  // One failure of the key must not be remembered as the certificate.
-  certificate.catch(() => made.delete(key));
+  const certificate = cache.get(key) ?? issueCertificate(signer, publicKey, digest);
+  cache.set(key, certificate);
+  // Do not cache a failure.
+  certificate.catch(() => cache.delete(key));
   return certificate;
 };
 
-/** Whether a certificate is a sample of ours. */
-export const isSample = (certificate: X509Certificate): boolean =>
-  certificateName(certificate) === commonName;
+/** Returns whether a certificate has the name of this application's sample certificate. */
+export const isSampleCertificate = (certificate: X509Certificate): boolean =>
+  getCommonName(certificate) === commonName;
 
-const mint = async (
-  signer: Signer,
+const issueCertificate = async (
+  signer: DigestSigner,
   publicKey: Uint8Array,
   keyDigest: Uint8Array,
 ): Promise<Uint8Array> => {
   const certificate = new Certificate();
   certificate.version = 2;
-  certificate.serialNumber = new Integer({ valueHex: serialFrom(keyDigest) });
-  certificate.issuer = sampleName();
-  certificate.subject = sampleName();
+  certificate.serialNumber = new Integer({ valueHex: deriveSerialNumber(keyDigest) });
+  certificate.issuer = buildSampleName();
+  certificate.subject = buildSampleName();
   certificate.notBefore = new Time({ value: new Date("2020-01-01T00:00:00Z") });
   certificate.notAfter = new Time({ value: new Date("2049-12-31T23:59:59Z") });
   certificate.subjectPublicKeyInfo = new PublicKeyInfo({
     schema: fromBER(Uint8Array.from(publicKey)).result,
   });
-  certificate.extensions = extensions();
+  certificate.extensions = buildExtensions();
   const algorithm = new AlgorithmIdentifier({
     algorithmId: oid.sha256WithRsa,
     algorithmParams: new Null(),
@@ -71,8 +74,10 @@ const mint = async (
   return new Uint8Array(certificate.toSchema(true).toBER());
 };
 
-/** Parsed rather than put together: pkijs writes all parts of a name it was given as one. */
-const sampleName = () => {
+/**
+ * Encoded and then parsed, because pkijs would merge all parts of a constructed name into one RDN.
+ */
+const buildSampleName = () => {
   const part = (type: string, value: Utf8String | PrintableString) =>
     new Set({ value: [new Sequence({ value: [new ObjectIdentifier({ value: type }), value] })] });
   const name = new Sequence({
@@ -85,14 +90,14 @@ const sampleName = () => {
   return new RelativeDistinguishedNames({ schema: fromBER(name.toBER()).result });
 };
 
-/** Sixteen bytes that begin with neither a zero nor a sign bit. */
-const serialFrom = (digest: Uint8Array): ArrayBuffer => {
+/** Derives a 16-byte serial number with no leading zero and no sign bit. */
+const deriveSerialNumber = (digest: Uint8Array): ArrayBuffer => {
   const serial = Uint8Array.from(digest.subarray(0, 16));
   serial[0] = ((serial[0] ?? 0) & 0x3f) | 0x40;
   return serial.buffer;
 };
 
-const extensions = () => [
+const buildExtensions = () => [
   new Extension({
     extnID: oid.basicConstraints,
     critical: true,
@@ -101,7 +106,7 @@ const extensions = () => [
   new Extension({
     extnID: oid.keyUsage,
     critical: true,
-    // Digital signature and non-repudiation: the first two of the bits.
+    // The first two bits: digitalSignature and nonRepudiation.
     extnValue: new BitString({ valueHex: new Uint8Array([0xc0]).buffer, unusedBits: 6 }).toBER(),
   }),
 ];

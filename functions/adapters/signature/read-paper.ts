@@ -1,22 +1,25 @@
-import { IssuedPaper } from "../../../schemas/decision.ts";
-import type { PaperReader } from "../../ports/decisions.ts";
-import { startEffort, usualLimits } from "../inspection/effort.ts";
-import { findObjects, unpackStream } from "../inspection/pdf-objects.ts";
-import { isNamed } from "../inspection/pdf-reader.ts";
+import { IssuedDocument } from "../../../schemas/decision.ts";
+import type { DecisionDataReader } from "../../ports/decisions.ts";
+import { createInspectionBudget, defaultInspectionLimits } from "../inspection/effort.ts";
+import { findPdfObjects, decompressStream } from "../inspection/pdf-objects.ts";
+import { hasDictName } from "../inspection/pdf-reader.ts";
 
-/** Reads the data that the drawing of a decision attaches to it. */
-export const readPaper: PaperReader = (pdf) => {
+/**
+ * Extracts the JSON data embedded in a decision PDF. Returns undefined unless there is exactly one
+ * valid attachment.
+ */
+export const readDecisionData: DecisionDataReader = (pdf) => {
   try {
-    const effort = startEffort(usualLimits);
-    const { streams } = findObjects(Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length), effort);
+    const budget = createInspectionBudget(defaultInspectionLimits);
+    const { streams } = findPdfObjects(Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length), budget);
     const attached = streams.filter(({ dictionary }) =>
-      isNamed(dictionary, "Type", "EmbeddedFile"),
+      hasDictName(dictionary, "Type", "EmbeddedFile"),
     );
-    const [data, ...more] = attached;
-    if (!data || more.length > 0) return undefined;
-    return IssuedPaper.parse(JSON.parse(unpackStream(data, effort).toString("utf8")));
+    const [data, ...others] = attached;
+    if (!data || others.length > 0) return undefined;
+    return IssuedDocument.parse(JSON.parse(decompressStream(data, budget).toString("utf8")));
   } catch {
-    // A file that cannot be read says nothing; why does not matter to who asks.
+    // An unreadable file has no data; callers do not need the cause.
     return undefined;
   }
 };

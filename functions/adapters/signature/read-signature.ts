@@ -1,50 +1,60 @@
 import type { X509Certificate } from "node:crypto";
 import type { SignatureReader } from "../../ports/decisions.ts";
-import { certificateName, certificatesIn, isRoot, trustFaults } from "./certificates.ts";
-import { checkSignature, type Stamp } from "./check-signature.ts";
-import { isSample } from "./mock-certificate.ts";
+import {
+  getCommonName,
+  parsePemCertificates,
+  isRootCertificate,
+  validateCertificateChain,
+} from "./certificates.ts";
+import { verifyPdfSignature, type SignatureTimeStamp } from "./check-signature.ts";
+import { isSampleCertificate } from "./mock-certificate.ts";
 import type { SealFiles } from "./s3-seal.ts";
 
-/** Checks the last signature of a PDF: an addition to a signed file comes after it. */
-export const readSignature =
-  (seal: () => Promise<SealFiles | undefined>): SignatureReader =>
+/**
+ * Creates the function that verifies a PDF's last signature and, if a seal is configured, its
+ * certificate chains.
+ */
+export const createSignatureReader =
+  (loadSealFiles: () => Promise<SealFiles | undefined>): SignatureReader =>
   async (pdf) => {
-    const { certificates, stamp, at: claimed, reason, ...found } = await checkSignature(pdf);
-    const files = await seal();
+    const { certificates, stamp, at: claimed, reason, ...result } = await verifyPdfSignature(pdf);
+    const files = await loadSealFiles();
     const roots = (pem: Uint8Array | undefined) =>
-      certificatesIn(pem)
-        .filter(isRoot)
+      parsePemCertificates(pem)
+        .filter(isRootCertificate)
         .map(({ raw }) => raw);
-    // With a stamp the certificate may have expired since; without one the signer's word must do.
+    // Validate the certificate at the time stamp's time, since it may have expired since. Without
+    // one, use the time that the signer claims.
     const at = stamp?.valid === true ? stamp.at : new Date(claimed ?? NaN);
-    const [own] = certificates;
+    const [leaf] = certificates;
     return {
-      ...found,
+      ...result,
       reason,
-      certificate: own
-        ? certified(
-            own,
-            files && trustFaults(certificates, { roots: roots(files.certificate), at }),
+      certificate: leaf
+        ? describeCertificate(
+            leaf,
+            files &&
+              validateCertificateChain(certificates, { roots: roots(files.certificate), at }),
           )
         : null,
-      stamp: stamp ? stamped(stamp, files && roots(files.timeRoots)) : null,
+      stamp: stamp ? describeTimeStamp(stamp, files && roots(files.timeRoots)) : null,
     };
   };
 
-const certified = (own: X509Certificate, faults: readonly string[] = []) => ({
-  name: certificateName(own),
-  sample: isSample(own),
-  faults: isSample(own) ? [] : faults,
+const describeCertificate = (leaf: X509Certificate, faults: readonly string[] = []) => ({
+  name: getCommonName(leaf),
+  sample: isSampleCertificate(leaf),
+  faults: isSampleCertificate(leaf) ? [] : faults,
 });
 
-const stamped = (
-  { valid, at, authority, certificates }: Stamp,
+const describeTimeStamp = (
+  { valid, at, authority, certificates }: SignatureTimeStamp,
   roots: readonly Uint8Array[] | undefined,
 ) => ({
   at: at.toISOString(),
   authority,
   faults: [
-    ...(valid ? [] : ["the time stamp does not fit the signature"]),
-    ...(roots ? trustFaults(certificates, { roots, at }) : []),
+    ...(valid ? [] : ["the time stamp does not match the signature"]),
+    ...(roots ? validateCertificateChain(certificates, { roots, at }) : []),
   ],
 });

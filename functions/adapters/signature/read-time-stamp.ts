@@ -11,41 +11,48 @@ import {
 } from "pkijs";
 import { oid } from "./certificates.ts";
 
-/** What a time stamp says, and what it is worth by itself; whose word to take is for others to say. */
+/** A parsed RFC 3161 time stamp. The caller must check whether its authority is trusted. */
 export type TimeStamp = {
-  /** When it was made, by the authority's clock. */
+  /** The time according to the authority's clock. */
   readonly at: Date;
-  /** SHA-256 of what was stamped. */
+  /** The SHA-256 hash of the time-stamped data. */
   readonly imprint: Uint8Array;
   readonly nonce: Uint8Array | undefined;
-  /** Signed by the certificate within, which is one for stamping time and for nothing else. */
+  /** The token is signed with its embedded certificate, which is for time stamping only. */
   readonly valid: boolean;
-  /** The authority's certificate, then whatever others the token brings. */
+  /** The authority's certificate, followed by any others in the token. */
   readonly certificates: readonly X509Certificate[];
 };
 
-/** Reads a token of RFC 3161; throws when it is none. */
+/** Parses an RFC 3161 time stamp token and verifies its signature. Throws if it is malformed. */
 export const readTimeStamp = (token: Uint8Array): TimeStamp => {
   const content = new ContentInfo({ schema: fromBER(Uint8Array.from(token)).result });
   const signed = new SignedData({ schema: content.content });
   const [info, ...others] = signed.signerInfos;
   const inner = signed.encapContentInfo;
   if (!info || others.length > 0 || inner.eContentType !== oid.timeStampInfo || !inner.eContent) {
-    throw new TypeError("this is no time stamp");
+    throw new TypeError("Data is not an RFC 3161 time stamp token");
   }
   const body = new Uint8Array(inner.eContent.getValue());
-  const said = new TSTInfo({ schema: fromBER(body).result });
-  const imprint = said.messageImprint;
-  if (imprint.hashAlgorithm.algorithmId !== oid.sha256) throw new TypeError("not over SHA-256");
-  const certificates = (signed.certificates ?? []).filter((each) => each instanceof Certificate);
-  const own = certificates.find((each) => isOf(each, info));
+  const tokenInfo = new TSTInfo({ schema: fromBER(body).result });
+  const imprint = tokenInfo.messageImprint;
+  if (imprint.hashAlgorithm.algorithmId !== oid.sha256)
+    throw new TypeError("Time stamp imprint does not use SHA-256");
+  const certificates = (signed.certificates ?? []).filter((entry) => entry instanceof Certificate);
+  const signerCertificate = certificates.find((entry) => isSignerCertificate(entry, info));
   return {
-    at: said.genTime,
+    at: tokenInfo.genTime,
     imprint: new Uint8Array(imprint.hashedMessage.getValue()),
-    nonce: said.nonce && new Uint8Array(said.nonce.valueBlock.valueHexView),
-    valid: own !== undefined && stampsTime(own) && fits(info, body, own),
-    certificates: [own, ...certificates.filter((each) => each !== own)]
-      .filter((each) => each !== undefined)
+    nonce: tokenInfo.nonce && new Uint8Array(tokenInfo.nonce.valueBlock.valueHexView),
+    valid:
+      signerCertificate !== undefined &&
+      isTimeStampingCertificate(signerCertificate) &&
+      isSignatureValid(info, body, signerCertificate),
+    certificates: [
+      signerCertificate,
+      ...certificates.filter((entry) => entry !== signerCertificate),
+    ]
+      .filter((entry) => entry !== undefined)
       .map(asX509),
   };
 };
@@ -53,64 +60,79 @@ export const readTimeStamp = (token: Uint8Array): TimeStamp => {
 const asX509 = (certificate: Certificate) =>
   new X509Certificate(Buffer.from(certificate.toSchema().toBER()));
 
-const isOf = (certificate: Certificate, { sid }: SignerInfo): boolean => {
-  const named: unknown = sid;
+const isSignerCertificate = (certificate: Certificate, { sid }: SignerInfo): boolean => {
+  const signerId: unknown = sid;
   return (
-    named instanceof IssuerAndSerialNumber &&
-    certificate.issuer.isEqual(named.issuer) &&
-    certificate.serialNumber.isEqual(named.serialNumber)
+    signerId instanceof IssuerAndSerialNumber &&
+    certificate.issuer.isEqual(signerId.issuer) &&
+    certificate.serialNumber.isEqual(signerId.serialNumber)
   );
 };
 
-/** Whether a certificate is for stamping time and for nothing else, as RFC 3161 asks. */
-const stampsTime = (certificate: Certificate): boolean => {
-  const found = certificate.extensions?.find(({ extnID }) => extnID === oid.extendedKeyUsage);
-  if (found?.critical !== true) return false;
-  const usage = new ExtKeyUsage({ schema: fromBER(found.extnValue.getValue()).result });
+/**
+ * Returns whether a certificate's only extended key usage is time stamping, as RFC 3161 requires.
+ */
+const isTimeStampingCertificate = (certificate: Certificate): boolean => {
+  const extension = certificate.extensions?.find(({ extnID }) => extnID === oid.extendedKeyUsage);
+  if (extension?.critical !== true) return false;
+  const usage = new ExtKeyUsage({ schema: fromBER(extension.extnValue.getValue()).result });
   return usage.keyPurposes.length === 1 && usage.keyPurposes[0] === oid.timeStamping;
 };
 
-/** The signed attributes name the very body and certificate, and the certificate's key signed them. */
-const fits = (info: SignerInfo, body: Uint8Array, own: Certificate): boolean => {
+/**
+ * Returns whether the signed attributes match the body and certificate, and were signed with the
+ * certificate's key.
+ */
+const isSignatureValid = (
+  info: SignerInfo,
+  body: Uint8Array,
+  signerCertificate: Certificate,
+): boolean => {
   const { signedAttrs, digestAlgorithm, signature } = info;
   const hash = hashes.get(digestAlgorithm.algorithmId);
   if (!signedAttrs || hash === undefined) return false;
   const value = (type: string) => {
-    const first: unknown = signedAttrs.attributes.find((each) => each.type === type)?.values[0];
-    return first === undefined ? undefined : Buffer.from(encodedValue(first));
+    const first: unknown = signedAttrs.attributes.find((entry) => entry.type === type)?.values[0];
+    return first === undefined ? undefined : Buffer.from(encodeAttributeValue(first));
   };
-  const named = value(oid.messageDigest)?.subarray(-lengthOf(hash));
+  const claimedDigest = value(oid.messageDigest)?.subarray(-getHashBytes(hash));
   return (
-    named?.equals(createHash(hash).update(body).digest()) === true &&
-    namesCertificate(value, own) &&
+    claimedDigest?.equals(createHash(hash).update(body).digest()) === true &&
+    referencesCertificate(value, signerCertificate) &&
     verify(
       hash,
       new Uint8Array(signedAttrs.encodedValue),
-      asX509(own).publicKey,
+      asX509(signerCertificate).publicKey,
       Buffer.from(signature.getValue()),
     )
   );
 };
 
-/** The DER of an attribute's value, which pkijs hands out untyped. */
-export const encodedValue = (value: unknown): Uint8Array => {
+/** Encodes an attribute value as DER. pkijs returns these values untyped. */
+export const encodeAttributeValue = (value: unknown): Uint8Array => {
   if (typeof value === "object" && value !== null && "toBER" in value) {
     const { toBER } = value;
     const bytes: unknown = typeof toBER === "function" ? toBER.call(value) : undefined;
     if (bytes instanceof ArrayBuffer) return new Uint8Array(bytes);
   }
-  throw new TypeError("an attribute has no value");
+  throw new TypeError("ASN.1 attribute has no encodable value");
 };
 
-/** By its digest in the signed attributes: otherwise another certificate of the key could be put there. */
-const namesCertificate = (value: (type: string) => Buffer | undefined, own: Certificate) => {
-  const der = Buffer.from(own.toSchema().toBER());
+/**
+ * Checks the certificate's hash in the signed attributes, which prevents substituting another
+ * certificate for the same key.
+ */
+const referencesCertificate = (
+  value: (type: string) => Buffer | undefined,
+  signerCertificate: Certificate,
+) => {
+  const der = Buffer.from(signerCertificate.toSchema().toBER());
   return [
     { type: oid.signingCertificateV2, hashes: ["sha256", "sha384", "sha512"] },
     { type: oid.signingCertificate, hashes: ["sha1"] },
-  ].some((each) =>
-    each.hashes.some(
-      (hash) => value(each.type)?.includes(createHash(hash).update(der).digest()) === true,
+  ].some((entry) =>
+    entry.hashes.some(
+      (hash) => value(entry.type)?.includes(createHash(hash).update(der).digest()) === true,
     ),
   );
 };
@@ -121,4 +143,4 @@ const hashes = new Map([
   ["2.16.840.1.101.3.4.2.3", "sha512"],
 ]);
 
-const lengthOf = (hash: string) => Number(hash.slice(3)) / 8;
+const getHashBytes = (hash: string) => Number(hash.slice(3)) / 8;

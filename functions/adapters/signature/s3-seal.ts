@@ -1,42 +1,45 @@
 import { GetObjectCommand, S3Client } from "@aws-sdk/client-s3";
-import { failureOf } from "../aws-failure.ts";
+import { mapAwsError } from "../aws-failure.ts";
 
-/** The files that an organisation signs and seals with, as they lie in its folder. */
+/** The organisation's seal images and certificates, from the `seal/` folder in S3. */
 export type SealFiles = {
-  /** `certificate.pem`: the organisation's own first, then those above it, up to the root. */
+  /** `certificate.pem`: the organisation's certificate, followed by its chain up to the root. */
   readonly certificate: Uint8Array | undefined;
-  /** `seal.png`, with a transparent ground. */
+  /** `seal.png`, with a transparent background. */
   readonly seal: Uint8Array | undefined;
-  /** `signature.png`, with a transparent ground; without it the seal stands alone. */
+  /** `signature.png`, with a transparent background. If it is missing, only the seal is drawn. */
   readonly signature: Uint8Array | undefined;
-  /** `time-roots.pem`: the roots of the time authority, where one is set. */
+  /** `time-roots.pem`: the roots of the time-stamping authority, if one is configured. */
   readonly timeRoots: Uint8Array | undefined;
 };
 
-/** Reads what the organisation signs and seals with from the archive's bucket, once in a process's life. */
-export const s3Seal = (Bucket: string): (() => Promise<SealFiles>) => {
+/**
+ * Creates a loader for the organisation's seal images and certificates in S3. The result is cached
+ * per process.
+ */
+export const s3SealFilesLoader = (Bucket: string): (() => Promise<SealFiles>) => {
   const client = new S3Client({});
   const read = async (name: string): Promise<Uint8Array | undefined> => {
     try {
       const { Body } = await client.send(new GetObjectCommand({ Bucket, Key: `seal/${name}` }));
       return await Body?.transformToByteArray();
     } catch (error) {
-      // Who may not list a bucket is not told that a file is missing.
+      // Without permission to list the bucket, S3 reports a missing object as AccessDenied.
       const missing = error instanceof Error && ["NoSuchKey", "AccessDenied"].includes(error.name);
       if (missing) return undefined;
-      throw failureOf(error);
+      throw mapAwsError(error);
     }
   };
-  const all = async (): Promise<SealFiles> => {
+  const loadAll = async (): Promise<SealFiles> => {
     const [certificate, seal, signature, timeRoots] = await Promise.all(
       ["certificate.pem", "seal.png", "signature.png", "time-roots.pem"].map(read),
     );
     return { certificate, seal, signature, timeRoots };
   };
-  let known: Promise<SealFiles> | undefined;
+  let cached: Promise<SealFiles> | undefined;
   return () =>
-    (known ??= all().catch((error: unknown) => {
-      known = undefined;
+    (cached ??= loadAll().catch((error: unknown) => {
+      cached = undefined;
       throw error;
     }));
 };

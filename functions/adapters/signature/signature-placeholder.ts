@@ -7,68 +7,71 @@ import {
   type PDFDocument,
   type PDFRef,
 } from "pdf-lib";
-import { documentOf } from "../pdf/drawn-documents.ts";
-import { pdfDate, type SignatureFacts } from "./signature-facts.ts";
+import { loadPdfForUpdate } from "../pdf/drawn-documents.ts";
+import { formatPdfDate, type SignatureMetadata } from "./signature-facts.ts";
 
-/** Where the signature's digits go: from its opening bracket to after its closing one. */
-type Hole = { readonly start: number; readonly end: number };
+/** The byte range of the signature's hex string, including its angle brackets. */
+type ContentsRange = { readonly start: number; readonly end: number };
 
-const unknown = 9_999_999_999;
+const offsetPlaceholder = 9_999_999_999;
 
-/** Adds a signature whose content is zeros, as an addition at the end of the file, with its byte range set. */
-export const signaturePlaceholder = async (
+/**
+ * Appends a zero-filled signature to a PDF as an incremental update and sets its `ByteRange`.
+ * Returns the new file and the range to fill in.
+ */
+export const addSignaturePlaceholder = async (
   pdf: Uint8Array,
-  facts: SignatureFacts,
+  metadata: SignatureMetadata,
   length: number,
-): Promise<{ readonly bytes: Uint8Array; readonly hole: Hole }> => {
-  const document = await documentOf(pdf);
+): Promise<{ readonly bytes: Uint8Array; readonly contentsRange: ContentsRange }> => {
+  const document = await loadPdfForUpdate(pdf);
   const { context } = document;
-  const fields = signatureFields(document);
-  const certifies = fields.every((field) => !field.has(value));
+  const fields = getSignatureFields(document);
+  const certifies = fields.every((field) => !field.has(valueKey));
   const signature = context.register(
     context.obj({
       Type: "Sig",
       Filter: "Adobe.PPKLite",
       SubFilter: "ETSI.CAdES.detached",
-      ByteRange: [0, unknown, unknown, unknown],
+      ByteRange: [0, offsetPlaceholder, offsetPlaceholder, offsetPlaceholder],
       Contents: PDFHexString.of("00".repeat(length)),
-      M: PDFString.of(pdfDate(facts.at)),
-      Reason: PDFHexString.fromText(facts.reason),
-      Name: PDFHexString.fromText(facts.name),
+      M: PDFString.of(formatPdfDate(metadata.at)),
+      Reason: PDFHexString.fromText(metadata.reason),
+      Name: PDFHexString.fromText(metadata.name),
       ...(certifies && { Reference: [furtherSignaturesOnly] }),
     }),
   );
   if (certifies) document.catalog.set(PDFName.of("Perms"), context.obj({ DocMDP: signature }));
-  const free = fields.find((field) => !field.has(value));
-  (free ?? newField(document, fields.length + 1)).set(value, signature);
+  const emptyField = fields.find((field) => !field.has(valueKey));
+  (emptyField ?? addSignatureField(document, fields.length + 1)).set(valueKey, signature);
   const bytes = await document.save({
-    // An addition must find its objects the way the file before it does.
+    // An incremental update must use the same cross-reference format as the original file.
     useObjectStreams: context.pdfFileDetails.useObjectStreams,
     addDefaultPage: false,
     updateFieldAppearances: false,
     objectsPerTick: Number.POSITIVE_INFINITY,
   });
-  const hole = holeIn(bytes, pdf.length, length);
-  setByteRange(bytes, pdf.length, hole);
-  return { bytes, hole };
+  const contentsRange = findContentsRange(bytes, pdf.length, length);
+  setByteRange(bytes, pdf.length, contentsRange);
+  return { bytes, contentsRange };
 };
 
-const value = PDFName.of("V");
+const valueKey = PDFName.of("V");
 
-/** What the first signature allows to be done to the document afterwards (DocMDP, level 2). */
+/** DocMDP level 2: the first signature permits only form filling and further signatures. */
 const furtherSignaturesOnly = {
   Type: "SigRef",
   TransformMethod: "DocMDP",
   TransformParams: { Type: "TransformParams", P: 2, V: "1.2" },
 };
 
-const signatureFields = ({ catalog, context }: PDFDocument): PDFDict[] =>
+const getSignatureFields = ({ catalog, context }: PDFDocument): PDFDict[] =>
   (catalog.getAcroForm()?.dict.lookupMaybe(PDFName.of("Fields"), PDFArray)?.asArray() ?? [])
     .map((entry) => context.lookup(entry, PDFDict))
     .filter((field) => field.get(PDFName.of("FT")) === PDFName.of("Sig"));
 
-/** A field for one more signature, which shows nothing. */
-const newField = (document: PDFDocument, order: number): PDFDict => {
+/** Adds an invisible field for an additional signature. */
+const addSignatureField = (document: PDFDocument, order: number): PDFDict => {
   const { context, catalog } = document;
   const page = document.getPage(0);
   const field = context.obj({
@@ -90,24 +93,25 @@ const newField = (document: PDFDocument, order: number): PDFDict => {
   return field;
 };
 
-const holeIn = (bytes: Uint8Array, from: number, length: number): Hole => {
-  const start = positionOf(bytes, `<${"00".repeat(length)}>`, from);
+const findContentsRange = (bytes: Uint8Array, from: number, length: number): ContentsRange => {
+  const start = findOffset(bytes, `<${"00".repeat(length)}>`, from);
   return { start, end: start + 2 * length + 2 };
 };
 
-/** Digits of one width, padded with spaces, so that nothing after them moves. */
-const setByteRange = (bytes: Uint8Array, from: number, { start, end }: Hole) => {
-  const blank = `[ 0 ${unknown} ${unknown} ${unknown} ]`;
-  const known = `[ 0 ${start} ${end} ${bytes.length - end} ]`.padEnd(blank.length, " ");
-  bytes.set(Buffer.from(known, "latin1"), positionOf(bytes, blank, from));
+/** Overwrites the placeholder, padded with spaces to the same length, so that no offsets change. */
+const setByteRange = (bytes: Uint8Array, from: number, { start, end }: ContentsRange) => {
+  const blank = `[ 0 ${offsetPlaceholder} ${offsetPlaceholder} ${offsetPlaceholder} ]`;
+  const byteRange = `[ 0 ${start} ${end} ${bytes.length - end} ]`.padEnd(blank.length, " ");
+  bytes.set(Buffer.from(byteRange, "latin1"), findOffset(bytes, blank, from));
 };
 
-const positionOf = (bytes: Uint8Array, text: string, from: number): number => {
+const findOffset = (bytes: Uint8Array, text: string, from: number): number => {
   const position = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(
     text,
     from,
     "latin1",
   );
-  if (position === -1) throw new RangeError("the prepared document lacks its signature");
+  if (position === -1)
+    throw new RangeError("Signature placeholder was not found in the prepared PDF");
   return position;
 };

@@ -7,41 +7,47 @@ import {
   type TimeStampRules,
 } from "../../../schemas/catalogue/time-stamp-rules.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
-import { oid, trustFaults } from "./certificates.ts";
+import { oid, validateCertificateChain } from "./certificates.ts";
 import { readTimeStamp } from "./read-time-stamp.ts";
 
-/** Stamps a signature of the given moment; throws `Unavailable` when no good stamp is to be had. */
+/**
+ * Obtains a time stamp token for a signature made at `at`. Throws `Unavailable` if no valid token
+ * can be obtained.
+ */
 export type TimeAuthority = (signature: Uint8Array, at: Date) => Promise<Uint8Array>;
 
 type Options = {
   readonly url: string;
-  /** The root certificates that its word is taken for, in DER. */
+  /** The authority's trusted root certificates, in DER. */
   readonly roots: readonly Uint8Array[];
   readonly rules?: TimeStampRules;
 };
 
-const largestAnswer = 64 * 1024;
+const maxResponseBytes = 64 * 1024;
 
 /**
- * A time authority of RFC 3161 over HTTP. Its answer is believed when it is over this signature and
- * this question, signed for a certificate of the given roots, and tells a time near our own.
+ * Creates an RFC 3161 HTTP client with retries. A response is accepted only if it matches the
+ * signature and nonce, chains to one of the roots, and reports a time close to ours.
  */
-export const timeAuthority =
+export const createTimeAuthorityClient =
   ({ url, roots, rules = timeStampRules }: Options): TimeAuthority =>
   async (signature, at) => {
-    for (let tried = 1; ; tried += 1) {
+    for (let attempt = 1; ; attempt += 1) {
       try {
-        return await asked(url, roots, signature, { at, rules });
+        return await requestTimeStamp(url, roots, signature, { at, rules });
       } catch (error) {
-        if (tried >= rules.tries) {
-          throw new Unavailable("time authority", { cause: error });
+        if (attempt >= rules.maxAttempts) {
+          throw new Unavailable(
+            `Time-stamping authority gave no valid response in ${attempt} attempts`,
+            { cause: error },
+          );
         }
-        await pause(rules.secondsBetween * 1000);
+        await pause(rules.retryDelaySeconds * 1000);
       }
     }
   };
 
-const asked = async (
+const requestTimeStamp = async (
   url: string,
   roots: readonly Uint8Array[],
   signature: Uint8Array,
@@ -49,51 +55,55 @@ const asked = async (
 ): Promise<Uint8Array> => {
   const imprint = createHash("sha256").update(signature).digest();
   const nonce = randomBytes(16);
-  nonce[0] = ((nonce[0] ?? 0) & 0x3f) | 0x40; // Neither a sign bit nor a zero that DER would drop.
-  const answer = await fetch(url, {
+  nonce[0] = ((nonce[0] ?? 0) & 0x3f) | 0x40; // No sign bit, and no leading zero that DER would drop.
+  const response = await fetch(url, {
     method: "POST",
     headers: { "content-type": "application/timestamp-query" },
-    body: Buffer.from(timeStampQuery(imprint, nonce)),
-    signal: AbortSignal.timeout(rules.secondsForAnswer * 1000),
+    body: Buffer.from(encodeTimeStampRequest(imprint, nonce)),
+    signal: AbortSignal.timeout(rules.timeoutSeconds * 1000),
     redirect: "error",
   });
-  if (!answer.ok) throw new Error(`the time authority answered ${answer.status}`);
-  const body = await bounded(answer);
+  if (!response.ok) throw new Error(`Time-stamping authority returned HTTP ${response.status}`);
+  const body = await readLimitedBody(response);
   const { status, timeStampToken } = new TimeStampResp({ schema: fromBER(body).result });
-  if (!granted.has(status.status) || !timeStampToken) throw new Error("the time authority refused");
+  if (!grantedStatuses.has(status.status) || !timeStampToken)
+    throw new Error("Time-stamping authority refused the request");
 
   const token = new Uint8Array(timeStampToken.toSchema().toBER());
   const stamp = readTimeStamp(token);
-  const faults = [
-    ...(stamp.valid ? [] : ["its signature does not fit"]),
-    ...(imprint.equals(stamp.imprint) ? [] : ["it stamped something else"]),
-    ...(stamp.nonce && nonce.equals(stamp.nonce) ? [] : ["it answered another question"]),
-    ...(Math.abs(stamp.at.getTime() - at.getTime()) <= rules.minutesApart * 60_000
+  const errors = [
+    ...(stamp.valid ? [] : ["its signature is invalid"]),
+    ...(imprint.equals(stamp.imprint) ? [] : ["its imprint does not match the request"]),
+    ...(stamp.nonce && nonce.equals(stamp.nonce) ? [] : ["its nonce does not match the request"]),
+    ...(Math.abs(stamp.at.getTime() - at.getTime()) <= rules.maxClockSkewMinutes * 60_000
       ? []
-      : [`its clock says ${stamp.at.toISOString()}`]),
-    ...trustFaults(stamp.certificates, { roots, at: stamp.at }),
+      : [`its time is too far from ours: ${stamp.at.toISOString()}`]),
+    ...validateCertificateChain(stamp.certificates, { roots, at: stamp.at }),
   ];
-  if (faults.length > 0) throw new Error(`the time stamp is not good: ${faults.join("; ")}`);
+  if (errors.length > 0) throw new Error(`Time stamp is invalid: ${errors.join("; ")}`);
   return token;
 };
 
-const granted = new Set<number>([PKIStatus.granted, PKIStatus.grantedWithMods]);
+const grantedStatuses = new Set<number>([PKIStatus.granted, PKIStatus.grantedWithMods]);
 
-const bounded = async (answer: Response): Promise<Uint8Array<ArrayBuffer>> => {
+const readLimitedBody = async (response: Response): Promise<Uint8Array<ArrayBuffer>> => {
   const parts: Uint8Array[] = [];
   let size = 0;
-  for await (const part of answer.body ?? []) {
+  for await (const part of response.body ?? []) {
     const bytes: unknown = part;
     if (!(bytes instanceof Uint8Array)) continue;
     parts.push(bytes);
     size += bytes.length;
-    if (size > largestAnswer) throw new Error("the time authority's answer is too large");
+    if (size > maxResponseBytes) throw new Error("Time-stamping authority's response is too large");
   }
   return Uint8Array.from(Buffer.concat(parts));
 };
 
-/** What a time authority is asked (RFC 3161): to stamp a SHA-256 digest, and to bring its certificates. */
-const timeStampQuery = (imprint: Uint8Array, nonce: Uint8Array): Uint8Array => {
+/**
+ * Encodes an RFC 3161 request for a SHA-256 digest, asking for the authority's certificates to be
+ * included.
+ */
+const encodeTimeStampRequest = (imprint: Uint8Array, nonce: Uint8Array): Uint8Array => {
   const query = new TimeStampReq({
     version: 1,
     messageImprint: new MessageImprint({

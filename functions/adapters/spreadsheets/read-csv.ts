@@ -1,6 +1,6 @@
 import { CsvError, parse } from "csv-parse/sync";
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import type { Effort } from "../inspection/effort.ts";
+import type { InspectionBudget } from "../inspection/effort.ts";
 import { Refusal } from "../inspection/refusal.ts";
 
 const delimiters = [";", ",", "\t"] as const;
@@ -10,7 +10,7 @@ const delimiters = [";", ",", "\t"] as const;
  * a spreadsheet numbers them. Throws `Refusal` for another encoding, an unclosed quote, more than
  * `maxRows` rows, or when the time limit has passed.
  */
-export const readCsv = (bytes: Buffer, maxRows: number, effort: Effort): TableRow[] => {
+export const readCsv = (bytes: Buffer, maxRows: number, budget: InspectionBudget): TableRow[] => {
   const text = decodeText(bytes);
   const rows: TableRow[] = [];
   try {
@@ -21,7 +21,7 @@ export const readCsv = (bytes: Buffer, maxRows: number, effort: Effort): TableRo
       relax_quotes: true,
       skip_empty_lines: true,
       on_record: (cells, { records, empty_lines: emptyLines }) => {
-        effort.spend();
+        budget.spend();
         if (cells.some((cell) => cell !== "")) rows.push({ number: records + emptyLines, cells });
         if (rows.length > maxRows) throw new Refusal("decompression-bomb", "rows");
         return null;

@@ -1,19 +1,22 @@
-import type { Hook, ListedChange } from "../../../schemas/hook.ts";
+import type { Webhook, ChangeFeedEntry } from "../../../schemas/hook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import { step } from "../../platform/step.ts";
-import { callOf } from "./hooks.rules.ts";
+import { buildHookPayload } from "./hooks.rules.ts";
 
-/** A change is listed by when it began; the longest that writes one takes as many seconds. */
-const secondsToSettle = 300;
+/**
+ * Changes are ordered by when their write began, so recent ones are held back until the slowest
+ * writer must have finished.
+ */
+const settleDelaySeconds = 300;
 
-/** One run tells for so long; the next one goes on. */
-const secondsOfRun = 90;
+/** Time budget of one run. The next run delivers what is left. */
+const runBudgetSeconds = 90;
 
 const dependencies = [
   providers.callHook,
@@ -23,66 +26,82 @@ const dependencies = [
   providers.nominations,
 ];
 
-type Telling = DepsFrom<typeof dependencies>;
+type DeliveryDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Tells each system what has happened since it last took a call, in order. One that does not take a call gets the
- * same again at the next run, and nothing after it before; one that was told but not noted gets a call twice, with
- * the same id.
+ * Delivers pending nomination changes to every webhook, in order and at least once. A failed
+ * delivery is retried on the next run and blocks later changes for that webhook. If saving the
+ * cursor fails after a delivery, the change is sent again with the same id.
  */
-export const callHooks = (world: Telling) => async (): Promise<CallHooksOutput> => {
-  const ends = after(world.clock.now(), secondsOfRun);
-  const told = await fewAtOnce(await world.hooks.all(), (hook) => tellAll(world, hook, ends));
+export const deliverWebhooks = (deps: DeliveryDeps) => async (): Promise<CallHooksOutput> => {
+  const deadline = addSeconds(deps.clock.now(), runBudgetSeconds);
+  const results = await mapInBatches(await deps.hooks.listActive(), (hook) =>
+    deliverPending(deps, hook, deadline),
+  );
   return {
-    taken: told.reduce((sum, { taken }) => sum + taken, 0),
-    failing: told.filter(({ failed }) => failed).length,
+    taken: results.reduce((sum, { taken }) => sum + taken, 0),
+    failing: results.filter(({ failed }) => failed).length,
   };
 };
 
-const tellAll = async (world: Telling, hook: Hook, ends: Instant) => {
-  const until = after(world.clock.now(), -secondsToSettle);
-  let [now, taken] = [hook, 0];
+const deliverPending = async (deps: DeliveryDeps, hook: Webhook, deadline: Instant) => {
+  const until = addSeconds(deps.clock.now(), -settleDelaySeconds);
+  let [current, taken] = [hook, 0];
   for (;;) {
-    const part = await world.changes.after(now.told, until);
-    if (part.length === 0) return { taken, failed: false };
-    const { took, why } = await tellSome(world, now, part);
-    const { failing, toldAt: _before, ...rest } = now;
-    const at = world.clock.now();
-    const told = took.at(-1)?.placeSK;
-    const next: Hook = {
+    const batch = await deps.changes.listAfter(current.told, until);
+    if (batch.length === 0) return { taken, failed: false };
+    const { delivered, why: failureReason } = await deliverBatch(deps, current, batch);
+    const { failing, toldAt: _before, ...rest } = current;
+    const at = deps.clock.now();
+    const cursor = delivered.at(-1)?.placeSK;
+    const next: Webhook = {
       ...rest,
-      ...(told === undefined ? { told: now.told, toldAt: now.toldAt } : { told, toldAt: at }),
-      ...(why !== undefined && { failing: { since: failing?.since ?? at, why } }),
+      ...(cursor === undefined
+        ? { told: current.told, toldAt: current.toldAt }
+        : { told: cursor, toldAt: at }),
+      ...(failureReason !== undefined && {
+        failing: { since: failing?.since ?? at, why: failureReason },
+      }),
     };
-    taken += took.length;
-    if (!(await noted(world, next))) return { taken, failed: false };
-    if (why !== undefined || at >= ends) return { taken, failed: why !== undefined };
-    now = { ...next, version: next.version + 1 };
+    taken += delivered.length;
+    if (!(await saveProgress(deps, next))) return { taken, failed: false };
+    if (failureReason !== undefined || at >= deadline)
+      return { taken, failed: failureReason !== undefined };
+    current = { ...next, version: next.version + 1 };
   }
 };
 
-/** Those that were taken, and why the next one was not. */
-const tellSome = async (world: Telling, hook: Hook, part: readonly ListedChange[]) => {
-  const ids = [...new Set(part.map(({ nominationId }) => nominationId))];
-  const nominations = await world.nominations.findMany(ids);
-  const took: ListedChange[] = [];
-  for (const change of part) {
+/**
+ * Delivers changes until one fails. Returns the delivered changes and the failure reason, if any.
+ */
+const deliverBatch = async (
+  deps: DeliveryDeps,
+  hook: Webhook,
+  batch: readonly ChangeFeedEntry[],
+) => {
+  const ids = [...new Set(batch.map(({ nominationId }) => nominationId))];
+  const nominations = await deps.nominations.findMany(ids);
+  const delivered: ChangeFeedEntry[] = [];
+  for (const change of batch) {
     const nomination = nominations.find(({ id }) => id === change.nominationId);
-    const why =
+    const failureReason =
       nomination &&
-      (await world.callHook(hook, {
+      (await deps.callHook(hook, {
         id: `${change.nominationId}-${change.number}`,
-        at: world.clock.now(),
-        body: JSON.stringify(callOf(change, nomination)),
+        at: deps.clock.now(),
+        body: JSON.stringify(buildHookPayload(change, nomination)),
       }));
-    if (why !== undefined) return { took, why };
-    took.push(change);
+    if (failureReason !== undefined) return { delivered, why: failureReason };
+    delivered.push(change);
   }
-  return { took };
+  return { delivered };
 };
 
-/** Whether it still wants to be told; somebody may have ended it meanwhile. */
-const noted = async ({ hooks }: Telling, hook: Hook): Promise<boolean> => {
+/**
+ * Saves the webhook's cursor. Returns false on a write conflict, for example when an administrator
+ * has just removed the webhook.
+ */
+const saveProgress = async ({ hooks }: DeliveryDeps, hook: Webhook): Promise<boolean> => {
   try {
     await hooks.save(hook);
     return true;
@@ -96,5 +115,5 @@ export const handler = step({
   name: "call-hooks",
   input: CallHooksInput,
   output: CallHooksOutput,
-  run: inject(dependencies, callHooks),
+  run: inject(dependencies, deliverWebhooks),
 });

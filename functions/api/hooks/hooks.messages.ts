@@ -1,8 +1,8 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
-import { mostHooks } from "./hooks.rules.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { maxHooks } from "./hooks.rules.ts";
 
-/** Why a call was not taken: what the network or the other system said of it, in words. */
-type Why = {
+/** Messages that explain why a webhook delivery failed. */
+type FailureMessages = {
   readonly unknownName: string;
   readonly unreachable: string;
   readonly slow: string;
@@ -10,8 +10,8 @@ type Why = {
   readonly refused: (status: string) => string;
 };
 
-/** Words of the page that says which systems of other offices are told of changes. */
-export const hooksWords = catalogue({
+/** Messages for the webhook administration page. */
+export const hooksMessages = defineMessages({
   vi: {
     title: "Báo cho phần mềm khác",
     lead: "Khi một hồ sơ được nộp, chuyển bước, bị trả lại, có quyết định hoặc kết thúc, hệ thống gọi các địa chỉ dưới đây. Tin báo có mã hồ sơ, danh hiệu, đơn vị và bước; không có tên người, không có phiếu bầu.",
@@ -41,12 +41,12 @@ export const hooksWords = catalogue({
       slow: "máy kia không trả lời kịp",
       insecure: "kết nối không an toàn: máy kia chưa có chứng thư hợp lệ",
       refused: (status: string) => `phần mềm kia trả lời lỗi ${status}`,
-    } satisfies Why,
+    } satisfies FailureMessages,
     problems: {
       address:
         "Ghi địa chỉ đầy đủ, bắt đầu bằng https:// và có tên miền; không dùng địa chỉ số, không kèm mật khẩu",
       known: "Địa chỉ này đã có trong danh sách",
-      many: `Đã có ${mostHooks} địa chỉ; hãy bỏ một địa chỉ không dùng nữa trước`,
+      many: `Đã có ${maxHooks} địa chỉ; hãy bỏ một địa chỉ không dùng nữa trước`,
     },
     said: {
       added: "Đã thêm địa chỉ",
@@ -58,48 +58,48 @@ export const hooksWords = catalogue({
     },
   },
   en: {
-    title: "Tell other systems",
-    lead: "When a nomination is sent in, reaches a stage, comes back, is decided or ends, these addresses are called. They learn its id, award, unit and stage; no name of a person, and nothing of any ballot.",
-    known: "Told today",
-    none: "No system is told yet.",
+    title: "Notify other systems",
+    lead: "These addresses are called when a nomination is submitted, reaches a stage, is returned, is decided or ends. They receive its id, award, unit and stage, but no personal names and no ballot data.",
+    known: "Current addresses",
+    none: "No addresses have been added yet.",
     added: (name: string, day: string) => `Added by ${name} on ${day}`,
-    never: "No nomination has moved on since.",
-    toldAt: (at: string) => `Took its latest call at ${at}.`,
+    never: "No nomination has changed since it was added.",
+    toldAt: (at: string) => `Last successful delivery: ${at}.`,
     failing: (since: string, why: string) =>
-      `Has taken nothing since ${since} (${why}). What it misses is kept and sent again every five minutes.`,
-    secret: "Key to check signatures with",
+      `Deliveries have been failing since ${since} (${why}). Missed notifications are kept and retried every five minutes.`,
+    secret: "Signing secret",
     secretHint:
-      "Pass it on to whoever runs the other system, apart from the address. Signatures follow Standard Webhooks.",
+      "Send this to the other system’s administrator, separately from the address. Signatures follow Standard Webhooks.",
     test: "Send a test",
-    ending: "Stop telling this address",
+    ending: "Remove this address",
     endHint:
-      "The address and its key go at once, and what it has missed is not sent any more. Added again, it needs a new key.",
-    end: "Stop telling",
+      "The address and its secret are removed immediately, and undelivered notifications are dropped. If you add it again, it gets a new secret.",
+    end: "Remove",
     newTitle: "Add an address",
-    url: "Address that takes the calls",
-    urlHint: "The other office knows it. For example: https://awards.example.vn/calls",
+    url: "Address that receives the notifications",
+    urlHint: "Ask the other office for it. For example: https://awards.example.vn/calls",
     add: "Add the address",
     back: "Back to the registry",
     why: {
-      unknownName: "there is no such name",
+      unknownName: "the domain name was not found",
       unreachable: "the other system cannot be reached",
-      slow: "the other system did not answer in time",
-      insecure: "the connection is not safe: the other system has no valid certificate",
-      refused: (status) => `the other system answered with error ${status}`,
+      slow: "the other system did not respond in time",
+      insecure: "the connection is not secure: the other system has no valid certificate",
+      refused: (status) => `the other system responded with error ${status}`,
     },
     problems: {
       address:
-        "Give a whole address that begins with https:// and has a name; no numbers in its place, and no password",
-      known: "This address is on the list",
-      many: `There are ${mostHooks} addresses; end one that nobody uses first`,
+        "Enter a full address that starts with https:// and has a domain name, with no IP address or password",
+      known: "This address is already on the list",
+      many: `The limit of ${maxHooks} addresses has been reached. Remove an unused one first`,
     },
     said: {
       added: "The address was added",
-      ended: "That address is not told any more",
-      changed: "Nothing has changed: a call went out just now, please try again",
-      taken: "The address took the test",
+      ended: "The address was removed",
+      changed: "Nothing was changed because a notification was being sent. Please try again",
+      taken: "The test was delivered",
       "not-taken": (why) =>
-        `The address did not take the test: ${why}. Ask whoever runs the other system; other calls are kept for it`,
+        `The test could not be delivered: ${why}. Contact the other system’s administrator. Other notifications are kept and will be retried`,
     },
   },
 });

@@ -1,66 +1,77 @@
-import type { Hook } from "../../../schemas/hook.ts";
+import type { Webhook } from "../../../schemas/hook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, HiddenNonce, TextField } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { HookProblem } from "./hooks.rules.ts";
-import { hooksWords } from "./hooks.messages.ts";
+import { hooksMessages } from "./hooks.messages.ts";
 
-/** What came of an act on this page. */
-export type HookSaid = keyof (typeof hooksWords)["vi"]["said"];
+/** Key of the notice shown after an action on the webhooks page. */
+export type HookNotice = keyof (typeof hooksMessages)["vi"]["said"];
 
 type Props = {
-  readonly frame: Frame;
-  readonly hooks: readonly Hook[];
-  readonly said?: HookSaid | undefined;
-  /** Why a test was not taken. */
-  readonly why?: string;
-  readonly typed?: string;
+  readonly pageContext: PageContext;
+  readonly hooks: readonly Webhook[];
+  readonly notice?: HookNotice | undefined;
+  /** Why the test delivery failed. */
+  readonly failureReason?: string;
+  readonly formInput?: string;
   readonly problem?: HookProblem;
 };
 
-/** Which systems are told of changes, whether they listen, and a form for one more. */
-export const HooksPage = ({ frame, hooks, said, why = "", typed, problem }: Props) => {
-  const { language } = frame;
-  const words = hooksWords[language];
-  const errors = problem ? [{ field: "url", message: words.problems[problem] }] : [];
+/** Renders the registered webhooks with their delivery status, and a form to add one. */
+export const HooksPage = ({
+  pageContext,
+  hooks,
+  notice,
+  failureReason = "",
+  formInput,
+  problem,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = hooksMessages[language];
+  const errors = problem ? [{ field: "url", message: messages.problems[problem] }] : [];
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary language={language} errors={errors} />
-      {said && (
+      {notice && (
         <Notice
-          kind={said === "not-taken" || said === "changed" ? "warning" : "done"}
-          title={said === "not-taken" ? words.said[said](whyNot(why, language)) : words.said[said]}
+          kind={notice === "not-taken" || notice === "changed" ? "warning" : "done"}
+          title={
+            notice === "not-taken"
+              ? messages.said[notice](formatFailureReason(failureReason, language))
+              : messages.said[notice]
+          }
         />
       )}
-      <PageHead title={words.title} lead={words.lead} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="known">
-        <h2 id="known">{words.known}</h2>
+        <h2 id="known">{messages.known}</h2>
         {hooks.length === 0 ? (
-          <p class="empty">{words.none}</p>
+          <p class="empty">{messages.none}</p>
         ) : (
-          hooks.map((hook) => <KnownHook frame={frame} hook={hook} />)
+          hooks.map((hook) => <HookDetails pageContext={pageContext} hook={hook} />)
         )}
       </section>
       <section aria-labelledby="new">
-        <h2 id="new">{words.newTitle}</h2>
+        <h2 id="new">{messages.newTitle}</h2>
         <ConfirmStep
-          frame={frame}
+          pageContext={pageContext}
           action="/registry/hooks"
-          act={words.add}
-          back={{ href: "/registry", label: words.back }}
+          submitLabel={messages.add}
+          back={{ href: "/registry", label: messages.back }}
         >
           <TextField
             language={language}
             errors={errors}
             name="url"
-            label={words.url}
-            hint={words.urlHint}
-            value={typed}
+            label={messages.url}
+            hint={messages.urlHint}
+            value={formInput}
             maxlength={500}
           />
         </ConfirmStep>
@@ -69,65 +80,74 @@ export const HooksPage = ({ frame, hooks, said, why = "", typed, problem }: Prop
   );
 };
 
-const KnownHook = ({ frame, hook }: { readonly frame: Frame; readonly hook: Hook }) => {
-  const words = hooksWords[frame.language];
+const HookDetails = ({
+  pageContext,
+  hook,
+}: {
+  readonly pageContext: PageContext;
+  readonly hook: Webhook;
+}) => {
+  const messages = hooksMessages[pageContext.language];
   return (
     <section aria-labelledby={hook.id}>
       <h3 id={hook.id}>{hook.url}</h3>
-      <p>{stateOf(hook, frame.language)}</p>
-      <p class="hint">{words.added(hook.by.name, shortDate(dayOf(hook.since)))}</p>
+      <p>{formatDeliveryStatus(hook, pageContext.language)}</p>
+      <p class="hint">{messages.added(hook.by.name, formatShortDate(toLocalDate(hook.since)))}</p>
       <details>
-        <summary>{words.secret}</summary>
-        <p>{words.secretHint}</p>
+        <summary>{messages.secret}</summary>
+        <p>{messages.secretHint}</p>
         <p>
           <code>{hook.secret}</code>
         </p>
       </details>
-      <HookAct frame={frame} hook={hook} kind="secondary" act="test" />
+      <HookActionForm pageContext={pageContext} hook={hook} kind="secondary" act="test" />
       <details>
         <summary>
-          {words.ending}
+          {messages.ending}
           <span class="hidden"> – {hook.url}</span>
         </summary>
-        <p>{words.endHint}</p>
-        <HookAct frame={frame} hook={hook} kind="danger" act="end" />
+        <p>{messages.endHint}</p>
+        <HookActionForm pageContext={pageContext} hook={hook} kind="danger" act="end" />
       </details>
     </section>
   );
 };
 
-type HookActProps = {
-  readonly frame: Frame;
-  readonly hook: Hook;
+type HookActionFormProps = {
+  readonly pageContext: PageContext;
+  readonly hook: Webhook;
   readonly kind: "danger" | "secondary";
   readonly act: "end" | "test";
 };
 
-const HookAct = ({ frame, hook, kind, act }: HookActProps) => (
+const HookActionForm = ({ pageContext, hook, kind, act }: HookActionFormProps) => (
   <form method="post" action="/registry/hooks" class="acts">
-    <HiddenNonce frame={frame} />
+    <CsrfField pageContext={pageContext} />
     <input type="hidden" name="hook" value={hook.id} />
     <Button kind={kind} name="act" value={act}>
-      {hooksWords[frame.language][act]}
+      {hooksMessages[pageContext.language][act]}
       <span class="hidden"> – {hook.url}</span>
     </Button>
   </form>
 );
 
-const stateOf = ({ failing, toldAt }: Hook, language: Language): string => {
-  const words = hooksWords[language];
+const formatDeliveryStatus = ({ failing, toldAt }: Webhook, language: Language): string => {
+  const messages = hooksMessages[language];
   if (failing) {
-    return words.failing(dateAndTime(failing.since, language), whyNot(failing.why, language));
+    return messages.failing(
+      formatDateTime(failing.since, language),
+      formatFailureReason(failing.why, language),
+    );
   }
-  return toldAt === undefined ? words.never : words.toldAt(dateAndTime(toldAt, language));
+  return toldAt === undefined ? messages.never : messages.toldAt(formatDateTime(toldAt, language));
 };
 
-/** What the network or the other system said, in words. */
-const whyNot = (why: string, language: Language): string => {
-  const words = hooksWords[language].why;
+/** Translates a network error code or HTTP status into a message for the administrator. */
+const formatFailureReason = (why: string, language: Language): string => {
+  const messages = hooksMessages[language].why;
   const [, status] = /^HTTP (\d{3})$/.exec(why) ?? [];
-  if (status !== undefined) return words.refused(status);
-  if (/^(ENOTFOUND|EAI_AGAIN)$/.test(why)) return words.unknownName;
-  if (/CERT|SSL|TLS|VERIFY/.test(why)) return words.insecure;
-  return /TIMEOUT|^no answer$/.test(why) ? words.slow : words.unreachable;
+  if (status !== undefined) return messages.refused(status);
+  if (/^(ENOTFOUND|EAI_AGAIN)$/.test(why)) return messages.unknownName;
+  if (/CERT|SSL|TLS|VERIFY/.test(why)) return messages.insecure;
+  return /TIMEOUT|^no answer$/.test(why) ? messages.slow : messages.unreachable;
 };

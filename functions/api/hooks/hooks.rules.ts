@@ -1,44 +1,54 @@
-import type { Hook, HookCall, ListedChange } from "../../../schemas/hook.ts";
-import { Ending, type Nomination, StageNameSchema } from "../../../schemas/nomination.ts";
+import type { Webhook, WebhookPayload, ChangeFeedEntry } from "../../../schemas/hook.ts";
+import { NominationEnding, type Nomination, StageNameSchema } from "../../../schemas/nomination.ts";
 
-/** So many offices may be told. */
-export const mostHooks = 20;
+/** Maximum number of registered webhooks. */
+export const maxHooks = 20;
 
-/** What is wrong with an address that was typed. */
+/**
+ * Why a webhook URL is rejected: it is invalid (`address`), already registered (`known`), or the
+ * limit is reached (`many`).
+ */
 export type HookProblem = "address" | "known" | "many";
 
 /**
- * An address that may be called: over TLS, at a name that the whole world knows. A system on one's own machine may
- * tell others there.
+ * Returns the normalised webhook URL, or undefined if it is not allowed. It must use HTTPS and a
+ * domain name, with no credentials or fragment. `localhost` is allowed only when this system itself
+ * runs on localhost.
  */
-export const readHookUrl = (typed: string, publicUrl: string): string | undefined => {
-  if (typed.length > 500 || !URL.canParse(typed)) return undefined;
-  const { protocol, hostname, username, password, hash, href } = new URL(typed);
+export const parseHookUrl = (input: string, publicUrl: string): string | undefined => {
+  if (input.length > 500 || !URL.canParse(input)) return undefined;
+  const { protocol, hostname, username, password, hash, href } = new URL(input);
   if (username !== "" || password !== "" || hash !== "") return undefined;
-  const named = /^[a-z\d.-]+\.[a-z][a-z\d-]*$/u.test(hostname);
-  const besideUs = hostname === "localhost" && new URL(publicUrl).hostname === "localhost";
-  return besideUs || (protocol === "https:" && named) ? href : undefined;
+  const hasDomainName = /^[a-z\d.-]+\.[a-z][a-z\d-]*$/u.test(hostname);
+  const isLocalDevelopment =
+    hostname === "localhost" && new URL(publicUrl).hostname === "localhost";
+  return isLocalDevelopment || (protocol === "https:" && hasDomainName) ? href : undefined;
 };
 
-/** The address typed by somebody, or what keeps it from being told. */
-export const newHookUrl = (
-  typed: string,
-  known: readonly Pick<Hook, "url">[],
+/**
+ * Validates the URL of a new webhook against the URL rules, the existing webhooks and the limit.
+ */
+export const validateNewHookUrl = (
+  input: string,
+  existing: readonly Pick<Webhook, "url">[],
   publicUrl: string,
 ): { readonly url: string } | { readonly problem: HookProblem } => {
-  const url = readHookUrl(typed.trim(), publicUrl);
+  const url = parseHookUrl(input.trim(), publicUrl);
   if (url === undefined) return { problem: "address" };
-  if (known.some((one) => one.url === url)) return { problem: "known" };
-  return known.length >= mostHooks ? { problem: "many" } : { url };
+  if (existing.some((hook) => hook.url === url)) return { problem: "known" };
+  return existing.length >= maxHooks ? { problem: "many" } : { url };
 };
 
-/** What an office is told of a change: enough to ask for the rest, and no name of a person. */
-export const callOf = (
-  { kind, at, facts }: ListedChange,
+/**
+ * Builds the webhook payload for a nomination change. It holds ids for fetching the details, and no
+ * personal names.
+ */
+export const buildHookPayload = (
+  { kind, at, facts }: ChangeFeedEntry,
   { id, award, seasonId, ownerId }: Nomination,
-): HookCall => {
+): WebhookPayload => {
   const stage = StageNameSchema.safeParse(facts["stage"]);
-  const ending = Ending.safeParse(facts["ending"]);
+  const ending = NominationEnding.safeParse(facts["ending"]);
   const decision = facts["number"];
   return {
     type: `nomination.${kind}`,

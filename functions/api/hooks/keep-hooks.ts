@@ -1,14 +1,14 @@
-import type { Hook } from "../../../schemas/hook.ts";
+import type { Webhook } from "../../../schemas/hook.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { HooksPage, type HookSaid } from "./hooks.page.tsx";
-import { newHookUrl } from "./hooks.rules.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { HooksPage, type HookNotice } from "./hooks.page.tsx";
+import { validateNewHookUrl } from "./hooks.rules.ts";
 
 const dependencies = [
   providers.callHook,
@@ -19,74 +19,99 @@ const dependencies = [
   providers.random,
 ];
 
-type Keeping = DepsFrom<typeof dependencies>;
+type ManageHooksDeps = DepsFrom<typeof dependencies>;
 
-/** Lets an administrator say which systems of other offices are told of changes, and try whether they listen. */
-export const keepHooks =
-  (world: Keeping) =>
-  async ({ frame, viewer, method, form, query }: SignedInVisit): Promise<Reply> => {
-    if (!seatOf(viewer, ["administrator"])) throw new Forbidden("administrator");
-    const known = await world.hooks.all();
+/** Handles the administrator's page for listing, adding, testing and removing webhooks. */
+export const manageHooks =
+  (deps: ManageHooksDeps) =>
+  async ({ pageContext, viewer, method, form, query }: SignedInRequest): Promise<Reply> => {
+    if (!findViewerSeat(viewer, ["administrator"]))
+      throw new Forbidden("Only an administrator may manage webhooks");
+    const existing = await deps.hooks.listActive();
     if (method === "GET") {
-      const why = query.get("why") ?? "";
-      return show(HooksPage({ frame, hooks: known, said: saidOf(query.get("said")), why }));
+      const failureReason = query.get("why") ?? "";
+      return htmlReply(
+        HooksPage({
+          pageContext,
+          hooks: existing,
+          notice: parseNotice(query.get("said")),
+          failureReason,
+        }),
+      );
     }
-    const chosen = known.find(({ id }) => id === form.get("hook"));
-    if (chosen) return seeOther(`/registry/hooks?said=${await alter(world, chosen, form)}`);
+    const chosen = existing.find(({ id }) => id === form.get("hook"));
+    if (chosen)
+      return seeOther(`/registry/hooks?said=${await removeOrTestHook(deps, chosen, form)}`);
     if (form.has("hook")) return seeOther("/registry/hooks?said=ended");
 
-    const typed = form.get("url") ?? "";
-    const read = newHookUrl(typed, known, world.publicUrl);
-    if ("problem" in read) {
-      const { problem } = read;
-      return show(HooksPage({ frame, hooks: known, typed, problem }), 422);
+    const urlInput = form.get("url") ?? "";
+    const validated = validateNewHookUrl(urlInput, existing, deps.publicUrl);
+    if ("problem" in validated) {
+      const { problem } = validated;
+      return htmlReply(
+        HooksPage({ pageContext, hooks: existing, formInput: urlInput, problem }),
+        422,
+      );
     }
-    await world.hooks.save(newHook(world, viewer, read.url));
+    await deps.hooks.save(buildHook(deps, viewer, validated.url));
     return seeOther("/registry/hooks?said=added");
   };
 
-const newHook = (
-  { changes, clock, random }: Pick<World, "changes" | "clock" | "random">,
+const buildHook = (
+  { changes, clock, random }: Pick<Deps, "changes" | "clock" | "random">,
   { person }: Viewer,
   url: string,
-): Hook => {
+): Webhook => {
   const since = clock.now();
   return {
     id: random.id("h"),
     url,
-    secret: secretOf(random.token()),
+    secret: toWebhookSecret(random.token()),
     since,
     version: 0,
     by: { personId: person.id, name: person.name },
-    told: changes.placeAt(since),
+    told: changes.getCursorAt(since),
   };
 };
 
-/** A token in the plain alphabet of base 64, as the libraries that check it want it. */
-const secretOf = (token: string) => `whsec_${token.replaceAll("-", "+").replaceAll("_", "/")}=`;
+/**
+ * Converts a base64url token to a `whsec_` secret in standard base64, which verification libraries
+ * expect.
+ */
+const toWebhookSecret = (token: string) =>
+  `whsec_${token.replaceAll("-", "+").replaceAll("_", "/")}=`;
 
-/** What came of it, as the next page is told. */
-const alter = async (world: Keeping, hook: Hook, form: URLSearchParams): Promise<string> => {
+/**
+ * Removes or tests a webhook. Returns the value of the redirect's `said` parameter, followed by
+ * `&why=` after a failed test.
+ */
+const removeOrTestHook = async (
+  deps: ManageHooksDeps,
+  hook: Webhook,
+  form: URLSearchParams,
+): Promise<string> => {
   if (form.get("act") === "end") {
     try {
-      await world.hooks.save({ ...hook, ended: true });
+      await deps.hooks.save({ ...hook, ended: true });
       return "ended";
     } catch (error) {
       if (error instanceof StaleWrite) return "changed";
       throw error;
     }
   }
-  const at = world.clock.now();
+  const at = deps.clock.now();
   const body = JSON.stringify({ type: "test", timestamp: at, data: {} });
-  const why = await world.callHook(hook, { id: world.random.id("h"), at, body });
-  return why === undefined ? "taken" : `not-taken&why=${encodeURIComponent(why)}`;
+  const failureReason = await deps.callHook(hook, { id: deps.random.id("h"), at, body });
+  return failureReason === undefined
+    ? "taken"
+    : `not-taken&why=${encodeURIComponent(failureReason)}`;
 };
 
-const saidOf = (said: string | null): HookSaid | undefined =>
-  (["added", "changed", "ended", "not-taken", "taken"] as const).find((one) => one === said);
+const parseNotice = (value: string | null): HookNotice | undefined =>
+  (["added", "changed", "ended", "not-taken", "taken"] as const).find((notice) => notice === value);
 
 export const handler = page({
   name: "keep-hooks",
   for: "signed-in",
-  run: inject(dependencies, keepHooks),
+  run: inject(dependencies, manageHooks),
 });

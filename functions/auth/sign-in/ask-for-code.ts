@@ -1,14 +1,14 @@
 import * as z from "zod";
 import * as providers from "../../adapters/providers.ts";
-import { browserCookie, browserIn, toKnownBrowser } from "../../platform/browser.ts";
+import { buildBrowserCookie, readBrowserId, withBrowserCookie } from "../../platform/browser.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { mailCode, mayAskForCode } from "../mail-code.ts";
-import { notRegistered, signInCode } from "./sign-in.mails.ts";
-import { AskForCodePage, EnterCodePage } from "./sign-in.page.tsx";
-import { secondsToSignIn } from "./sign-in.rules.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { sendOneTimeCode, canRequestCode } from "../mail-code.ts";
+import { notRegisteredMail, signInCodeMail } from "./sign-in.mails.ts";
+import { RequestCodePage, EnterCodePage } from "./sign-in.page.tsx";
+import { signInTtlSeconds } from "./sign-in.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -21,66 +21,87 @@ const dependencies = [
   providers.webSessions,
 ];
 
-type Asking = DepsFrom<typeof dependencies>;
-
-/** Longer than it takes to send a mail, so that the time of the answer does not say who is registered. */
-const millisecondsToAnswer = 1_000;
-
-const Address = z.string().trim().toLowerCase().pipe(z.email());
+type SignInDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Mails a code to whoever is registered by an address. A stranger gets a mail too, which says so: by that the
- * page is the same for both, also when the mail service takes nothing.
+ * Longer than sending an email takes, so that the response time does not reveal who is registered.
  */
-export const askForCode =
-  (world: Asking) =>
-  async ({ frame, method, query, form, cookies, network }: Visit): Promise<Reply> => {
+const minResponseMs = 1_000;
+
+const EmailInput = z.string().trim().toLowerCase().pipe(z.email());
+
+/**
+ * Emails a sign-in code to a registered address. An unregistered address receives an email saying
+ * so, which keeps the response identical for both, even when the mail service is down.
+ */
+export const requestSignInCode =
+  (deps: SignInDeps) =>
+  async ({ pageContext, method, query, form, cookies, network }: PageRequest): Promise<Reply> => {
     const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
     if (method === "GET") {
-      const reply = await show(AskForCodePage({ frame, returnTo }));
-      return toKnownBrowser({ cookies }, world.random, reply);
+      const reply = await htmlReply(RequestCodePage({ pageContext, returnTo }));
+      return withBrowserCookie({ cookies }, deps.random, reply);
     }
-    const typed = form.get("email") ?? "";
-    const { data: email } = Address.safeParse(typed);
+    const formInput = form.get("email") ?? "";
+    const { data: email } = EmailInput.safeParse(formInput);
     if (email === undefined) {
-      return show(AskForCodePage({ frame, returnTo, typed, refused: "address" }), 422);
+      return htmlReply(
+        RequestCodePage({ pageContext, returnTo, formInput, refused: "address" }),
+        422,
+      );
     }
-    const browser = browserIn(cookies) ?? world.random.token();
-    if (!(await mayAskForCode(world, { browser, email, network }))) {
-      return show(AskForCodePage({ frame, returnTo, typed, refused: "tooOften" }), 429);
+    const browser = readBrowserId(cookies) ?? deps.random.token();
+    if (!(await canRequestCode(deps, { browser, email, network }))) {
+      return htmlReply(
+        RequestCodePage({ pageContext, returnTo, formInput, refused: "tooOften" }),
+        429,
+      );
     }
     const [sent] = await Promise.all([
-      mailWhoever(world, { browser, email, returnTo }),
-      world.pause(millisecondsToAnswer),
+      sendSignInMail(deps, { browser, email, returnTo }),
+      deps.pause(minResponseMs),
     ]);
-    if (!sent) return show(AskForCodePage({ frame, returnTo, typed, refused: "notSent" }), 503);
-    const next = { ...frame, path: "/sign-in/code" };
-    const reply = await show(EnterCodePage({ frame: next, email, returnTo, askedHere: true }));
-    return { ...reply, cookies: [browserCookie(browser)] };
+    if (!sent)
+      return htmlReply(
+        RequestCodePage({ pageContext, returnTo, formInput, refused: "notSent" }),
+        503,
+      );
+    const codePageContext = { ...pageContext, path: "/sign-in/code" };
+    const reply = await htmlReply(
+      EnterCodePage({ pageContext: codePageContext, email, returnTo, isKnownBrowser: true }),
+    );
+    return { ...reply, cookies: [buildBrowserCookie(browser)] };
   };
 
-type Asked = { readonly browser: string; readonly email: string; readonly returnTo: string };
+type SignInRequest = {
+  readonly browser: string;
+  readonly email: string;
+  readonly returnTo: string;
+};
 
-/** Whether the mail service took it. */
-const mailWhoever = async (
-  world: Asking,
-  { browser, email, returnTo }: Asked,
+/**
+ * Sends the sign-in code, or the "not registered" email. Returns whether the mail service accepted
+ * it.
+ */
+const sendSignInMail = async (
+  deps: SignInDeps,
+  { browser, email, returnTo }: SignInRequest,
 ): Promise<boolean> => {
-  const { publicUrl, random, digester, mailer } = world;
-  const person = await world.registry.personByEmail(email);
+  const { publicUrl, random, digester, mailer } = deps;
+  const person = await deps.registry.findPersonByEmail(email);
   if (!person) {
     const id = `sign-in-${digester(random.token()).slice(0, 16)}`;
-    return mailer.sendSecret(notRegistered(id, email, publicUrl), "");
+    return mailer.sendSecret(notRegisteredMail(id, email, publicUrl), "");
   }
-  return mailCode(world)(browser, {
-    way: { email: person.email, returnTo },
-    seconds: secondsToSignIn,
-    mail: (id, expires) => signInCode(`sign-in-${id}`, person, { publicUrl, expires }),
+  return sendOneTimeCode(deps)(browser, {
+    grant: { email: person.email, returnTo },
+    ttlSeconds: signInTtlSeconds,
+    mail: (id, expires) => signInCodeMail(`sign-in-${id}`, person, { publicUrl, expires }),
   });
 };
 
 export const handler = page({
   name: "ask-for-code",
   for: "everyone",
-  run: inject(dependencies, askForCode),
+  run: inject(dependencies, requestSignInCode),
 });

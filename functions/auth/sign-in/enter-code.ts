@@ -1,46 +1,55 @@
 import * as providers from "../../adapters/providers.ts";
-import { browserIn } from "../../platform/browser.ts";
+import { readBrowserId } from "../../platform/browser.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { readConsent } from "../../platform/pure/consent.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { comeIn } from "../come-in.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { startWebSession } from "../come-in.ts";
 import { EnterCodePage } from "./sign-in.page.tsx";
-import { codeInLink, mostTries, readCode } from "./sign-in.rules.ts";
+import { sanitiseLinkCode, codeRateLimits, parseCode } from "./sign-in.rules.ts";
 
 const dependencies = [providers.registry, providers.webSessions];
 
-/** Takes the mailed code. Its link only fills the form in: programs that look into mails sign nobody in. */
+/**
+ * Verifies an emailed sign-in code and starts a session. The emailed link only prefills the form,
+ * so that email scanners cannot sign anyone in.
+ */
 export const enterCode =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: Visit): Promise<Reply> => {
-    const { frame, method, query, form, cookies } = visit;
-    const browser = browserIn(cookies);
-    const typed = method === "GET" ? codeInLink(query.get("code")) : (form.get("code") ?? "");
-    const facts = {
-      frame,
-      askedHere: browser !== undefined,
-      typed,
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, query, form, cookies } = request;
+    const browser = readBrowserId(cookies);
+    const formInput =
+      method === "GET" ? sanitiseLinkCode(query.get("code")) : (form.get("code") ?? "");
+    const pageProps = {
+      pageContext,
+      isKnownBrowser: browser !== undefined,
+      formInput,
       email: form.get("email") ?? "",
       returnTo: sameSitePath(form.get("to")),
     };
-    if (method === "GET") return show(EnterCodePage(facts));
+    if (method === "GET") return htmlReply(EnterCodePage(pageProps));
     const consent = readConsent(form);
-    if (consent === "missing") return show(EnterCodePage({ ...facts, consent }), 422);
+    if (consent === "missing") return htmlReply(EnterCodePage({ ...pageProps, consent }), 422);
 
     const refuse = async (refused: "code" | "elsewhere" | "tooOften") =>
-      show(EnterCodePage({ ...facts, refused }), refused === "tooOften" ? 429 : 422);
-    const read = readCode(typed, browser);
-    if ("refused" in read) return refuse(read.refused);
-    const tries = `codes typed by ${browser ?? ""}`;
-    if (read.guessable && !(await world.webSessions.allows(tries, mostTries.code))) {
+      htmlReply(EnterCodePage({ ...pageProps, refused }), refused === "tooOften" ? 429 : 422);
+    const parsed = parseCode(formInput, browser);
+    if ("refused" in parsed) return refuse(parsed.refused);
+    const rateLimitKey = `codes typed by ${browser ?? ""}`;
+    if (
+      parsed.guessable &&
+      !(await deps.webSessions.tryConsumeRateLimit(rateLimitKey, codeRateLimits.code))
+    ) {
       return refuse("tooOften");
     }
-    const way = await world.webSessions.takeWay(read.secret);
-    // Whoever has another address since is no longer the one who was written to.
-    const person = way?.email && (await world.registry.personByEmail(way.email));
-    return way && person ? comeIn(world)(visit, person, way.returnTo) : refuse("code");
+    const grant = await deps.webSessions.consumePendingSignIn(parsed.secret);
+    // Look the person up by address, so that the code is void if their address has changed since.
+    const person = grant?.email && (await deps.registry.findPersonByEmail(grant.email));
+    return grant && person
+      ? startWebSession(deps)(request, person, grant.returnTo)
+      : refuse("code");
   };
 
 export const handler = page({

@@ -1,7 +1,10 @@
 import { page } from "../../platform/page.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 
-/** The first release's OpenID Connect callback. Its `code` is ignored: sign-in starts again by email. */
+/**
+ * Handles the first release's OpenID Connect callback URL. Its `code` is ignored; the user is
+ * redirected to sign in by email.
+ */
 const redirectCallback = (): Promise<Reply> => Promise.resolve(seeOther("/sign-in"));
 
 export const handler = page({

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages on which people sign in. */
-export const signInWords = catalogue({
+/** Messages for the sign-in pages. */
+export const signInMessages = defineMessages({
   vi: {
     title: "Đăng nhập",
     codeTitle: "Nhập mã đăng nhập",
@@ -11,7 +11,7 @@ export const signInWords = catalogue({
     code: "Mã trong thư",
     codeHint:
       "Ví dụ: 1234-5678. Mã dùng được một lần, trong mười phút, ở chính trình duyệt này. Có nhiều thư thì mã nào cũng được.",
-    comeIn: "Đăng nhập",
+    signIn: "Đăng nhập",
     linkLead: "Đánh dấu ô dưới đây rồi bấm nút để đăng nhập. Đường dẫn này dùng được một lần.",
     consent: "Tôi muốn đăng nhập trên thiết bị này",
     missingTitle: "Chưa thấy thư?",
@@ -45,39 +45,39 @@ export const signInWords = catalogue({
     title: "Sign in",
     codeTitle: "Enter your code",
     sent: (email: string) =>
-      `A mail has just been sent to ${email}. If the address is registered, there is a code of eight digits in it.`,
-    codeLead: "The code of eight digits is in the mail sent to you.",
-    code: "Code from the mail",
+      `An email has just been sent to ${email}. If the address is registered, it contains an eight-digit code.`,
+    codeLead: "The eight-digit code is in the email sent to you.",
+    code: "Code from the email",
     codeHint:
-      "For example 1234-5678. It works once, for ten minutes, in this browser. If you have several mails, any of their codes will do.",
-    comeIn: "Sign in",
+      "For example 1234-5678. It works once, for ten minutes, in this browser. If you received several emails, any of their codes will do.",
+    signIn: "Sign in",
     linkLead: "Tick the box and press the button to sign in. This link works once.",
     consent: "I want to sign in on this device",
-    missingTitle: "No mail?",
+    missingTitle: "No email?",
     missing:
-      "Wait a few minutes and look among the spam too. If the mail says that the address is not registered: try another address of yours, or ask your provincial cooperative alliance to register you. A cooperative that is not listed can ask for it below.",
+      "Wait a few minutes and check your spam folder. If the email says that the address is not registered, try another of your addresses, or ask your provincial cooperative alliance to register you. A cooperative that is not listed can apply below.",
     another: "Send a new code",
     otherAddress: "Use another address",
-    elsewhereTitle: "This code was asked for in another browser",
+    elsewhereTitle: "This code was requested in another browser",
     elsewhere: (code: string) =>
-      `So that nobody else can use it, it works only where you asked for it. Go back there and enter ${code}.`,
-    here: "Sign in in this browser",
+      `To stop anyone else from using it, the code works only in the browser where you requested it. Go back there and enter ${code}.`,
+    here: "Sign in with this browser",
     errors: {
-      address: "Enter the whole mail address, for example name@office.vn",
+      address: "Enter a full email address, for example name@office.vn",
       notSent:
-        "The mail service takes no mails at present, so no code was sent. The address is kept below: press again in a few minutes, or use a passkey.",
+        "The email service is unavailable, so no code was sent. Your address is shown below: try again in a few minutes, or use a passkey.",
       tooOften:
-        "Too many codes were asked for, for this address or in this browser. No further mail was sent; codes sent before still work for ten minutes. Try again in an hour, or use a passkey.",
-      code: "This code is wrong, was used before, has expired, or was asked for in another browser. Look at the newest mail, or send a new code",
+        "Too many codes have been requested for this address or from this browser. No further email was sent; earlier codes still work for ten minutes. Try again in an hour, or use a passkey.",
+      code: "This code is wrong, already used, expired, or was requested in another browser. Check the latest email, or send a new code",
       codesTooOften:
         "Too many codes were entered in this browser. Try again in an hour, or use a passkey",
     },
     passkeyTitle: "Sign in with a passkey",
     passkeyLead:
       "For people who have added a passkey to Suy Tôn. When you press the button, your browser asks for your fingerprint, face, screen lock or USB key.",
-    passkeyRefused: "This passkey does not open Suy Tôn yet",
+    passkeyRefused: "This passkey was not accepted",
     passkeyRefusedNext:
-      "Nobody was signed in. Press the button again, or get a code by mail and add the passkey on your page of passkeys. One from long ago may have to be added anew.",
-    byMail: "Get a code by mail",
+      "You were not signed in. Press the button again, or get a code by email and add the passkey on your passkeys page. An old passkey may need to be added again.",
+    byMail: "Get a code by email",
   },
 });

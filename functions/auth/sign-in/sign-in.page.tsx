@@ -4,128 +4,147 @@ import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { askingForPasskey } from "../../platform/components/passkey-fields.tsx";
+import { passkeyFormAttributes } from "../../platform/components/passkey-fields.tsx";
 import { SignInForm } from "../../platform/components/sign-in-form.tsx";
 import type { Consent } from "../../platform/pure/consent.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { homeWords } from "../../platform/site/home.messages.ts";
-import { passkeyWords } from "../../platform/messages/passkey.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { homeMessages } from "../../platform/site/home.messages.ts";
+import { passkeyMessages } from "../../platform/messages/passkey.messages.ts";
 import { isLongSecret } from "./sign-in.rules.ts";
-import { signInWords } from "./sign-in.messages.ts";
+import { signInMessages } from "./sign-in.messages.ts";
 
-type Props = { readonly frame: Frame; readonly returnTo: string };
+type Props = { readonly pageContext: PageContext; readonly returnTo: string };
 
-type AskProps = Props & {
-  readonly typed?: string;
+type RequestCodeProps = Props & {
+  readonly formInput?: string;
   readonly refused?: "address" | "notSent" | "tooOften";
 };
 
-/** Asks whom to mail a code. */
-export const AskForCodePage = ({ frame, returnTo, typed, refused }: AskProps) => {
-  const words = signInWords[frame.language];
-  const errors = refused ? [{ field: "email", message: words.errors[refused] }] : [];
+/** Renders the sign-in form that asks for an email address. */
+export const RequestCodePage = ({
+  pageContext,
+  returnTo,
+  formInput,
+  refused,
+}: RequestCodeProps) => {
+  const messages = signInMessages[pageContext.language];
+  const errors = refused ? [{ field: "email", message: messages.errors[refused] }] : [];
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={frame.language} errors={errors} />
-      <PageHead title={words.title} />
-      <SignInForm frame={frame} returnTo={returnTo} typed={typed} errors={errors} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={pageContext.language} errors={errors} />
+      <PageHead title={messages.title} />
+      <SignInForm
+        pageContext={pageContext}
+        returnTo={returnTo}
+        formInput={formInput}
+        errors={errors}
+      />
     </Layout>
   );
 };
 
 type CodeProps = Props & {
-  /** The address that was typed; empty where nobody said it. */
+  /** The entered email address; empty if unknown. */
   readonly email: string;
-  /** Whether this browser has ever asked for a code. */
-  readonly askedHere: boolean;
-  readonly typed?: string;
+  /** Whether this browser has ever requested a code. */
+  readonly isKnownBrowser: boolean;
+  readonly formInput?: string;
   readonly consent?: Consent;
   readonly refused?: "code" | "elsewhere" | "tooOften";
 };
 
-/** Takes the code. The same page for everybody, whether or not a mail was sent. */
+/**
+ * Renders the form for the sign-in code. It looks the same whether or not the address is
+ * registered.
+ */
 export const EnterCodePage = (props: CodeProps) => {
-  const { frame, email, askedHere, typed = "", refused, consent = "asked" } = props;
-  const { language } = frame;
-  const words = signInWords[language];
-  const byLink = isLongSecret(typed) && refused === undefined;
-  if (refused === "elsewhere" || (!askedHere && !byLink && typed !== "" && !refused)) {
-    return <ElsewherePage frame={frame} code={typed} />;
+  const { pageContext, email, isKnownBrowser, formInput = "", refused, consent = "asked" } = props;
+  const { language } = pageContext;
+  const messages = signInMessages[language];
+  const byLink = isLongSecret(formInput) && refused === undefined;
+  if (refused === "elsewhere" || (!isKnownBrowser && !byLink && formInput !== "" && !refused)) {
+    return <OtherBrowserPage pageContext={pageContext} code={formInput} />;
   }
-  const message = refused === "tooOften" ? words.errors.codesTooOften : words.errors.code;
+  const message = refused === "tooOften" ? messages.errors.codesTooOften : messages.errors.code;
   const errors = refused ? [{ field: "code", message }] : consentErrors(consent, language);
-  const lead = byLink ? words.linkLead : email === "" ? words.codeLead : words.sent(email);
+  const lead = byLink ? messages.linkLead : email === "" ? messages.codeLead : messages.sent(email);
   return (
-    <Layout frame={frame} title={byLink ? words.title : words.codeTitle}>
+    <Layout pageContext={pageContext} title={byLink ? messages.title : messages.codeTitle}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={byLink ? words.title : words.codeTitle} lead={lead} />
+      <PageHead title={byLink ? messages.title : messages.codeTitle} lead={lead} />
       <form method="post" action="/sign-in/code">
-        <Kept {...props} />
+        <PreservedFields {...props} />
         {byLink ? (
           <>
-            <input type="hidden" name="code" value={typed} />
-            <ConsentField language={language} label={words.consent} consent={consent} />
+            <input type="hidden" name="code" value={formInput} />
+            <ConsentField language={language} label={messages.consent} consent={consent} />
           </>
         ) : (
           <TextField
             language={language}
             name="code"
-            label={words.code}
-            hint={words.codeHint}
-            value={isLongSecret(typed) ? "" : typed}
+            label={messages.code}
+            hint={messages.codeHint}
+            value={isLongSecret(formInput) ? "" : formInput}
             errors={errors}
             inputmode="numeric"
             autocomplete="one-time-code"
             width="medium"
           />
         )}
-        <Button>{words.comeIn}</Button>
+        <Button>{messages.signIn}</Button>
       </form>
-      {!byLink && <NoMail {...props} />}
+      {!byLink && <NoEmailHelp {...props} />}
     </Layout>
   );
 };
 
-/** What a form has to bring back so that the next page knows it too. */
-const Kept = ({ email, returnTo }: CodeProps) => (
+/** Hidden fields that carry the address and return path to the next page. */
+const PreservedFields = ({ email, returnTo }: CodeProps) => (
   <>
     <input type="hidden" name="email" value={email} />
     <input type="hidden" name="to" value={returnTo} />
   </>
 );
 
-const NoMail = (props: CodeProps) => {
-  const { frame, email } = props;
-  const words = signInWords[frame.language];
+const NoEmailHelp = (props: CodeProps) => {
+  const { pageContext, email } = props;
+  const messages = signInMessages[pageContext.language];
   return (
     <section aria-labelledby="no-mail">
-      <h2 id="no-mail">{words.missingTitle}</h2>
+      <h2 id="no-mail">{messages.missingTitle}</h2>
       <p>
-        {words.missing} <HelpLine language={frame.language} line={frame.helpLine} />
+        {messages.missing} <HelpLine language={pageContext.language} line={pageContext.helpLine} />
       </p>
       {email !== "" && (
         <form method="post" action="/sign-in">
-          <Kept {...props} />
-          <Button kind="secondary">{words.another}</Button>
+          <PreservedFields {...props} />
+          <Button kind="secondary">{messages.another}</Button>
         </form>
       )}
       <p>
-        <a href="/sign-in">{email === "" ? words.another : words.otherAddress}</a>
+        <a href="/sign-in">{email === "" ? messages.another : messages.otherAddress}</a>
       </p>
       <p>
-        <a href="/join">{homeWords[frame.language].join}</a>
+        <a href="/join">{homeMessages[pageContext.language].join}</a>
       </p>
     </section>
   );
 };
 
-const ElsewherePage = ({ frame, code }: { readonly frame: Frame; readonly code: string }) => {
-  const words = signInWords[frame.language];
+const OtherBrowserPage = ({
+  pageContext,
+  code,
+}: {
+  readonly pageContext: PageContext;
+  readonly code: string;
+}) => {
+  const messages = signInMessages[pageContext.language];
   return (
-    <Layout frame={frame} title={words.elsewhereTitle}>
-      <PageHead title={words.elsewhereTitle} lead={words.elsewhere(code)} />
+    <Layout pageContext={pageContext} title={messages.elsewhereTitle}>
+      <PageHead title={messages.elsewhereTitle} lead={messages.elsewhere(code)} />
       <ButtonLink href="/sign-in" kind="secondary">
-        {words.here}
+        {messages.here}
       </ButtonLink>
     </Layout>
   );
@@ -133,30 +152,32 @@ const ElsewherePage = ({ frame, code }: { readonly frame: Frame; readonly code: 
 
 type PasskeyProps = Props & { readonly challenge: string; readonly refused: boolean };
 
-/** Asks for a passkey, which says itself whose it is. */
-export const UsePasskeyPage = ({ frame, returnTo, challenge, refused }: PasskeyProps) => {
-  const { language } = frame;
-  const words = signInWords[language];
+/** Renders the passkey sign-in form. The passkey itself identifies the user. */
+export const PasskeySignInPage = ({ pageContext, returnTo, challenge, refused }: PasskeyProps) => {
+  const { language } = pageContext;
+  const messages = signInMessages[language];
   return (
-    <Layout frame={frame} title={words.passkeyTitle} script="passkey">
+    <Layout pageContext={pageContext} title={messages.passkeyTitle} script="passkey">
       {refused && (
-        <Notice kind="problem" title={words.passkeyRefused}>
-          <p>{words.passkeyRefusedNext}</p>
+        <Notice kind="problem" title={messages.passkeyRefused}>
+          <p>{messages.passkeyRefusedNext}</p>
         </Notice>
       )}
-      <PageHead title={words.passkeyTitle} lead={words.passkeyLead} />
-      <form method="post" action="/sign-in/passkey" {...askingForPasskey(language)}>
+      <PageHead title={messages.passkeyTitle} lead={messages.passkeyLead} />
+      <form method="post" action="/sign-in/passkey" {...passkeyFormAttributes(language)}>
         <input type="hidden" name="to" value={returnTo} />
         <input type="hidden" name="challenge" value={challenge} />
         <input type="hidden" name="proof" data-challenge={challenge} data-allow="" />
         <noscript>
-          <p>{passkeyWords[language].noScript}</p>
+          <p>{passkeyMessages[language].noScript}</p>
         </noscript>
         <p role="alert" data-failed></p>
-        <Button>{words.comeIn}</Button>
+        <Button>{messages.signIn}</Button>
       </form>
       <p>
-        <a href={`/sign-in?${new URLSearchParams({ to: returnTo }).toString()}`}>{words.byMail}</a>
+        <a href={`/sign-in?${new URLSearchParams({ to: returnTo }).toString()}`}>
+          {messages.byMail}
+        </a>
       </p>
     </Layout>
   );

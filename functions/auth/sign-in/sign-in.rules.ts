@@ -1,35 +1,49 @@
-/** How long a mailed code works, in seconds; the question to a passkey as well. */
-export const secondsToSignIn = 600;
+/** Lifetime of an emailed sign-in code and of a passkey challenge. */
+export const signInTtlSeconds = 600;
 
 /**
- * How often within an hour: codes that are asked for from one browser and for one address; after those, from
- * one more network and from all of them; and codes typed in.
+ * Hourly rate limits. Code requests are limited per `browser` and per `address`; once the address
+ * limit is reached, per `network` and across all `networks`. `code` limits the codes entered per
+ * browser.
  */
-export const mostTries = { browser: 20, address: 10, network: 3, networks: 90, code: 20 } as const;
+export const codeRateLimits = {
+  browser: 20,
+  address: 10,
+  network: 3,
+  networks: 90,
+  code: 20,
+} as const;
 
-/** Eight digits as a mail shows them, easier to read and to type. */
-export const shownCode = (code: string): string => `${code.slice(0, 4)}-${code.slice(4)}`;
-
-/** What a mailed link fills in, or nothing: whoever makes up a link must not put words on our page. */
-export const codeInLink = (given: string | null): string =>
-  /^(\d{4}-\d{4}|[\w-]{43})$/.exec(given ?? "")?.[0] ?? "";
-
-/** The long secret of a link that nobody asked for: it works in any browser. */
-export const isLongSecret = (typed: string): boolean => /^[\w-]{43}$/.test(typed);
+/** Formats an eight-digit code as `1234-5678`, which is easier to read and type. */
+export const formatCode = (code: string): string => `${code.slice(0, 4)}-${code.slice(4)}`;
 
 /**
- * What opens the way in that somebody typed or followed. A code does so in the browser that asked for it,
- * whatever stands between its digits, and is short enough to be guessed.
+ * Returns a link's `code` parameter if it is well formed, otherwise an empty string, so that a
+ * forged link cannot inject text into the page.
  */
-export const readCode = (
-  typed: string,
+export const sanitiseLinkCode = (parameter: string | null): string =>
+  /^(\d{4}-\d{4}|[\w-]{43})$/.exec(parameter ?? "")?.[0] ?? "";
+
+/**
+ * Returns whether the input is the long secret of a link that no browser requested, which works in
+ * any browser.
+ */
+export const isLongSecret = (input: string): boolean => /^[\w-]{43}$/.test(input);
+
+/**
+ * Converts an entered code or link secret into the secret to look up. An eight-digit code
+ * (separators ignored) is bound to the requesting browser and marked `guessable`, so it must be
+ * rate limited.
+ */
+export const parseCode = (
+  input: string,
   browser: string | undefined,
 ):
   | { readonly secret: string; readonly guessable: boolean }
   | { readonly refused: "code" | "elsewhere" } => {
-  const code = typed.replaceAll(/[\s.–-]/gu, "");
+  const code = input.replaceAll(/[\s.–-]/gu, "");
   if (!/^\d{8}$/.test(code)) {
-    return isLongSecret(typed) ? { secret: typed, guessable: false } : { refused: "code" };
+    return isLongSecret(input) ? { secret: input, guessable: false } : { refused: "code" };
   }
   return browser === undefined
     ? { refused: "elsewhere" }

@@ -1,20 +1,21 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { isNonceFor } from "../../platform/visitor.ts";
+import { isValidCsrfToken } from "../../platform/visitor.ts";
 
 const dependencies = [providers.webSessions];
 
-/** Ends the session in the store, so that a copied cookie is worth nothing either. */
+/** Signs the user out and deletes the stored session, so that a copied cookie stops working too. */
 export const signOut =
   ({ webSessions }: DepsFrom<typeof dependencies>) =>
-  async ({ frame, form, cookies }: Visit): Promise<Reply> => {
-    // Signed out already, in another tab: that is what was asked for.
-    if (frame.viewer) {
+  async ({ pageContext, form, cookies }: PageRequest): Promise<Reply> => {
+    // Without a viewer, the user has already signed out, for example in another tab.
+    if (pageContext.viewer) {
       const session = cookies["session"] ?? "";
-      if (!isNonceFor(session, form.get("nonce"))) throw new Forbidden("form");
+      if (!isValidCsrfToken(session, form.get("nonce")))
+        throw new Forbidden("The sign-out form has an invalid CSRF token");
       await webSessions.end(session);
     }
     return seeOther("/", [{ name: "session", value: "", maxAge: 0 }]);

@@ -1,13 +1,13 @@
 import * as providers from "../../adapters/providers.ts";
-import { browserCookie, browserIn } from "../../platform/browser.ts";
+import { buildBrowserCookie, readBrowserId } from "../../platform/browser.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { comeIn } from "../come-in.ts";
-import { UsePasskeyPage } from "./sign-in.page.tsx";
-import { secondsToSignIn } from "./sign-in.rules.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { startWebSession } from "../come-in.ts";
+import { PasskeySignInPage } from "./sign-in.page.tsx";
+import { signInTtlSeconds } from "./sign-in.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -17,36 +17,42 @@ const dependencies = [
   providers.webSessions,
 ];
 
-/** Lets somebody in by a passkey alone. Each showing of the page asks a question that is answered once. */
-export const usePasskey =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: Visit): Promise<Reply> => {
-    const { frame, method, query, form, cookies } = visit;
-    const browser = browserIn(cookies) ?? world.random.token();
-    const asked = form.get("challenge") ?? "";
-    const way =
-      method === "POST" ? await world.webSessions.takeWay(opening(browser, asked)) : undefined;
-    const passkey = way && (await world.passkeys.prove(undefined, form.get("proof") ?? "", asked));
-    const person = passkey && (await world.registry.person(passkey.personId));
-    if (way && person) return comeIn(world)(visit, person, way.returnTo);
+/** Signs a user in with a passkey alone. Each page load issues a single-use challenge. */
+export const signInWithPasskey =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, query, form, cookies } = request;
+    const browser = readBrowserId(cookies) ?? deps.random.token();
+    const postedChallenge = form.get("challenge") ?? "";
+    const grant =
+      method === "POST"
+        ? await deps.webSessions.consumePendingSignIn(challengeKey(browser, postedChallenge))
+        : undefined;
+    const passkey =
+      grant && (await deps.passkeys.verify(undefined, form.get("proof") ?? "", postedChallenge));
+    const person = passkey && (await deps.registry.findPerson(passkey.personId));
+    if (grant && person) return startWebSession(deps)(request, person, grant.returnTo);
 
     const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
-    const challenge = world.random.token();
-    const expires = after(world.clock.now(), secondsToSignIn);
-    await world.webSessions.keepWay(opening(browser, challenge), { returnTo, expires });
+    const challenge = deps.random.token();
+    const expires = addSeconds(deps.clock.now(), signInTtlSeconds);
+    await deps.webSessions.savePendingSignIn(challengeKey(browser, challenge), {
+      returnTo,
+      expires,
+    });
     const refused = method === "POST";
-    const reply = await show(
-      UsePasskeyPage({ frame, returnTo, challenge, refused }),
+    const reply = await htmlReply(
+      PasskeySignInPage({ pageContext, returnTo, challenge, refused }),
       refused ? 422 : 200,
     );
-    return { ...reply, cookies: [browserCookie(browser)] };
+    return { ...reply, cookies: [buildBrowserCookie(browser)] };
   };
 
-/** Never what a mailed code opens. */
-const opening = (browser: string, challenge: string) => `passkey ${browser} ${challenge}`;
+/** The prefix keeps these keys distinct from those of emailed codes. */
+const challengeKey = (browser: string, challenge: string) => `passkey ${browser} ${challenge}`;
 
 export const handler = page({
   name: "use-passkey",
   for: "everyone",
-  run: inject(dependencies, usePasskey),
+  run: inject(dependencies, signInWithPasskey),
 });

@@ -3,49 +3,62 @@ import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { bareName } from "../../../schemas/values/plain-text.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { homeOf } from "../home-alliance.ts";
-import type { World } from "../../ports/deps.ts";
-import { admittedLate } from "../pledge.mails.ts";
-import { type LateError, LatePage } from "./late.page.tsx";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { findResponsibleAlliance } from "../home-alliance.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { lateAdmissionMail } from "../pledge.mails.ts";
+import { type LateAdmissionError, LateAdmissionPage } from "./late.page.tsx";
 
 const dependencies = [providers.clock, providers.mailer, providers.publicUrl, providers.registry];
 
-type Admitting = DepsFrom<typeof dependencies>;
+type AdmitLateDeps = DepsFrom<typeof dependencies>;
 
-/** The desk lets a unit register after the last day, for a reason; the first one that was given stays. */
+/**
+ * Handles the page on which the desk lets a unit register after the deadline. A reason is required;
+ * if the unit was already admitted, the first reason is kept.
+ */
 export const admitLate =
-  (world: Admitting) =>
-  async ({ frame, viewer, method, params, query, form }: SignedInVisit): Promise<Reply> => {
-    if (!deskSeat(viewer)) throw new Forbidden("desk");
-    const { registry, clock } = world;
-    const search = searchIn(method === "POST" ? form : query);
-    const [years, named] = await Promise.all([registry.campaignYears(), unitsNamed(world, search)]);
-    const { found } = named;
+  (deps: AdmitLateDeps) =>
+  async ({ pageContext, viewer, method, params, query, form }: SignedInRequest): Promise<Reply> => {
+    if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may admit a unit late");
+    const { registry, clock } = deps;
+    const search = readSearchTerm(method === "POST" ? form : query);
+    const [years, searchResult] = await Promise.all([
+      registry.listCampaignYears(),
+      searchUnits(deps, search),
+    ]);
+    const { found } = searchResult;
     const year = years.find(({ id }) => id === params["campaign"]);
-    if (!year) throw new NotFound("campaign");
-    if (method === "GET") return show(LatePage({ frame, year, search, ...named }));
+    if (!year) throw new NotFound("Campaign year was not found");
+    if (method === "GET")
+      return htmlReply(LateAdmissionPage({ pageContext, year, search, ...searchResult }));
 
-    const typed = { unit: form.get("unit") ?? "", reason: Line.parse(form.get("reason") ?? "") };
-    const refuse = (errors: readonly LateError[]) =>
-      show(LatePage({ frame, year, search, ...named, typed, errors }), 422);
-    const unit = found.find(({ id }) => id === typed.unit);
-    const home = unit && (await homeOf(world)(unit));
-    const hasReason = typed.reason !== "" && typed.reason.length <= 500;
-    if (!unit || !home || !hasReason)
+    const formInput = {
+      unit: form.get("unit") ?? "",
+      reason: Line.parse(form.get("reason") ?? ""),
+    };
+    const refuse = (errors: readonly LateAdmissionError[]) =>
+      htmlReply(
+        LateAdmissionPage({ pageContext, year, search, ...searchResult, formInput, errors }),
+        422,
+      );
+    const unit = found.find(({ id }) => id === formInput.unit);
+    const responsibleAlliance = unit && (await findResponsibleAlliance(deps)(unit));
+    const hasReason = formInput.reason !== "" && formInput.reason.length <= 500;
+    if (!unit || !responsibleAlliance || !hasReason)
       return refuse([
-        ...(unit && home ? [] : [{ field: "unit", problem: "unit" } as const]),
+        ...(unit && responsibleAlliance ? [] : [{ field: "unit", problem: "unit" } as const]),
         ...(hasReason ? [] : [{ field: "reason", problem: "reason" } as const]),
       ]);
-    const [before] = await registry.pledges(year, [unit.id]);
-    if (before?.signed) return refuse([{ field: "unit", problem: "signed" }]);
-    const late = before?.late ?? {
-      reason: typed.reason,
+    const [existing] = await registry.findPledges(year, [unit.id]);
+    if (existing?.signed) return refuse([{ field: "unit", problem: "signed" }]);
+    const late = existing?.late ?? {
+      reason: formInput.reason,
       by: viewer.person.name,
       at: clock.now(),
     };
@@ -56,49 +69,53 @@ export const admitLate =
       name: unit.name,
       late,
       version: 0,
-      allianceId: home.allianceId,
+      allianceId: responsibleAlliance.allianceId,
       titles: [],
       targets: [],
     };
-    if (!before) await registry.keepPledge(pledge, undefined);
-    await tellUnit(world, year, unit, late.reason);
-    return seeOther(`/campaigns?year=${year.id}&alliance=${home.allianceId}`);
+    if (!existing) await registry.savePledge(pledge, undefined);
+    await notifyUnit(deps, year, unit, late.reason);
+    return seeOther(`/campaigns?year=${year.id}&alliance=${responsibleAlliance.allianceId}`);
   };
 
-const searchIn = (fields: URLSearchParams): string =>
+const readSearchTerm = (fields: URLSearchParams): string =>
   Line.parse(fields.get("q") ?? "").slice(0, 80);
 
-/** Units that somebody can sign for, by a part of their name or by their officer's. */
-const unitsNamed = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+/**
+ * Searches for units that can sign a pledge, by part of the unit's name or by an officer's name.
+ */
+const searchUnits = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
   search: string,
 ): Promise<{ readonly found: readonly Organisation[]; readonly more: boolean }> => {
   if (search === "") return { found: [], more: false };
-  const today = dayOf(clock.now());
+  const today = toLocalDate(clock.now());
   const [officers, alliances] = await Promise.all([
-    registry.officersNamed(search, today),
-    registry.alliances(),
+    registry.searchOfficers(search, today),
+    registry.listAlliances(),
   ]);
-  const ids = [...new Set(officers.found.map(({ role }) => role.organisationId))];
-  const units = await registry.organisations(ids);
-  const named = alliances.filter(
-    (one) =>
-      inForce(one, today) && !ids.includes(one.id) && bareName(one.name).includes(bareName(search)),
+  const ids = [...new Set(officers.holders.map(({ role }) => role.organisationId))];
+  const units = await registry.findOrganisations(ids);
+  const matchingAlliances = alliances.filter(
+    (alliance) =>
+      isInForce(alliance, today) &&
+      !ids.includes(alliance.id) &&
+      normaliseUnitName(alliance.name).includes(normaliseUnitName(search)),
   );
-  return { found: [...units, ...named], more: officers.more };
+  return { found: [...units, ...matchingAlliances], more: officers.hasMore };
 };
 
-const tellUnit = async (
-  { registry, clock, mailer, publicUrl }: Admitting,
+const notifyUnit = async (
+  { registry, clock, mailer, publicUrl }: AdmitLateDeps,
   year: CampaignYear,
   unit: Organisation,
   reason: string,
 ): Promise<void> => {
-  const holders = await registry.holdersAt(unit.id, dayOf(clock.now()));
-  const signing = holders.filter(({ role }) => ["officer", "cluster-voter"].includes(role.role));
+  const holders = await registry.listHoldersByOrganisation(unit.id, toLocalDate(clock.now()));
+  const signers = holders.filter(({ role }) => ["officer", "cluster-voter"].includes(role.role));
   const url = `${publicUrl}/campaigns/${year.id}/units/${unit.id}`;
   await mailer.send(
-    ...signing.map(({ person }) => admittedLate(year, { unit, to: person, url, reason })),
+    ...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason })),
   );
 };
 

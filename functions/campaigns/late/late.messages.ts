@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which the desk lets a unit register late. */
-export const lateWords = catalogue({
+/** Messages for the page on which the desk lets a unit register late. */
+export const lateAdmissionMessages = defineMessages({
   vi: {
     title: "Cho một đơn vị đăng ký muộn",
     lead: (year: number) =>
@@ -28,20 +28,21 @@ export const lateWords = catalogue({
     lead: (year: number) =>
       `The unit may sign the pledge for ${year} once, and can then be nominated for the titles of the year.`,
     search: "Name of the unit, or of its officer",
-    searchHint: "Type the name to its end; marks may be left out. For example: po ko.",
+    searchHint: "Include the end of the name; accents are optional. For example: po ko.",
     find: "Find",
-    none: "No unit with an officer has this name. Check the name, or name an officer for the unit under “People and roles” first.",
-    more: "Other units fit and are not listed here. Type more of the name, for example “Nông nghiệp Tân Tiến” instead of “Tân Tiến”, or the officer’s mail address.",
+    none: "No unit with an officer has this name. Check the name, or first assign an officer to the unit under “People and roles”.",
+    more: "More units match than are listed here. Type more of the name, for example “Nông nghiệp Tân Tiến” instead of “Tân Tiến”, or the officer’s email address.",
     unit: "Unit",
     reason: "Reason",
-    reasonHint: "Everybody who sees the list of registrations or the unit’s nominations reads it.",
-    then: "The unit’s officers are told by mail, with the way to the page where they register.",
-    act: "Let it register late",
-    back: "Back to who has registered",
+    reasonHint:
+      "Visible to everyone who can see the list of registrations or the unit’s nominations.",
+    then: "The unit’s officers will receive an email with a link to the registration page.",
+    act: "Allow late registration",
+    back: "Back to registrations",
     errors: {
       unit: "Choose the unit",
-      reason: "Give the reason, at most 500 characters",
-      signed: "This unit has signed the pledge already",
+      reason: "Enter a reason of at most 500 characters",
+      signed: "This unit has already signed the pledge",
     },
   },
 });

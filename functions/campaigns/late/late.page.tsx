@@ -5,65 +5,82 @@ import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { lateWords } from "./late.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { lateAdmissionMessages } from "./late.messages.ts";
 
-/** What is wrong with a field; `signed`: the unit has nothing left to sign. */
-export type LateError = {
+/**
+ * Validation error of the late-admission form. `signed` means that the unit has already signed its
+ * pledge.
+ */
+export type LateAdmissionError = {
   readonly field: "reason" | "unit";
   readonly problem: "reason" | "signed" | "unit";
 };
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly year: CampaignYear;
   readonly search: string;
   readonly found: readonly Organisation[];
-  /** Others fit, too, and were not read. */
+  /** True if the search has further matches that were not loaded. */
   readonly more: boolean;
-  readonly typed?: { readonly unit: string; readonly reason: string };
-  readonly errors?: readonly LateError[];
+  readonly formInput?: { readonly unit: string; readonly reason: string };
+  readonly errors?: readonly LateAdmissionError[];
 };
 
-/** Finds a unit by name, and lets it register after the last day for a reason that everybody sees. */
-export const LatePage = ({ frame, year, search, found, more, typed, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = lateWords[language];
-  const mistakes = errors.map(({ field, problem }) => ({ field, message: words.errors[problem] }));
-  const back = { href: `/campaigns?year=${year.id}`, label: words.back };
+/**
+ * Renders the unit search and the form that admits a unit after the deadline, with a reason shown
+ * to other users.
+ */
+export const LateAdmissionPage = ({
+  pageContext,
+  year,
+  search,
+  found,
+  more,
+  formInput,
+  errors = [],
+}: Props) => {
+  const { language } = pageContext;
+  const messages = lateAdmissionMessages[language];
+  const fieldErrors = errors.map(({ field, problem }) => ({
+    field,
+    message: messages.errors[problem],
+  }));
+  const back = { href: `/campaigns?year=${year.id}`, label: messages.back };
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.title} over={year.name} lead={words.lead(year.year)} />
-      <form method="get" action={pathOf(frame)}>
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.title} caption={year.name} lead={messages.lead(year.year)} />
+      <form method="get" action={pagePathname(pageContext)}>
         <TextField
           language={language}
           name="q"
-          label={words.search}
-          hint={words.searchHint}
+          label={messages.search}
+          hint={messages.searchHint}
           value={search}
           type="search"
           maxlength={80}
         />
-        <Button kind={found.length > 0 ? "secondary" : "primary"}>{words.find}</Button>
+        <Button kind={found.length > 0 ? "secondary" : "primary"}>{messages.find}</Button>
       </form>
       {search !== "" && (more || found.length === 0) && (
-        <p role="status">{more ? words.more : words.none}</p>
+        <p role="status">{more ? messages.more : messages.none}</p>
       )}
       {found.length > 0 && (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.act}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.act}
           values={{ q: search }}
           back={back}
         >
           <RadioGroup
             language={language}
             name="unit"
-            label={words.unit}
-            value={typed?.unit ?? (found.length === 1 ? found[0]?.id : undefined)}
-            errors={mistakes}
+            label={messages.unit}
+            value={formInput?.unit ?? (found.length === 1 ? found[0]?.id : undefined)}
+            errors={fieldErrors}
             options={found.map(({ id, name, province }) => ({
               value: id,
               label: name,
@@ -73,13 +90,13 @@ export const LatePage = ({ frame, year, search, found, more, typed, errors = [] 
           <TextField
             language={language}
             name="reason"
-            label={words.reason}
-            hint={words.reasonHint}
-            value={typed?.reason}
-            errors={mistakes}
+            label={messages.reason}
+            hint={messages.reasonHint}
+            value={formInput?.reason}
+            errors={fieldErrors}
             maxlength={500}
           />
-          <p>{words.then}</p>
+          <p>{messages.then}</p>
         </ConfirmStep>
       )}
     </Layout>

@@ -1,14 +1,20 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove } from "../../platform/pure/errors.ts";
-import { actorIn, deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { askAlliances } from "../ask-alliances.ts";
-import { LaunchPage } from "./launch.page.tsx";
-import { blankLaunch, formOf, type LaunchError, readLaunch, typedLaunch } from "./launch.rules.ts";
-import { launchWords } from "./launch.messages.ts";
+import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { buildPledgeInvitations } from "../ask-alliances.ts";
+import { LaunchCampaignPage } from "./launch.page.tsx";
+import {
+  defaultLaunchForm,
+  toLaunchForm,
+  type LaunchError,
+  parseLaunchForm,
+  readLaunchForm,
+} from "./launch.rules.ts";
+import { launchMessages } from "./launch.messages.ts";
 
 const dependencies = [
   providers.clock,
@@ -19,57 +25,68 @@ const dependencies = [
 ];
 
 /**
- * Lets units register for a campaign in a year and mails each alliance of its clusters a link. A later day for a
- * year that is open prolongs it, and reminds those who have not signed. The same form sent again opens nothing
- * more, and sends what has not left.
+ * Opens a campaign's registration for a year and emails a link to each alliance in that year's
+ * clusters. A later deadline for an already open year extends it and reminds the alliances that
+ * have not signed. Idempotent: resubmitting the form only sends emails that have not gone out.
  */
 export const launchCampaign =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { frame, viewer, method, query, form } = visit;
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const { registry, clock, digester } = world;
-    const [seasons, years] = await Promise.all([registry.seasons(), registry.campaignYears()]);
-    const campaigns = await registry.campaignsOf([...years, ...seasons]);
-    const today = dayOf(clock.now());
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { pageContext, viewer, method, query, form } = request;
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may open a campaign's registration");
+    const { registry, clock, digester } = deps;
+    const [seasons, years] = await Promise.all([
+      registry.listSeasons(),
+      registry.listCampaignYears(),
+    ]);
+    const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
+    const today = toLocalDate(clock.now());
     if (method === "GET") {
-      const open = years.find(({ id }) => id === query.get("year"));
-      // Units sign in Vietnamese, whatever language the desk reads.
-      const pledge = years[0]?.pledge ?? launchWords.vi.text;
-      const filled = open ? formOf(open) : blankLaunch(campaigns, pledge, today);
-      return show(LaunchPage({ frame, campaigns, form: filled }));
+      const openYear = years.find(({ id }) => id === query.get("year"));
+      // Units sign in Vietnamese, whatever the desk's interface language.
+      const pledge = years[0]?.pledge ?? launchMessages.vi.text;
+      const initialForm = openYear
+        ? toLaunchForm(openYear)
+        : defaultLaunchForm(campaigns, pledge, today);
+      return htmlReply(LaunchCampaignPage({ pageContext, campaigns, form: initialForm }));
     }
-    const typed = typedLaunch(form);
+    const formInput = readLaunchForm(form);
     const refuse = (errors: readonly LaunchError[]) =>
-      show(LaunchPage({ frame, campaigns, form: typed, errors }), 422);
-    const read = readLaunch(typed, campaigns, today);
-    if (read.outcome === "incomplete") return refuse(read.errors);
-    const { campaign, year } = read;
-    const clusters = await registry.clusters(year.year);
+      htmlReply(LaunchCampaignPage({ pageContext, campaigns, form: formInput, errors }), 422);
+    const parsed = parseLaunchForm(formInput, campaigns, today);
+    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+    const { campaign, year } = parsed;
+    const clusters = await registry.listClusters(year.year);
     if (clusters.length === 0) return refuse([{ field: "year", problem: "no-clusters" }]);
 
     const id = `c-${digester(`${campaign.id} ${year.year}`).slice(0, 16)}`;
-    const before = years.find((one) => one.id === id);
-    // Nobody is held to other words than those that were signed, or loses a day that was promised.
-    if (before && (before.pledge !== year.pledge || before.until > year.until))
+    const existing = years.find((candidate) => candidate.id === id);
+    // Once registration is open, the pledge text cannot change and the deadline cannot move
+    // earlier.
+    if (existing && (existing.pledge !== year.pledge || existing.until > year.until))
       return refuse([{ field: "year", problem: "taken" }]);
-    const launched = { ...year, id, openedAt: before?.openedAt ?? clock.now() };
-    if (before?.until !== year.until) {
-      const known = campaigns.some((one) => one.id === campaign.id);
-      const name = `${launchWords.vi.title}: ${year.name}, ${year.year}, đến hết ${shortDate(year.until)}`;
-      const word = { actor: actorIn(seat), facts: { name } };
+    const launched = { ...year, id, openedAt: existing?.openedAt ?? clock.now() };
+    if (existing?.until !== year.until) {
+      const campaignExists = campaigns.some((candidate) => candidate.id === campaign.id);
+      const name = `${launchMessages.vi.title}: ${year.name}, ${year.year}, đến hết ${formatShortDate(year.until)}`;
+      const auditEntry = { actor: actorFromSeat(seat), facts: { name } };
       try {
-        await registry.launch(launched, known ? undefined : campaign, word);
+        await registry.launchCampaignYear(
+          launched,
+          campaignExists ? undefined : campaign,
+          auditEntry,
+        );
       } catch (error) {
-        // Somebody else did so at the same moment: the form is held against what stands now.
-        if (error instanceof IllegalMove) return launchCampaign(world)(visit);
+        // A concurrent request opened or extended the same year. Validate the form again against
+        // the new state.
+        if (error instanceof IllegalMove) return launchCampaign(deps)(request);
         throw error;
       }
     }
-    const occasion = { name: `until-${year.until}`, again: before !== undefined };
-    const mails = await askAlliances(world)(launched, occasion);
-    await world.mailer.send(...mails);
+    const round = { name: `until-${year.until}`, again: existing !== undefined };
+    const mails = await buildPledgeInvitations(deps)(launched, round);
+    await deps.mailer.send(...mails);
     return seeOther(`/campaigns?year=${id}&asked=${mails.length}`);
   };
 

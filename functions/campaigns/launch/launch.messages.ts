@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page that opens the registration of a campaign for a year. */
-export const launchWords = catalogue({
+/** Messages for the page that opens a campaign's registration for a year. */
+export const launchMessages = defineMessages({
   vi: {
     title: "Mở đăng ký thi đua",
     lead: "Các ô đã điền sẵn. Xin xem lại rồi mở; trước khi bấm nút chưa có gì được gửi đi.",
@@ -28,27 +28,27 @@ export const launchWords = catalogue({
     clusters: (year: string) => `Lập cụm thi đua năm ${year}`,
   },
   en: {
-    title: "Open the registration for a campaign",
-    lead: "The fields are filled in. Look them over and open it; nothing is sent before you press the button.",
+    title: "Open registration for a campaign",
+    lead: "The fields are prefilled. Check them, then open registration; nothing is sent until you press the button.",
     year: "Year",
     until: "Units register until the end of",
-    untilHint: "Until then they can change what they registered; afterwards it stands.",
+    untilHint: "Until then, units can change their registration; after that it is final.",
     pledge: "The pledge",
-    pledgeHint: "Each unit signs these very words.",
+    pledgeHint: "Each unit signs this exact text.",
     text: "Our unit joins the campaign and pledges:\n- to strive for the targets that we registered,\n- to score ourselves openly and to report what is true,\n- to obey the law and to do our duty to the State, our members and workers.",
-    then: "Each provincial alliance in the clusters of the year gets one mail with a link to register. Cooperatives find the invitation on their own page when they sign in. Seasons of the campaign in this year take nominations for the flag and for emulation titles only from units that have signed.",
-    act: "Open it and send the mails",
-    back: "Back to who has registered",
+    then: "Each provincial alliance in that year’s clusters receives one email with a link to register. Cooperatives see the invitation on their own page when they sign in. In that year’s seasons of the campaign, only units that have signed can be nominated for the flag and for emulation titles.",
+    act: "Open registration and send the emails",
+    back: "Back to registrations",
     errors: {
-      year: "Give the year in four digits, for example 2027",
-      until: "Give the last day, between today and the end of that year",
-      pledge: "Write the pledge, at most 3000 characters",
-      expired: "This campaign is not in force on the last day; choose another one",
+      year: "Enter a four-digit year, for example 2027",
+      until: "Enter a deadline between today and the end of that year",
+      pledge: "Enter the pledge, in at most 3000 characters",
+      expired: "This campaign is not running on the deadline; choose another one",
       taken:
-        "This campaign is open for that year. It can only be prolonged: keep the pledge as it is and give a later day",
+        "Registration for this campaign and year is already open. It can only be extended: leave the pledge unchanged and enter a later deadline",
       "no-clusters":
-        "There is no cluster in that year, so nobody would be asked. Set clusters up first, then open it",
+        "That year has no clusters, so no alliance would be invited. Set up the clusters first, then open registration",
     },
-    clusters: (year: string) => `Set up the clusters of ${year}`,
+    clusters: (year: string) => `Set up the clusters for ${year}`,
   },
 });

@@ -2,52 +2,63 @@ import type { Campaign } from "../../../schemas/registry.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { ChooseCampaign } from "../choose-campaign.page.tsx";
-import { campaignWords } from "../choose-campaign.messages.ts";
+import { campaignMessages } from "../choose-campaign.messages.ts";
 import type { LaunchError, LaunchForm } from "./launch.rules.ts";
-import { launchWords } from "./launch.messages.ts";
+import { launchMessages } from "./launch.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly campaigns: readonly Campaign[];
   readonly form: LaunchForm;
   readonly errors?: readonly LaunchError[];
 };
 
-/** Lets units register for a campaign in a year: until when, and what they pledge. */
-export const LaunchPage = ({ frame, campaigns, form, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = launchWords[language];
-  const said = { ...campaignWords[language].errors, ...words.errors };
-  const mistakes = errors.map(({ field, problem }) => ({ field, message: said[problem] }));
+/**
+ * Renders the form that opens a campaign's registration for a year, with its deadline and pledge
+ * text.
+ */
+export const LaunchCampaignPage = ({ pageContext, campaigns, form, errors = [] }: Props) => {
+  const { language } = pageContext;
+  const messages = launchMessages[language];
+  const errorMessages = { ...campaignMessages[language].errors, ...messages.errors };
+  const fieldErrors = errors.map(({ field, problem }) => ({
+    field,
+    message: errorMessages[problem],
+  }));
   const field = (name: "pledge" | "until" | "year") => ({
     language,
     name,
-    label: words[name],
-    errors: mistakes,
+    label: messages[name],
+    errors: fieldErrors,
     value: form[name],
   });
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.act}
-        back={{ href: "/campaigns", label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
+        back={{ href: "/campaigns", label: messages.back }}
       >
-        <ChooseCampaign language={language} campaigns={campaigns} form={form} mistakes={mistakes} />
+        <ChooseCampaign
+          language={language}
+          campaigns={campaigns}
+          form={form}
+          fieldErrors={fieldErrors}
+        />
         <TextField {...field("year")} width="short" inputmode="numeric" maxlength={4} />
         {errors.some(({ problem }) => problem === "no-clusters") && (
           <p>
-            <a href={`/registry?year=${form.year}#clusters`}>{words.clusters(form.year)}</a>
+            <a href={`/registry?year=${form.year}#clusters`}>{messages.clusters(form.year)}</a>
           </p>
         )}
-        <TextField {...field("until")} hint={words.untilHint} type="date" width="medium" />
-        <TextArea {...field("pledge")} hint={words.pledgeHint} rows={8} />
-        <p>{words.then}</p>
+        <TextField {...field("until")} hint={messages.untilHint} type="date" width="medium" />
+        <TextArea {...field("pledge")} hint={messages.pledgeHint} rows={8} />
+        <p>{messages.then}</p>
       </ConfirmStep>
     </Layout>
   );

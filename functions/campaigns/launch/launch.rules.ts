@@ -1,69 +1,77 @@
 import { type LocalDate, Prose } from "../../../schemas/primitives.ts";
 import type { CampaignYear } from "../../../schemas/pledge.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import {
-  campaignErrors,
+  invalidCampaignFields,
   type CampaignField,
   type CampaignForm,
-  campaignForm,
-  campaignIn,
-  dayIn,
-  typedCampaign,
+  initialCampaignForm,
+  resolveCampaign,
+  parseDateInput,
+  readCampaignForm,
 } from "../choose-campaign.rules.ts";
 
-type Typed = "pledge" | "until" | "year";
+type LaunchField = "pledge" | "until" | "year";
 
-/** The form as it was filled in. */
-export type LaunchForm = Readonly<Record<Typed, string>> & CampaignForm;
+/** Raw input of the form that opens a campaign's registration. */
+export type LaunchForm = Readonly<Record<LaunchField, string>> & CampaignForm;
 
-/** What is wrong with a field; `taken` when the year is open otherwise, `no-clusters` when nobody would be asked. */
+/**
+ * Validation error of the launch form. `taken`: the year is already open with another pledge text
+ * or a later deadline. `no-clusters`: the year has no alliances to invite.
+ */
 export type LaunchError = {
-  readonly field: CampaignField | Typed;
-  readonly problem: CampaignField | Typed | "expired" | "no-clusters" | "taken";
+  readonly field: CampaignField | LaunchField;
+  readonly problem: CampaignField | LaunchField | "expired" | "no-clusters" | "taken";
 };
 
-/** Takes the form's fields out of what was posted. */
-export const typedLaunch = (form: URLSearchParams): LaunchForm => ({
+/** Reads the campaign launch fields from a posted form, without validating them. */
+export const readLaunchForm = (form: URLSearchParams): LaunchForm => ({
   year: form.get("year") ?? "",
   until: form.get("until") ?? "",
   pledge: form.get("pledge") ?? "",
-  ...typedCampaign(form),
+  ...readCampaignForm(form),
 });
 
-/** From October on, people think of the year to come. */
-const firstMonthForNext = 10;
+/** From October, the form suggests the following year. */
+const nextYearFromMonth = 10;
 
-/** Two weeks are the least that people need. */
-const leastDays = 14;
+/** The suggested deadline leaves units at least two weeks. */
+const minRegistrationDays = 14;
 
-/** A form for the year that people register for on a day, until the end of February or for two weeks. */
-export const blankLaunch = (
+/**
+ * Returns the default launch form: the year to register for as of `today`, with a deadline of 28
+ * February or two weeks from today, whichever is later.
+ */
+export const defaultLaunchForm = (
   campaigns: readonly Campaign[],
   pledge: string,
   today: LocalDate,
 ): LaunchForm => {
   const [thisYear = 0, month = 0] = today.split("-").map(Number);
-  const year = month >= firstMonthForNext ? thisYear + 1 : thisYear;
-  const soon = new Date(Date.parse(today) + leastDays * 86_400_000).toISOString().slice(0, 10);
-  const usual = `${year}-02-28`;
+  const year = month >= nextYearFromMonth ? thisYear + 1 : thisYear;
+  const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000)
+    .toISOString()
+    .slice(0, 10);
+  const usualDeadline = `${year}-02-28`;
   return {
     year: String(year),
-    until: usual > soon ? usual : soon,
+    until: usualDeadline > earliestDeadline ? usualDeadline : earliestDeadline,
     pledge,
-    ...campaignForm(campaigns.find((one) => inForce(one, `${year}-01-01`))?.id),
+    ...initialCampaignForm(campaigns.find((campaign) => isInForce(campaign, `${year}-01-01`))?.id),
   };
 };
 
-/** A form filled in with a year that is open, to be prolonged. */
-export const formOf = ({ year, until, pledge, campaignId }: CampaignYear): LaunchForm => ({
+/** Returns the launch form prefilled from an open campaign year, for extending its deadline. */
+export const toLaunchForm = ({ year, until, pledge, campaignId }: CampaignYear): LaunchForm => ({
   year: String(year),
   until,
   pledge,
-  ...campaignForm(campaignId),
+  ...initialCampaignForm(campaignId),
 });
 
-type Read =
+type LaunchParseResult =
   | {
       readonly outcome: "complete";
       readonly year: Omit<CampaignYear, "id" | "openedAt">;
@@ -71,27 +79,30 @@ type Read =
     }
   | { readonly outcome: "incomplete"; readonly errors: readonly LaunchError[] };
 
-/** Reads a form against the campaigns that are known. */
-export const readLaunch = (
-  typed: LaunchForm,
+/**
+ * Validates the launch form against the existing campaigns. Returns the campaign and its year, or
+ * the errors.
+ */
+export const parseLaunchForm = (
+  formInput: LaunchForm,
   campaigns: readonly Campaign[],
   today: LocalDate,
-): Read => {
-  const year = Number(typed.year);
-  const until = dayIn(typed.until);
-  const pledge = Prose.parse(typed.pledge);
-  const campaign = campaignIn(typed, campaigns);
-  const isKnownYear = Number.isInteger(year) && year >= 2000 && year <= 2100;
-  const wrong = [
-    ...(campaign ? [] : campaignErrors(typed, campaigns)),
-    !isKnownYear && "year",
-    (!until || until < today || until > `${typed.year}-12-31`) && "until",
+): LaunchParseResult => {
+  const year = Number(formInput.year);
+  const until = parseDateInput(formInput.until);
+  const pledge = Prose.parse(formInput.pledge);
+  const campaign = resolveCampaign(formInput, campaigns);
+  const isValidYear = Number.isInteger(year) && year >= 2000 && year <= 2100;
+  const invalidFields = [
+    ...(campaign ? [] : invalidCampaignFields(formInput, campaigns)),
+    !isValidYear && "year",
+    (!until || until < today || until > `${formInput.year}-12-31`) && "until",
     (pledge === "" || pledge.length > 3000) && "pledge",
   ] as const;
-  const errors: LaunchError[] = wrong.flatMap((field) =>
+  const errors: LaunchError[] = invalidFields.flatMap((field) =>
     field === false ? [] : [{ field, problem: field }],
   );
-  if (campaign && until && !inForce(campaign, until))
+  if (campaign && until && !isInForce(campaign, until))
     errors.push({ field: "campaign", problem: "expired" });
   if (!campaign || !until || errors.length > 0) return { outcome: "incomplete", errors };
   const { id: campaignId, name } = campaign;

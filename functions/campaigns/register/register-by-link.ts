@@ -1,10 +1,10 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
 import { signPledge } from "./sign-pledge.ts";
 
 const dependencies = [
@@ -15,23 +15,28 @@ const dependencies = [
   providers.registry,
 ];
 
-/** An alliance registers by the link that was mailed to it: read on GET, signed on POST. */
+/** Handles an alliance's emailed registration link: GET shows the pledge, POST signs it. */
 export const registerByLink =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async (
-    visit: Pick<Visit, "form" | "frame" | "method" | "query"> & { readonly token: string },
+    request: Pick<PageRequest, "form" | "pageContext" | "method" | "query"> & {
+      readonly token: string;
+    },
   ): Promise<Reply> => {
-    const followed = await followLink(world)(visit.token, "pledge");
-    if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
-    const { subjectId, organisationId, personId } = followed.link;
+    const resolved = await resolveLink(deps)(request.token, "pledge");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(request.pageContext, resolved.why);
+    const { subjectId, organisationId, personId } = resolved.link;
     const [years, unit, person] = await Promise.all([
-      world.registry.campaignYears(),
-      world.registry.organisation(organisationId),
-      world.registry.person(personId),
+      deps.registry.listCampaignYears(),
+      deps.registry.findOrganisation(organisationId),
+      deps.registry.findPerson(personId),
     ]);
     const year = years.find(({ id }) => id === subjectId);
-    if (!year || !unit || !person) throw new NotFound("campaign");
-    return signPledge(world)(visit, { year, unit, person });
+    if (!year || !unit || !person)
+      throw new NotFound(
+        `Campaign year ${subjectId}, or the organisation or person of its pledge link, was not found`,
+      );
+    return signPledge(deps)(request, { year, unit, person });
   };
 
 export const handler = page({

@@ -1,25 +1,34 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { signPledge } from "./sign-pledge.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
-/** A unit registers for a campaign: by one of its officers, or by who votes for an alliance. */
+/**
+ * Handles a unit's campaign registration by a signed-in officer or, for an alliance, its cluster
+ * voter.
+ */
 export const registerUnit =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { viewer, params } = visit;
-    const { registry } = world;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { viewer, params } = request;
+    const { registry } = deps;
     const id = params["unit"] ?? "";
-    const [years, unit] = await Promise.all([registry.campaignYears(), registry.organisation(id)]);
-    const year = years.find((one) => one.id === params["campaign"]);
-    const seat = seatOf(viewer, ["officer", "cluster-voter"], id);
-    if (!year || !unit || !seat) throw new NotFound("campaign");
-    return signPledge(world)(visit, { year, unit, person: viewer.person });
+    const [years, unit] = await Promise.all([
+      registry.listCampaignYears(),
+      registry.findOrganisation(id),
+    ]);
+    const year = years.find((candidate) => candidate.id === params["campaign"]);
+    const seat = findViewerSeat(viewer, ["officer", "cluster-voter"], id);
+    if (!year || !unit || !seat)
+      throw new NotFound(
+        "Campaign year or unit was not found, or the viewer may not sign for the unit",
+      );
+    return signPledge(deps)(request, { year, unit, person: viewer.person });
   };
 
 export const handler = page({

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which a unit registers for a campaign and signs its pledge. */
-export const registerWords = catalogue({
+/** Messages for the page on which a unit registers for a campaign and signs its pledge. */
+export const registerMessages = defineMessages({
   vi: {
     title: (year: number) => `Đăng ký thi đua năm ${year}`,
     lead: (until: string) =>
@@ -13,7 +13,7 @@ export const registerWords = catalogue({
     targets: "Chỉ tiêu phấn đấu trong năm",
     targetsHint: "Ghi ít nhất một con số. Chỉ tiêu nào không hợp với đơn vị thì để trống.",
     target: (name: string, unit: string) => (unit === "" ? name : `${name} (${unit})`),
-    asked: (target: string) => `Cụm thi đua đặt ra: ${target}`,
+    expected: (target: string) => `Cụm thi đua đặt ra: ${target}`,
     other: "Thêm chỉ tiêu khác",
     name: "Tên chỉ tiêu",
     nameHint: "Ví dụ: Sản phẩm đạt OCOP",
@@ -35,7 +35,7 @@ export const registerWords = catalogue({
     doneTitle: "Đã đăng ký và ký giao ước",
     done: (until: string) =>
       `Ông/bà không cần làm gì thêm. Đến hết ${until} vẫn sửa được ở trang này.`,
-    stands: "Ông/bà không cần làm gì thêm. Hết hạn đăng ký, nên điều đã ký được giữ nguyên.",
+    final: "Ông/bà không cần làm gì thêm. Hết hạn đăng ký, nên điều đã ký được giữ nguyên.",
     aims: "Danh hiệu phấn đấu",
     signed: "Đã ký",
     signedBy: (name: string, position: string, at: string) => `${name}, ${position}, lúc ${at}`,
@@ -47,17 +47,18 @@ export const registerWords = catalogue({
   en: {
     title: (year: number) => `Register for ${year}`,
     lead: (until: string) =>
-      `Choose titles, give a few figures, then sign. You can change it until the end of ${until}.`,
+      `Choose titles, enter a few figures, then sign. You can make changes until the end of ${until}.`,
     late: (reason: string, by: string) =>
       `Your unit may register late. Reason: ${reason} (${by}). Once signed, it cannot be changed.`,
-    titles: "Which titles does your unit aim at?",
-    titlesHint: "Choose one or several.",
-    targets: "Targets of the year",
-    targetsHint: "Give at least one figure. Leave empty what does not suit your unit.",
+    titles: "Which titles is your unit aiming for?",
+    titlesHint: "Choose one or more.",
+    targets: "Targets for the year",
+    targetsHint:
+      "Enter at least one figure. Leave blank any target that does not apply to your unit.",
     target: (name: string, unit: string) => (unit === "" ? name : `${name} (${unit})`),
-    asked: (target: string) => `The cluster asks for: ${target}`,
+    expected: (target: string) => `The cluster expects: ${target}`,
     other: "Add other targets",
-    name: "Name of the target",
+    name: "Target name",
     nameHint: "For example: products with an OCOP mark",
     unit: "Unit of measure",
     figure: "Figure",
@@ -69,21 +70,22 @@ export const registerWords = catalogue({
     sign: "Sign the pledge",
     errors: {
       titles: "Choose at least one title",
-      targets: "Give the figure of at least one target",
-      figure: "Give a figure alone, for example 2.500 or 12,5",
-      name: "Name the target",
-      position: "Give your position, for example: Director",
+      targets: "Enter a figure for at least one target",
+      figure: "Enter a number only, for example 2.500 or 12,5",
+      name: "Enter the target's name",
+      position: "Enter your position, for example: Director",
     },
     doneTitle: "Registered and signed",
     done: (until: string) =>
       `There is nothing more for you to do. You can change it here until the end of ${until}.`,
-    stands: "There is nothing more for you to do. Registration is over, so what was signed stands.",
+    final:
+      "There is nothing more for you to do. Registration has closed, so the signed pledge is final.",
     aims: "Aims at",
     signed: "Signed",
     signedBy: (name: string, position: string, at: string) => `${name}, ${position}, at ${at}`,
-    edit: "Change it and sign again",
+    edit: "Edit and sign again",
     closedTitle: (day: string) => `Registration ended on ${day}`,
     closed:
-      "Your unit has not signed. If there is a good reason, phone the appraisal desk, which can admit it late.",
+      "Your unit has not signed. If there is a good reason, phone the appraisal desk, which can allow late registration.",
   },
 });

@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
@@ -8,137 +8,167 @@ import { consentErrors, ConsentField } from "../../platform/components/consent.t
 import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { Consent } from "../../platform/pure/consent.ts";
-import { longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { fieldForUnit, figureText, parseNumber } from "../../platform/pure/typed-numbers.ts";
-import { numberWords } from "../../platform/messages/numbers.messages.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { fieldForUnit, formatFigure, parseNumber } from "../../platform/pure/typed-numbers.ts";
+import { numberMessages } from "../../platform/messages/numbers.messages.ts";
 import {
-  type AskedTarget,
+  type PredefinedTarget,
   pledgedTitles,
-  type RegisterError,
-  type RegisterForm,
-  type TypedTarget,
+  type PledgeFormError,
+  type PledgeForm,
+  type TargetInput,
 } from "./register.rules.ts";
-import { registerWords } from "./register.messages.ts";
+import { registerMessages } from "./register.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly year: CampaignYear;
   readonly unit: Organisation;
   readonly person: Person;
   readonly pledge: Pledge | undefined;
-  readonly form: RegisterForm;
-  /** Targets whose name is given, and what the cluster asks for; the others are named by the unit. */
-  readonly usual: readonly AskedTarget[];
-  readonly errors?: readonly RegisterError[];
-  /** Asked for when the form is served with titles already ticked. */
+  readonly form: PledgeForm;
+  /**
+   * Predefined targets, with the level that the cluster expects. The unit names any further targets
+   * itself.
+   */
+  readonly predefined: readonly PredefinedTarget[];
+  readonly errors?: readonly PledgeFormError[];
+  /** Confirmation is required when the form is served with titles already ticked. */
   readonly consent: Consent;
 };
 
-/** A unit registers: which titles it aims at, its targets, and the pledge to sign. */
-export const RegisterPage = (props: Props) => {
-  const { frame, year, unit, person, pledge, form, usual, consent, errors = [] } = props;
-  const { language } = frame;
-  const words = registerWords[language];
-  const mistakes = errors.map(({ field, problem }) => {
-    const target = form.targets.find((_, at) => field === `figure-${at}`);
-    return { field, message: (target && queryAbout(target, language)) ?? words.errors[problem] };
+/**
+ * Renders the campaign registration form: the titles a unit aims for, its targets and the pledge to
+ * sign.
+ */
+export const PledgeFormPage = (props: Props) => {
+  const { pageContext, year, unit, person, pledge, form, predefined, consent, errors = [] } = props;
+  const { language } = pageContext;
+  const messages = registerMessages[language];
+  const fieldErrors = errors.map(({ field, problem }) => {
+    const target = form.targets.find((_, index) => field === `figure-${index}`);
+    return {
+      field,
+      message: (target && ambiguityMessage(target, language)) ?? messages.errors[problem],
+    };
   });
-  const title = words.title(year.year);
+  const title = messages.title(year.year);
   const late = pledge?.late;
-  const row = { language, mistakes };
-  const own = form.targets.slice(usual.length);
+  const rowProps = { language, fieldErrors };
+  const customTargets = form.targets.slice(predefined.length);
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <ErrorSummary
         language={language}
-        errors={[...mistakes, ...consentErrors(consent, language)]}
+        errors={[...fieldErrors, ...consentErrors(consent, language)]}
       />
       <PageHead
         title={title}
-        over={unit.name}
-        lead={late ? words.late(late.reason, late.by) : words.lead(longDate(year.until, language))}
+        caption={unit.name}
+        lead={
+          late
+            ? messages.late(late.reason, late.by)
+            : messages.lead(formatLongDate(year.until, language))
+        }
       />
-      <ConfirmStep frame={frame} action={pathOf(frame)} act={words.sign}>
+      <ConfirmStep
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.sign}
+      >
         <CheckboxGroup
           language={language}
           name="titles"
-          label={words.titles}
-          hint={words.titlesHint}
-          errors={mistakes}
+          label={messages.titles}
+          hint={messages.titlesHint}
+          errors={fieldErrors}
           values={form.titles}
           options={pledgedTitles.map((code) => ({
             value: code,
-            label: awardOf(code).name[language],
+            label: getAward(code).name[language],
           }))}
         />
-        <h2>{words.targets}</h2>
-        <p class="hint">{words.targetsHint}</p>
-        {form.targets.slice(0, usual.length).map((target, at) => (
-          <UsualTarget {...row} target={target} at={at} asked={usual[at]?.target} />
+        <h2>{messages.targets}</h2>
+        <p class="hint">{messages.targetsHint}</p>
+        {form.targets.slice(0, predefined.length).map((target, index) => (
+          <PredefinedTargetField
+            {...rowProps}
+            target={target}
+            index={index}
+            expected={predefined[index]?.target}
+          />
         ))}
-        <details open={own.some(({ name, figure }) => name !== "" || figure !== "")}>
-          <summary>{words.other}</summary>
-          {own.map((target, at) => (
-            <OwnTarget {...row} target={target} at={at + usual.length} />
+        <details open={customTargets.some(({ name, figure }) => name !== "" || figure !== "")}>
+          <summary>{messages.other}</summary>
+          {customTargets.map((target, index) => (
+            <CustomTargetFields {...rowProps} target={target} index={index + predefined.length} />
           ))}
         </details>
-        <h2>{words.pledge}</h2>
+        <h2>{messages.pledge}</h2>
         <p class="as-typed">{year.pledge}</p>
         <TextField
           language={language}
           name="position"
-          label={words.position}
-          hint={words.positionHint}
+          label={messages.position}
+          hint={messages.positionHint}
           value={form.position}
-          errors={mistakes}
+          errors={fieldErrors}
           maxlength={200}
         />
-        <p>{words.signing(person.name)}</p>
-        <ConsentField language={language} label={words.choice} consent={consent} />
+        <p>{messages.signing(person.name)}</p>
+        <ConsentField language={language} label={messages.choice} consent={consent} />
       </ConfirmStep>
     </Layout>
   );
 };
 
-/** The question about a figure that has two meanings. */
-const queryAbout = ({ figure, unit }: TypedTarget, language: Language): string | undefined => {
-  const read = parseNumber(figure, fieldForUnit(unit));
-  return read.kind === "ambiguous"
-    ? numberWords[language][read.doubt](figure.trim(), read.spellings)
+/** Returns the clarifying question for an ambiguous figure, or undefined for any other input. */
+const ambiguityMessage = (
+  { figure, unit }: TargetInput,
+  language: Language,
+): string | undefined => {
+  const parsed = parseNumber(figure, fieldForUnit(unit));
+  return parsed.kind === "ambiguous"
+    ? numberMessages[language][parsed.doubt](figure.trim(), parsed.spellings)
     : undefined;
 };
 
-const understoodAs = ({ figure, unit }: TypedTarget, language: Language): string | undefined => {
-  const read = parseNumber(figure, fieldForUnit(unit));
-  return read.kind === "number" ? `${figureText(read.value, language)} ${unit}`.trim() : undefined;
+const formatParsedFigure = (
+  { figure, unit }: TargetInput,
+  language: Language,
+): string | undefined => {
+  const parsed = parseNumber(figure, fieldForUnit(unit));
+  return parsed.kind === "number"
+    ? `${formatFigure(parsed.value, language)} ${unit}`.trim()
+    : undefined;
 };
 
 type TargetProps = {
-  readonly language: Frame["language"];
-  readonly mistakes: readonly FieldError[];
-  readonly target: TypedTarget;
-  readonly at: number;
+  readonly language: PageContext["language"];
+  readonly fieldErrors: readonly FieldError[];
+  readonly target: TargetInput;
+  readonly index: number;
 };
 
-const UsualTarget = ({
+const PredefinedTargetField = ({
   language,
-  mistakes,
+  fieldErrors,
   target: { name, unit, figure },
-  at,
-  asked,
-}: TargetProps & { readonly asked: string | undefined }) => (
+  index,
+  expected,
+}: TargetProps & { readonly expected: string | undefined }) => (
   <>
-    <input type="hidden" name={`name-${at}`} value={name} />
-    <input type="hidden" name={`unit-${at}`} value={unit} />
+    <input type="hidden" name={`name-${index}`} value={name} />
+    <input type="hidden" name={`unit-${index}`} value={unit} />
     <TextField
       language={language}
-      name={`figure-${at}`}
-      label={registerWords[language].target(name, unit)}
-      hint={asked === undefined ? undefined : registerWords[language].asked(asked)}
+      name={`figure-${index}`}
+      label={registerMessages[language].target(name, unit)}
+      hint={expected === undefined ? undefined : registerMessages[language].expected(expected)}
       value={figure}
-      understood={understoodAs({ name, unit, figure }, language)}
-      errors={mistakes}
+      understood={formatParsedFigure({ name, unit, figure }, language)}
+      errors={fieldErrors}
       inputmode="decimal"
       width="medium"
       maxlength={30}
@@ -146,21 +176,21 @@ const UsualTarget = ({
   </>
 );
 
-const OwnTarget = ({ language, mistakes, target, at }: TargetProps) => {
-  const words = registerWords[language];
-  const field = (name: keyof TypedTarget) => ({
+const CustomTargetFields = ({ language, fieldErrors, target, index }: TargetProps) => {
+  const messages = registerMessages[language];
+  const field = (name: keyof TargetInput) => ({
     language,
-    name: `${name}-${at}`,
-    label: words[name],
+    name: `${name}-${index}`,
+    label: messages[name],
     value: target[name],
-    errors: mistakes,
+    errors: fieldErrors,
   });
   return (
     <>
-      <TextField {...field("name")} hint={words.nameHint} maxlength={200} />
+      <TextField {...field("name")} hint={messages.nameHint} maxlength={200} />
       <TextField
         {...field("figure")}
-        understood={understoodAs(target, language)}
+        understood={formatParsedFigure(target, language)}
         inputmode="decimal"
         width="medium"
         maxlength={30}

@@ -1,96 +1,110 @@
-import { type AwardCode, awardCodes, awardOf } from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
-import type { Pledge, Target } from "../../../schemas/pledge.ts";
-import { fieldForUnit, figureInput, parseNumber } from "../../platform/pure/typed-numbers.ts";
+import type { Pledge, PledgeTarget } from "../../../schemas/pledge.ts";
+import {
+  fieldForUnit,
+  formatFigureForInput,
+  parseNumber,
+} from "../../platform/pure/typed-numbers.ts";
 
-/** A target by its name, and what the cluster says is to be reached. */
-export type AskedTarget = Omit<Target, "figure"> & { readonly target?: string | undefined };
+/** A target offered on the pledge form. `target` is the level that the cluster expects, if any. */
+export type PredefinedTarget = Omit<PledgeTarget, "figure"> & {
+  readonly target?: string | undefined;
+};
 
-/** A target as it was typed. */
-export type TypedTarget = Readonly<Record<"figure" | "name" | "unit", string>>;
+/** Raw input of one target row on the pledge form. */
+export type TargetInput = Readonly<Record<"figure" | "name" | "unit", string>>;
 
-/** The form as it was filled in. */
-export type RegisterForm = {
+/** Raw input of the pledge form. */
+export type PledgeForm = {
   readonly titles: readonly string[];
-  readonly targets: readonly TypedTarget[];
+  readonly targets: readonly TargetInput[];
   readonly position: string;
 };
 
-/** A field that is wrong; those of targets end in the number of their row. */
-export type RegisterError = {
+/** Validation error of the pledge form. Field names of targets end in their row index. */
+export type PledgeFormError = {
   readonly field: string;
   readonly problem: "figure" | "name" | "position" | "targets" | "titles";
 };
 
-/** Rows that a unit can fill in as it likes. */
-const ownTargets = 2;
-const mostTargets = scoreRules.mostCriteria * 2;
+/** Number of empty rows offered for the unit's own targets. */
+const blankTargetRows = 2;
+const maxTargets = scoreRules.maxCriteria * 2;
 
-/** The titles that units register for. */
+/** Award codes of the titles that require a pledge. */
 export const pledgedTitles: readonly AwardCode[] = awardCodes.filter(
-  (code) => awardOf(code).pledged,
+  (code) => getAward(code).pledged,
 );
 
-/** A form with what a unit registered before, the usual targets first. */
-export const formOf = (pledge: Pledge | undefined, usual: readonly AskedTarget[]): RegisterForm => {
-  const known = pledge?.targets ?? [];
-  const isSame = (one: Omit<Target, "figure">, other: Omit<Target, "figure">) =>
-    one.name === other.name && one.unit === other.unit;
-  const figureOf = (target: Omit<Target, "figure">) => {
-    const figure = known.find((one) => isSame(one, target))?.figure;
-    return figure === undefined ? "" : figureInput(figure, fieldForUnit(target.unit));
+/**
+ * Returns the pledge form prefilled from a unit's existing pledge, with the predefined targets
+ * first.
+ */
+export const toPledgeForm = (
+  pledge: Pledge | undefined,
+  predefined: readonly PredefinedTarget[],
+): PledgeForm => {
+  const pledgedTargets = pledge?.targets ?? [];
+  const isSame = (candidate: Omit<PledgeTarget, "figure">, other: Omit<PledgeTarget, "figure">) =>
+    candidate.name === other.name && candidate.unit === other.unit;
+  const figureOf = (target: Omit<PledgeTarget, "figure">) => {
+    const figure = pledgedTargets.find((candidate) => isSame(candidate, target))?.figure;
+    return figure === undefined ? "" : formatFigureForInput(figure, fieldForUnit(target.unit));
   };
-  const own = known.filter((target) => !usual.some((one) => isSame(one, target)));
+  const customTargets = pledgedTargets.filter(
+    (target) => !predefined.some((candidate) => isSame(candidate, target)),
+  );
   return {
     titles: pledge?.titles ?? [],
     targets: [
-      ...[...usual, ...own].map(({ name, unit }) => ({
+      ...[...predefined, ...customTargets].map(({ name, unit }) => ({
         name,
         unit,
         figure: figureOf({ name, unit }),
       })),
-      ...Array.from({ length: ownTargets }, () => ({ name: "", unit: "", figure: "" })),
+      ...Array.from({ length: blankTargetRows }, () => ({ name: "", unit: "", figure: "" })),
     ],
     position: pledge?.signed?.position ?? "",
   };
 };
 
-/** Takes the form's fields out of what was posted. */
-export const typedRegistration = (form: URLSearchParams): RegisterForm => {
-  const rows = Array.from({ length: mostTargets }, (_, at) => at).filter((at) =>
-    form.has(`figure-${at}`),
+/** Reads the pledge fields from a posted form, without validating them. */
+export const readPledgeForm = (form: URLSearchParams): PledgeForm => {
+  const rows = Array.from({ length: maxTargets }, (_, index) => index).filter((index) =>
+    form.has(`figure-${index}`),
   );
-  const text = (name: string, at: number) => form.get(`${name}-${at}`) ?? "";
+  const text = (name: string, index: number) => form.get(`${name}-${index}`) ?? "";
   return {
     titles: form.getAll("titles"),
-    targets: rows.map((at) => ({
-      name: text("name", at),
-      unit: text("unit", at),
-      figure: text("figure", at),
+    targets: rows.map((index) => ({
+      name: text("name", index),
+      unit: text("unit", index),
+      figure: text("figure", index),
     })),
     position: form.get("position") ?? "",
   };
 };
 
-type Read =
+type PledgeParseResult =
   | {
       readonly outcome: "complete";
       readonly registered: Pick<Pledge, "targets" | "titles">;
       readonly position: string;
     }
-  | { readonly outcome: "incomplete"; readonly errors: readonly RegisterError[] };
+  | { readonly outcome: "incomplete"; readonly errors: readonly PledgeFormError[] };
 
-/** Reads a form; a target without a figure is one that the unit leaves out. */
-export const readRegistration = (typed: RegisterForm): Read => {
-  const titles = pledgedTitles.filter((code) => typed.titles.includes(code));
-  const position = Line.parse(typed.position);
-  const rows = typed.targets.map((target, at) => ({ at, ...readTarget(target) }));
+/** Validates the pledge form. Targets with an empty figure are omitted. */
+export const parsePledgeForm = (formInput: PledgeForm): PledgeParseResult => {
+  const titles = pledgedTitles.filter((code) => formInput.titles.includes(code));
+  const position = Line.parse(formInput.position);
+  const rows = formInput.targets.map((target, index) => ({ at: index, ...parseTarget(target) }));
   const targets = rows.flatMap(({ target }) => target ?? []);
-  const errors: RegisterError[] = [
+  const errors: PledgeFormError[] = [
     ...(titles.length === 0 ? [{ field: "titles", problem: "titles" } as const] : []),
-    ...rows.flatMap(({ at, problem }) =>
-      problem === undefined ? [] : [{ field: `${problem}-${at}`, problem }],
+    ...rows.flatMap(({ at: index, problem }) =>
+      problem === undefined ? [] : [{ field: `${problem}-${index}`, problem }],
     ),
     ...(targets.length === 0 && rows.every(({ problem }) => problem === undefined)
       ? [{ field: "figure-0", problem: "targets" } as const]
@@ -104,13 +118,16 @@ export const readRegistration = (typed: RegisterForm): Read => {
     : { outcome: "complete", registered: { titles, targets }, position };
 };
 
-const readTarget = (
-  typed: TypedTarget,
-): { readonly target?: Target; readonly problem?: "figure" | "name" } => {
-  const [name, unit] = [Line.parse(typed.name).slice(0, 300), Line.parse(typed.unit).slice(0, 300)];
-  const read = parseNumber(typed.figure, fieldForUnit(unit));
-  if (read.kind === "empty") return {};
-  if (read.kind !== "number" || read.value < 0) return { problem: "figure" };
-  const figure = read.value;
+const parseTarget = (
+  formInput: TargetInput,
+): { readonly target?: PledgeTarget; readonly problem?: "figure" | "name" } => {
+  const [name, unit] = [
+    Line.parse(formInput.name).slice(0, 300),
+    Line.parse(formInput.unit).slice(0, 300),
+  ];
+  const parsed = parseNumber(formInput.figure, fieldForUnit(unit));
+  if (parsed.kind === "empty") return {};
+  if (parsed.kind !== "number" || parsed.value < 0) return { problem: "figure" };
+  const figure = parsed.value;
   return name === "" ? { problem: "name" } : { target: { name, unit, figure } };
 };

@@ -4,57 +4,61 @@ import { ButtonLink } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, longDate, shortDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { targetText, titleNames } from "../aims.rules.ts";
-import { registerWords } from "./register.messages.ts";
+import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { formatTarget, pledgedTitleNames } from "../aims.rules.ts";
+import { registerMessages } from "./register.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly year: CampaignYear;
   readonly unit: Organisation;
   readonly pledge: Pledge | undefined;
-  /** Whether it can still be changed. */
+  /** Whether the pledge can still be changed. */
   readonly open: boolean;
 };
 
-/** What a unit has registered and signed; or that it is too late for it. */
-export const RegistrationPage = ({ frame, year, unit, pledge, open }: Props) => {
-  const { language } = frame;
-  const words = registerWords[language];
-  const title = words.title(year.year);
+/** Renders a unit's signed pledge, or a notice that registration closed before the unit signed. */
+export const PledgeStatusPage = ({ pageContext, year, unit, pledge, open }: Props) => {
+  const { language } = pageContext;
+  const messages = registerMessages[language];
+  const title = messages.title(year.year);
   const signed = pledge?.signed;
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       {signed ? (
-        <Notice kind="done" title={words.doneTitle}>
-          <p>{open ? words.done(longDate(year.until, language)) : words.stands}</p>
+        <Notice kind="done" title={messages.doneTitle}>
+          <p>{open ? messages.done(formatLongDate(year.until, language)) : messages.final}</p>
         </Notice>
       ) : (
-        <Notice kind="warning" title={words.closedTitle(shortDate(year.until))}>
-          <p>{words.closed}</p>
+        <Notice kind="warning" title={messages.closedTitle(formatShortDate(year.until))}>
+          <p>{messages.closed}</p>
         </Notice>
       )}
-      <PageHead title={title} over={unit.name} />
+      <PageHead title={title} caption={unit.name} />
       {pledge && signed && (
         <SummaryList
           rows={[
-            { label: words.aims, value: titleNames(pledge, language).join("\n") },
+            { label: messages.aims, value: pledgedTitleNames(pledge, language).join("\n") },
             {
-              label: words.targets,
-              value: pledge.targets.map((target) => targetText(target, language)).join("\n"),
+              label: messages.targets,
+              value: pledge.targets.map((target) => formatTarget(target, language)).join("\n"),
             },
-            { label: words.pledge, value: year.pledge },
+            { label: messages.pledge, value: year.pledge },
             {
-              label: words.signed,
-              value: words.signedBy(signed.name, signed.position, dateAndTime(signed.at, language)),
+              label: messages.signed,
+              value: messages.signedBy(
+                signed.name,
+                signed.position,
+                formatDateTime(signed.at, language),
+              ),
             },
           ]}
         />
       )}
       {signed && open && (
-        <ButtonLink href={`${pathOf(frame)}?edit=yes`} kind="secondary">
-          {words.edit}
+        <ButtonLink href={`${pagePathname(pageContext)}?edit=yes`} kind="secondary">
+          {messages.edit}
         </ButtonLink>
       )}
     </Layout>

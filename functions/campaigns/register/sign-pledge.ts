@@ -1,123 +1,143 @@
-import { usualTargets } from "../../../schemas/catalogue/usual-targets.ts";
+import { defaultPledgeTargets } from "../../../schemas/catalogue/usual-targets.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import type { Visit } from "../../platform/page.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { type Consent, readConsent } from "../../platform/pure/consent.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
-import { homeOf } from "../home-alliance.ts";
-import { registration } from "../pledge.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import { RegisterPage } from "./register.page.tsx";
+import { findResponsibleAlliance } from "../home-alliance.ts";
+import { registrationState } from "../pledge.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { PledgeFormPage } from "./register.page.tsx";
 import {
-  type AskedTarget,
-  formOf,
-  readRegistration,
-  type RegisterError,
-  type RegisterForm,
-  typedRegistration,
+  type PredefinedTarget,
+  toPledgeForm,
+  parsePledgeForm,
+  type PledgeFormError,
+  type PledgeForm,
+  readPledgeForm,
 } from "./register.rules.ts";
-import { RegistrationPage } from "./registration.page.tsx";
+import { PledgeStatusPage } from "./registration.page.tsx";
 
-/** Who registers which unit for what. */
-type Signing = {
+/** The campaign year, the unit being registered and its signer. */
+type PledgeContext = {
   readonly year: CampaignYear;
   readonly unit: Organisation;
   readonly person: Person;
 };
 
 /**
- * What a unit registers for a campaign, and its pledge. Until the last day it can be signed anew, and then the
- * latest counts; the same form sent again changes nothing.
+ * Shows the pledge form on GET and stores the signed pledge on POST. Until the deadline a unit may
+ * sign again, and the latest version counts. Resubmitting the same form changes nothing.
  */
 export const signPledge =
-  (world: Pick<World, "clock" | "registry">) =>
+  (deps: Pick<Deps, "clock" | "registry">) =>
   async (
-    { frame, method, form, query }: Pick<Visit, "form" | "frame" | "method" | "query">,
-    { year, unit, person }: Signing,
+    {
+      pageContext,
+      method,
+      form,
+      query,
+    }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
+    { year, unit, person }: PledgeContext,
   ): Promise<Reply> => {
-    const { registry, clock } = world;
-    const find = async () => (await registry.pledges(year, [unit.id])).at(0);
-    const home = await homeOf(world)(unit);
-    if (!home) throw new NotFound("alliance");
-    const [pledge, usual] = await Promise.all([find(), targetsFor(world, year, unit, home)]);
-    const open = registration(year, pledge, dayOf(clock.now())) !== "over";
-    const ask = (typed: RegisterForm, consent: Consent, errors: readonly RegisterError[] = []) =>
-      show(
-        RegisterPage({
-          frame,
+    const { registry, clock } = deps;
+    const loadPledge = async () => (await registry.findPledges(year, [unit.id])).at(0);
+    const responsibleAlliance = await findResponsibleAlliance(deps)(unit);
+    if (!responsibleAlliance)
+      throw new NotFound(`No alliance is responsible for organisation ${unit.id}`);
+    const [pledge, predefined] = await Promise.all([
+      loadPledge(),
+      loadPredefinedTargets(deps, year, unit, responsibleAlliance),
+    ]);
+    const open = registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
+    const showForm = (
+      formInput: PledgeForm,
+      consent: Consent,
+      errors: readonly PledgeFormError[] = [],
+    ) =>
+      htmlReply(
+        PledgeFormPage({
+          pageContext,
           year,
           unit,
           person,
           pledge,
           errors,
           consent,
-          form: typed,
-          usual,
+          form: formInput,
+          predefined,
         }),
         errors.length > 0 || consent === "missing" ? 422 : 200,
       );
     if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
-      return show(
-        RegistrationPage({ frame, year, unit, pledge, open }),
+      return htmlReply(
+        PledgeStatusPage({ pageContext, year, unit, pledge, open }),
         method === "POST" && !pledge?.signed ? 409 : 200,
       );
     if (method === "GET") {
-      const prefilled = formOf(pledge, usual);
-      return ask(prefilled, prefilled.titles.length > 0 ? "asked" : "not-asked");
+      const prefilled = toPledgeForm(pledge, predefined);
+      return showForm(prefilled, prefilled.titles.length > 0 ? "asked" : "not-asked");
     }
 
-    const typed = typedRegistration(form);
-    const read = readRegistration(typed);
+    const formInput = readPledgeForm(form);
+    const parsed = parsePledgeForm(formInput);
     const consent = readConsent(form);
-    if (read.outcome === "incomplete") return ask(typed, consent, read.errors);
-    if (consent === "missing") return ask(typed, consent);
-    const by = { personId: person.id, name: person.name, position: read.position };
+    if (parsed.outcome === "incomplete") return showForm(formInput, consent, parsed.errors);
+    if (consent === "missing") return showForm(formInput, consent);
+    const signer = { personId: person.id, name: person.name, position: parsed.position };
     await retryOnConflict(async (attempt) => {
-      const before = attempt === 1 ? pledge : await find();
-      if (before && isSame(before, { ...read.registered, signed: by })) return;
+      const existing = attempt === 1 ? pledge : await loadPledge();
+      if (existing && isSamePledge(existing, { ...parsed.registered, signed: signer })) return;
       const next: Pledge = {
         campaignId: year.campaignId,
         year: year.year,
         organisationId: unit.id,
         name: unit.name,
         version: 0,
-        allianceId: before?.allianceId ?? home.allianceId,
-        ...(before?.late && { late: before.late }),
-        ...read.registered,
-        signed: { ...by, at: clock.now() },
+        allianceId: existing?.allianceId ?? responsibleAlliance.allianceId,
+        ...(existing?.late && { late: existing.late }),
+        ...parsed.registered,
+        signed: { ...signer, at: clock.now() },
       };
-      await registry.keepPledge(next, before);
+      await registry.savePledge(next, existing);
     });
-    return seeOther(pathOf(frame));
+    return seeOther(pagePathname(pageContext));
   };
 
-/** What a unit is asked for: by what its cluster gives points, where that is known, or else the usual. */
-const targetsFor = async (
-  { registry }: Pick<World, "registry">,
+/**
+ * Loads the targets to offer a unit: the criteria of its cluster's scoring scale if there is one,
+ * otherwise the defaults.
+ */
+const loadPredefinedTargets = async (
+  { registry }: Pick<Deps, "registry">,
   { year }: CampaignYear,
   { kind }: Organisation,
-  home: Pick<Pledge, "allianceId">,
-): Promise<readonly AskedTarget[]> => {
-  const [clusters, scales] = await Promise.all([registry.clusters(year), registry.scales(year)]);
-  const { clusterId } = clusterSeat(clusters, home);
-  const scale = scales.find((one) => one.clusterId === clusterId);
+  responsibleAlliance: Pick<Pledge, "allianceId">,
+): Promise<readonly PredefinedTarget[]> => {
+  const [clusters, scales] = await Promise.all([
+    registry.listClusters(year),
+    registry.listScales(year),
+  ]);
+  const { clusterId } = clusterSeat(clusters, responsibleAlliance);
+  const scale = scales.find((candidate) => candidate.clusterId === clusterId);
   return (
-    scale?.criteria.map(({ name, unit, target }) => ({ name, unit, target })) ?? usualTargets(kind)
+    scale?.criteria.map(({ name, unit, target }) => ({ name, unit, target })) ??
+    defaultPledgeTargets(kind)
   );
 };
 
-const isSame = (
+const isSamePledge = (
   { titles, targets, signed }: Pledge,
   other: Pick<Pledge, "targets" | "titles"> & {
     readonly signed: Omit<NonNullable<Pledge["signed"]>, "at">;
   },
 ): boolean =>
   signed !== undefined &&
-  canonical({ titles, targets, signed }) ===
-    canonical({ ...other, signed: { ...other.signed, at: signed.at } });
+  canonicalJson({ titles, targets, signed }) ===
+    canonicalJson({ ...other, signed: { ...other.signed, at: signed.at } });

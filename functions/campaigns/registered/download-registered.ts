@@ -1,45 +1,52 @@
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { spreadsheet, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { findRegistered } from "./find-registered.ts";
-import { registeredWorkbook } from "./registered-workbook.rules.ts";
-import { registeredWords } from "./registered.messages.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { xlsxReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resolveRegistrationScope } from "./find-registered.ts";
+import { buildRegistrationsWorkbook } from "./registered-workbook.rules.ts";
+import { registeredMessages } from "./registered.messages.ts";
 
 const dependencies = [providers.makeWorkbook, providers.registry];
 
-/** Everybody who has registered, as a spreadsheet: of one alliance, or of all that the viewer may see. */
+/**
+ * Returns the campaign registrations as a spreadsheet, for one alliance or for all that the viewer
+ * may see.
+ */
 export const downloadRegistered =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame: { language }, viewer, query }: SignedInVisit): Promise<Reply> => {
-    const { registry, makeWorkbook } = world;
-    const { year, alliance, alliances } = await findRegistered(world)(viewer, query);
-    if (!year) throw new NotFound("campaign");
-    const wanted =
-      (alliance && [alliance]) ?? (alliances === "all" ? await withUnits(world, year) : alliances);
-    const all = await fewAtOnce(wanted, async ({ id, name }) => {
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext: { language }, viewer, query }: SignedInRequest): Promise<Reply> => {
+    const { registry, makeWorkbook } = deps;
+    const { year, alliance, alliances } = await resolveRegistrationScope(deps)(viewer, query);
+    if (!year) throw new NotFound("No campaign year has been opened for registration");
+    const selectedAlliances =
+      (alliance && [alliance]) ??
+      (alliances === "all" ? await loadAlliancesWithPledges(deps, year) : alliances);
+    const pledgesByAlliance = await mapInBatches(selectedAlliances, async ({ id, name }) => {
       const pledges: Pledge[] = [];
       let cursor: string | undefined;
       do {
-        const part = await registry.pledgesIn(year, id, cursor);
-        pledges.push(...part.items);
-        cursor = part.next;
+        const batch = await registry.listPledgesByAlliance(year, id, cursor);
+        pledges.push(...batch.items);
+        cursor = batch.next;
       } while (cursor !== undefined);
       return { alliance: name, pledges };
     });
-    return spreadsheet(
-      await makeWorkbook(registeredWorkbook(year, all, language)),
-      registeredWords[language].fileName(year.year),
+    return xlsxReply(
+      await makeWorkbook(buildRegistrationsWorkbook(year, pledgesByAlliance, language)),
+      registeredMessages[language].fileName(year.year),
     );
   };
 
-const withUnits = async ({ registry }: Pick<World, "registry">, year: CampaignYear) => {
-  const sums = await registry.pledgeSums(year);
-  return registry.organisations(sums.map(({ allianceId }) => allianceId));
+const loadAlliancesWithPledges = async (
+  { registry }: Pick<Deps, "registry">,
+  year: CampaignYear,
+) => {
+  const sums = await registry.listPledgeSums(year);
+  return registry.findOrganisations(sums.map(({ allianceId }) => allianceId));
 };
 
 export const handler = page({

@@ -2,46 +2,53 @@ import type { CampaignYear } from "../../../schemas/pledge.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import type { World } from "../../ports/deps.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
 
-/** The year that somebody looks at, and whose units the viewer may see there. */
-type Found = {
+/** The selected campaign year and the alliances whose units the viewer may see. */
+type RegistrationScope = {
   readonly years: readonly CampaignYear[];
-  /** Undefined while no campaign was ever opened for registration. */
+  /** Undefined if registration has never been opened for any campaign. */
   readonly year: CampaignYear | undefined;
-  /** Those of one alliance; of all of them when it is left out. */
+  /** The selected alliance; undefined means all visible alliances. */
   readonly alliance: Organisation | undefined;
-  /** The viewer's own alliances, and what merged into them; everything, for the desk. */
+  /** The viewer's own alliances and their predecessors, or `all` for the desk. */
   readonly alliances: readonly Organisation[] | "all";
 };
 
-/** Reads from an address what somebody wants to know of who has registered: the desk all, a reviewer the own province's. */
-export const findRegistered =
-  ({ registry }: Pick<World, "registry">) =>
-  async (viewer: Viewer, query: URLSearchParams): Promise<Found> => {
-    const desk = deskSeat(viewer) !== undefined;
-    const own = viewer.seats.filter(({ role }) => role === "reviewer");
-    if (!desk && own.length === 0) throw new Forbidden("campaigns");
-    const asked = query.get("alliance");
-    const wanted = desk ? [asked ?? []].flat() : own.map(({ organisationId }) => organisationId);
-    const [years, bodies] = await Promise.all([
-      registry.campaignYears(),
-      registry.organisations(wanted),
+/**
+ * Resolves the campaign year and alliance that a query string selects in the list of registrations.
+ * The desk may see all alliances, a reviewer only their own.
+ */
+export const resolveRegistrationScope =
+  ({ registry }: Pick<Deps, "registry">) =>
+  async (viewer: Viewer, query: URLSearchParams): Promise<RegistrationScope> => {
+    const isDesk = findDeskSeat(viewer) !== undefined;
+    const reviewerSeats = viewer.seats.filter(({ role }) => role === "reviewer");
+    if (!isDesk && reviewerSeats.length === 0)
+      throw new Forbidden("Only the desk and reviewers may list campaign registrations");
+    const requestedId = query.get("alliance");
+    const allianceIds = isDesk
+      ? [requestedId ?? []].flat()
+      : reviewerSeats.map(({ organisationId }) => organisationId);
+    const [years, organisations] = await Promise.all([
+      registry.listCampaignYears(),
+      registry.findOrganisations(allianceIds),
     ]);
     const year = query.has("year") ? years.find(({ id }) => id === query.get("year")) : years[0];
-    if (query.has("year") && !year) throw new NotFound("campaign");
-    const merged = desk ? [] : bodies.flatMap(({ predecessors }) => predecessors);
+    if (query.has("year") && !year) throw new NotFound("Campaign year was not found");
+    const predecessorIds = isDesk ? [] : organisations.flatMap(({ predecessors }) => predecessors);
     const alliances = [
-      ...bodies,
-      ...(merged.length > 0 ? await registry.organisations(merged) : []),
+      ...organisations,
+      ...(predecessorIds.length > 0 ? await registry.findOrganisations(predecessorIds) : []),
     ];
     const alliance =
-      asked === null
-        ? alliances.length === 1 && !desk
+      requestedId === null
+        ? alliances.length === 1 && !isDesk
           ? alliances[0]
           : undefined
-        : alliances.find(({ id }) => id === asked);
-    if (asked !== null && !alliance) throw new NotFound("alliance");
-    return { years, year, alliance, alliances: desk ? "all" : alliances };
+        : alliances.find(({ id }) => id === requestedId);
+    if (requestedId !== null && !alliance)
+      throw new NotFound("Alliance was not found or is not visible to the viewer");
+    return { years, year, alliance, alliances: isDesk ? "all" : alliances };
   };

@@ -1,55 +1,63 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { titleNames } from "../aims.rules.ts";
-import { registeredWords } from "./registered.messages.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { pledgedTitleNames } from "../aims.rules.ts";
+import { registeredMessages } from "./registered.messages.ts";
 
-/** The units of an alliance. */
-type UnitsOf = { readonly alliance: string; readonly pledges: readonly Pledge[] };
+/** An alliance's name and its units' pledges. */
+type AlliancePledges = { readonly alliance: string; readonly pledges: readonly Pledge[] };
 
-/** Who has registered, and what for, as two tables: units, and their targets. */
-export const registeredWorkbook = (
+/**
+ * Builds the workbook of campaign registrations, with one sheet of units and one of their targets.
+ */
+export const buildRegistrationsWorkbook = (
   year: CampaignYear,
-  all: readonly UnitsOf[],
+  pledgesByAlliance: readonly AlliancePledges[],
   language: Language,
 ): Workbook => {
-  const words = registeredWords[language];
-  const notes = [`${words.title(year.year)}: ${year.name}`];
-  const units = all.flatMap(({ alliance, pledges }) =>
+  const messages = registeredMessages[language];
+  const notes = [`${messages.title(year.year)}: ${year.name}`];
+  const units = pledgesByAlliance.flatMap(({ alliance, pledges }) =>
     pledges.map((pledge) => ({ alliance, pledge })),
   );
   return {
     sheets: [
       {
-        name: words.unit,
+        name: messages.unit,
         notes,
         columns: [
-          words.alliance,
-          words.unit,
-          words.titles,
-          words.signed,
-          words.position,
-          words.day,
-          words.lateReason,
+          messages.alliance,
+          messages.unit,
+          messages.titles,
+          messages.signed,
+          messages.position,
+          messages.day,
+          messages.lateReason,
         ],
         rows: units.map(({ alliance, pledge }) => {
           const { name, signed, late } = pledge;
           return [
             alliance,
             name,
-            titleNames(pledge, language).join("; "),
-            signed?.name ?? words.mayStill,
+            pledgedTitleNames(pledge, language).join("; "),
+            signed?.name ?? messages.admittedUnsigned,
             signed?.position ?? null,
-            signed ? { day: dayOf(signed.at) } : null,
+            signed ? { day: toLocalDate(signed.at) } : null,
             late?.reason ?? null,
           ];
         }),
       },
       {
-        name: words.targets,
+        name: messages.targets,
         notes,
-        columns: [words.alliance, words.unit, words.targets, words.figure, words.measure],
+        columns: [
+          messages.alliance,
+          messages.unit,
+          messages.targets,
+          messages.figure,
+          messages.measure,
+        ],
         rows: units.flatMap(({ alliance, pledge }) =>
           pledge.targets.map(({ name, figure, unit }) => [
             alliance,

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the list of units that registered for a campaign. */
-export const registeredWords = catalogue({
+/** Messages for the list of units registered for a campaign. */
+export const registeredMessages = defineMessages({
   vi: {
     title: (year: number) => `Đăng ký thi đua năm ${year}`,
     none: "Đăng ký thi đua",
@@ -10,10 +10,10 @@ export const registeredWords = catalogue({
       "Không bắt buộc: khi chưa mở, mọi đơn vị vẫn đề nghị khen thưởng được. Khi Ban Tổ chức cán bộ mở, danh sách các đơn vị đăng ký hiện ở đây.",
     open: (day: string) => `Đang nhận đăng ký đến hết ${day}.`,
     closed: (day: string) => `Đã hết hạn đăng ký ngày ${day}.`,
-    askedTitle: (count: number) => `Đã mở đăng ký và gửi ${count} thư`,
-    asked:
+    invitationsSentTitle: (count: number) => `Đã mở đăng ký và gửi ${count} thư`,
+    invitationsSent:
       "Liên minh nào chưa ký sẽ được nhắc trong ba ngày làm việc cuối. Liên minh chưa có người giữ vai trò thì chưa nhận được thư; xin ghi người ở trang “Danh bạ và vai trò”.",
-    prolong: "Gia hạn đăng ký",
+    extend: "Gia hạn đăng ký",
     launch: "Mở đăng ký cho một năm khác",
     launchFirst: "Mở đăng ký thi đua",
     download: "Tải bảng Excel",
@@ -30,8 +30,8 @@ export const registeredWords = catalogue({
     signed: "Người ký",
     signedBy: (name: string, position: string, day: string) => `${name}, ${position}, ${day}`,
     late: (reason: string, by: string) => `Được đăng ký muộn: ${reason} (${by})`,
-    mayStill: "Được đăng ký muộn, chưa ký",
-    nobody: "Chưa có đơn vị nào đăng ký.",
+    admittedUnsigned: "Được đăng ký muộn, chưa ký",
+    empty: "Chưa có đơn vị nào đăng ký.",
     all: "Xem tất cả các Liên minh",
     more: "Xem tiếp",
     otherYears: "Phong trào và năm khác:",
@@ -44,19 +44,19 @@ export const registeredWords = catalogue({
   },
   en: {
     title: (year: number) => `Registered for ${year}`,
-    none: "Who has registered",
-    noneYet: "No registration has been opened",
+    none: "Registrations",
+    noneYet: "Registration has not been opened",
     noneNext:
-      "It need not be opened: until then every unit can nominate. Once the appraisal desk opens one, the units that register are listed here.",
+      "Opening registration is optional: until then, every unit can nominate. Once the appraisal desk opens it, the units that register are listed here.",
     open: (day: string) => `Units can register until the end of ${day}.`,
     closed: (day: string) => `Registration ended on ${day}.`,
-    askedTitle: (count: number) =>
-      `The registration is open, and ${count} ${count === 1 ? "mail was" : "mails were"} sent`,
-    asked:
-      "Alliances that have not signed are reminded in the last three working days. One where nobody holds a role got no mail; add somebody under “People and roles”.",
-    prolong: "Let units register longer",
-    launch: "Open the registration for another year",
-    launchFirst: "Open a registration",
+    invitationsSentTitle: (count: number) =>
+      `Registration is open, and ${count} ${count === 1 ? "email was" : "emails were"} sent`,
+    invitationsSent:
+      "Alliances that have not signed are reminded during the last three working days. An alliance with no role holder received no email; add a person under “People and roles”.",
+    extend: "Extend the deadline",
+    launch: "Open registration for another year",
+    launchFirst: "Open registration",
     download: "Download as a spreadsheet",
     alliances: "By provincial alliance",
     alliance: "Alliance",
@@ -71,8 +71,8 @@ export const registeredWords = catalogue({
     signed: "Signed by",
     signedBy: (name: string, position: string, day: string) => `${name}, ${position}, ${day}`,
     late: (reason: string, by: string) => `Admitted late: ${reason} (${by})`,
-    mayStill: "Admitted late, not signed yet",
-    nobody: "No unit has registered yet.",
+    admittedUnsigned: "Admitted late, not signed yet",
+    empty: "No unit has registered yet.",
     all: "All alliances",
     more: "More",
     otherYears: "Other campaigns and years:",
@@ -81,6 +81,6 @@ export const registeredWords = catalogue({
     measure: "Unit of measure",
     position: "Position",
     day: "Signed on",
-    lateReason: "Why it was admitted late",
+    lateReason: "Reason for late admission",
   },
 });

@@ -5,14 +5,17 @@ import { ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dayOf, longDate, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { lateWords } from "../late/late.messages.ts";
-import { targetText, titleNames } from "../aims.rules.ts";
-import { registeredWords } from "./registered.messages.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { lateAdmissionMessages } from "../late/late.messages.ts";
+import { formatTarget, pledgedTitleNames } from "../aims.rules.ts";
+import { registeredMessages } from "./registered.messages.ts";
 
-/** An alliance with its own pledge, and how many of its units have signed. */
+/**
+ * Row of the registrations overview: an alliance, its own pledge and the number of its units that
+ * have signed.
+ */
 export type AllianceRow = {
   readonly alliance: Organisation;
   readonly own: Pledge | undefined;
@@ -20,86 +23,86 @@ export type AllianceRow = {
 };
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly today: LocalDate;
   readonly years: readonly CampaignYear[];
   readonly year: CampaignYear | undefined;
-  /** The units of one alliance, or how many each alliance has. */
-  readonly shown:
+  /** Either the pledges of one alliance's units, or a count per alliance. */
+  readonly view:
     | {
         readonly alliance: Organisation;
         readonly pledges: readonly Pledge[];
         readonly next?: string | undefined;
       }
     | { readonly alliance?: never; readonly rows: readonly AllianceRow[] };
-  /** How many mails have just been sent. */
-  readonly asked: number | undefined;
+  /** Number of invitation emails just sent. */
+  readonly sentCount: number | undefined;
 };
 
-/** Who has registered for a campaign in a year. */
+/** Renders the list of units registered for a campaign year. */
 export const RegisteredPage = (props: Props) => {
-  const { frame, years, year, shown, today, asked } = props;
-  const { language } = frame;
-  const words = registeredWords[language];
-  const launch = deskSeat(frame.viewer) && (
+  const { pageContext, years, year, view, today, sentCount } = props;
+  const { language } = pageContext;
+  const messages = registeredMessages[language];
+  const launchButton = findDeskSeat(pageContext.viewer) && (
     <p>
       <ButtonLink href="/campaigns/new" kind={year ? "secondary" : "primary"}>
-        {year ? words.launch : words.launchFirst}
+        {year ? messages.launch : messages.launchFirst}
       </ButtonLink>
     </p>
   );
   if (!year) {
     return (
-      <Layout frame={frame} title={words.none}>
-        <PageHead title={words.none} />
-        <Notice kind="info" title={words.noneYet}>
-          <p>{words.noneNext}</p>
+      <Layout pageContext={pageContext} title={messages.none}>
+        <PageHead title={messages.none} />
+        <Notice kind="info" title={messages.noneYet}>
+          <p>{messages.noneNext}</p>
         </Notice>
-        {launch}
+        {launchButton}
       </Layout>
     );
   }
-  const until = longDate(year.until, language);
-  const others = years.filter(({ id }) => id !== year.id);
-  const only = shown.alliance ? `&alliance=${shown.alliance.id}` : "";
+  const until = formatLongDate(year.until, language);
+  const otherYears = years.filter(({ id }) => id !== year.id);
+  const allianceParam = view.alliance ? `&alliance=${view.alliance.id}` : "";
   return (
-    <Layout frame={frame} title={words.title(year.year)} width="board">
-      {asked !== undefined && (
-        <Notice kind="done" title={words.askedTitle(asked)}>
-          <p>{words.asked}</p>
+    <Layout pageContext={pageContext} title={messages.title(year.year)} width="board">
+      {sentCount !== undefined && (
+        <Notice kind="done" title={messages.invitationsSentTitle(sentCount)}>
+          <p>{messages.invitationsSent}</p>
         </Notice>
       )}
       <PageHead
-        title={words.title(year.year)}
-        over={year.name}
-        lead={today > year.until ? words.closed(until) : words.open(until)}
+        title={messages.title(year.year)}
+        caption={year.name}
+        lead={today > year.until ? messages.closed(until) : messages.open(until)}
       />
       <p>
-        <a href={`/campaigns/sheet.xlsx?year=${year.id}${only}`}>{words.download}</a>
+        <a href={`/campaigns/sheet.xlsx?year=${year.id}${allianceParam}`}>{messages.download}</a>
       </p>
-      {shown.alliance ? (
-        <Units {...props} year={year} {...shown} />
+      {view.alliance ? (
+        <UnitsTable {...props} year={year} {...view} />
       ) : (
-        <Alliances {...props} year={year} {...shown} />
+        <AlliancesTable {...props} year={year} {...view} />
       )}
-      {deskSeat(frame.viewer) && (
+      {findDeskSeat(pageContext.viewer) && (
         <ul>
           <li>
-            <a href={`/campaigns/new?year=${year.id}`}>{words.prolong}</a>
+            <a href={`/campaigns/new?year=${year.id}`}>{messages.extend}</a>
           </li>
           {today > year.until && (
             <li>
-              <a href={`/campaigns/${year.id}/late`}>{lateWords[language].title}</a>
+              <a href={`/campaigns/${year.id}/late`}>{lateAdmissionMessages[language].title}</a>
             </li>
           )}
         </ul>
       )}
-      {launch}
-      {others.length > 0 && (
+      {launchButton}
+      {otherYears.length > 0 && (
         <>
-          <p>{words.otherYears}</p>
+          <p>{messages.otherYears}</p>
           <ul>
-            {others.map((other) => (
+            {otherYears.map((other) => (
               <li>
                 <a href={`/campaigns?year=${other.id}`}>
                   {other.name}, {other.year}
@@ -113,80 +116,80 @@ export const RegisteredPage = (props: Props) => {
   );
 };
 
-type Part = Omit<Props, "shown" | "year"> & { readonly year: CampaignYear };
+type SectionProps = Omit<Props, "view" | "year"> & { readonly year: CampaignYear };
 
-const Alliances = ({
-  frame: { language },
+const AlliancesTable = ({
+  pageContext: { language },
   year,
   rows,
-}: Part & { readonly rows: readonly AllianceRow[] }) => {
-  const words = registeredWords[language];
+}: SectionProps & { readonly rows: readonly AllianceRow[] }) => {
+  const messages = registeredMessages[language];
   return (
     <section aria-labelledby="alliances">
-      <h2 id="alliances">{words.alliances}</h2>
+      <h2 id="alliances">{messages.alliances}</h2>
       <DataTable
-        caption={words.alliances}
+        caption={messages.alliances}
         captionHidden
         columns={[
-          { key: "alliance", title: words.alliance },
-          { key: "own", title: words.own },
-          { key: "pledged", title: words.pledged, numeric: true },
+          { key: "alliance", title: messages.alliance },
+          { key: "own", title: messages.own },
+          { key: "pledged", title: messages.pledged, numeric: true },
         ]}
         rows={rows.map(({ alliance, own, pledged }) => ({
           alliance: (
             <a href={`/campaigns?year=${year.id}&alliance=${alliance.id}`}>{alliance.name}</a>
           ),
-          own: own?.signed ? shortDate(dayOf(own.signed.at)) : words.notYet,
+          own: own?.signed ? formatShortDate(toLocalDate(own.signed.at)) : messages.notYet,
           pledged: String(pledged),
         }))}
         total={{
-          alliance: words.total,
+          alliance: messages.total,
           own: String(rows.filter(({ own }) => own?.signed).length),
           pledged: String(rows.reduce((sum, { pledged }) => sum + pledged, 0)),
         }}
-        empty={words.nobody}
+        empty={messages.empty}
       />
     </section>
   );
 };
 
-type UnitsProps = Part & {
+type UnitsTableProps = SectionProps & {
   readonly alliance: Organisation;
   readonly pledges: readonly Pledge[];
   readonly next?: string | undefined;
 };
 
-const Units = ({ frame, year, alliance, pledges, next }: UnitsProps) => {
-  const { language, viewer } = frame;
-  const words = registeredWords[language];
-  const here = `/campaigns?year=${year.id}`;
+const UnitsTable = ({ pageContext, year, alliance, pledges, next }: UnitsTableProps) => {
+  const { language, viewer } = pageContext;
+  const messages = registeredMessages[language];
+  const listUrl = `/campaigns?year=${year.id}`;
   return (
     <section aria-labelledby="units">
-      <h2 id="units">{words.units(alliance.name)}</h2>
+      <h2 id="units">{messages.units(alliance.name)}</h2>
       <DataTable
-        caption={words.units(alliance.name)}
+        caption={messages.units(alliance.name)}
         captionHidden
         columns={[
-          { key: "unit", title: words.unit },
-          { key: "titles", title: words.titles },
-          { key: "targets", title: words.targets },
-          { key: "signed", title: words.signed },
+          { key: "unit", title: messages.unit },
+          { key: "titles", title: messages.titles },
+          { key: "targets", title: messages.targets },
+          { key: "signed", title: messages.signed },
         ]}
         rows={pledges.map((pledge) => ({
           unit: pledge.name,
-          titles: <Lines lines={titleNames(pledge, language)} />,
-          targets: <Lines lines={pledge.targets.map((one) => targetText(one, language))} />,
-          signed: <Signed frame={frame} pledge={pledge} />,
+          titles: <Lines lines={pledgedTitleNames(pledge, language)} />,
+          targets: <Lines lines={pledge.targets.map((target) => formatTarget(target, language))} />,
+          signed: <SignatureCell pageContext={pageContext} pledge={pledge} />,
         }))}
-        empty={words.nobody}
+        empty={messages.empty}
       />
       <div class="acts">
         {next !== undefined && (
-          <a href={`${here}&alliance=${alliance.id}&after=${encodeURIComponent(next)}`}>
-            {words.more}
+          <a href={`${listUrl}&alliance=${alliance.id}&after=${encodeURIComponent(next)}`}>
+            {messages.more}
           </a>
         )}
-        {deskSeat(viewer) && <a href={here}>{words.all}</a>}
+        {findDeskSeat(viewer) && <a href={listUrl}>{messages.all}</a>}
       </div>
     </section>
   );
@@ -200,22 +203,22 @@ const Lines = ({ lines }: { readonly lines: readonly string[] }) => (
   </ul>
 );
 
-const Signed = ({
-  frame: { language },
+const SignatureCell = ({
+  pageContext: { language },
   pledge: { signed, late },
 }: {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly pledge: Pledge;
 }) => {
-  const words = registeredWords[language];
+  const messages = registeredMessages[language];
   return (
     <>
       <p>
         {signed
-          ? words.signedBy(signed.name, signed.position, shortDate(dayOf(signed.at)))
-          : words.mayStill}
+          ? messages.signedBy(signed.name, signed.position, formatShortDate(toLocalDate(signed.at)))
+          : messages.admittedUnsigned}
       </p>
-      {late && <p class="hint">{words.late(late.reason, late.by)}</p>}
+      {late && <p class="hint">{messages.late(late.reason, late.by)}</p>}
     </>
   );
 };

@@ -1,59 +1,70 @@
 import type { CampaignYear } from "../../../schemas/pledge.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { findRegistered } from "./find-registered.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resolveRegistrationScope } from "./find-registered.ts";
 import { type AllianceRow, RegisteredPage } from "./registered.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];
 
-/** Who has registered for a campaign: how many by alliance, and the units of one alliance with their targets. */
+/**
+ * Shows a campaign year's registrations: counts per alliance, or one alliance's units with their
+ * targets.
+ */
 export const showRegistered =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
-    const { years, year, alliance, alliances } = await findRegistered(world)(viewer, query);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
+    const { years, year, alliance, alliances } = await resolveRegistrationScope(deps)(
+      viewer,
+      query,
+    );
     const sent = query.get("asked") ?? "";
     const props = {
-      frame,
+      pageContext,
       years,
       year,
-      today: dayOf(world.clock.now()),
-      asked: /^\d{1,4}$/.test(sent) ? Number(sent) : undefined,
+      today: toLocalDate(deps.clock.now()),
+      sentCount: /^\d{1,4}$/.test(sent) ? Number(sent) : undefined,
     };
-    if (!year) return show(RegisteredPage({ ...props, shown: { rows: [] } }));
+    if (!year) return htmlReply(RegisteredPage({ ...props, view: { rows: [] } }));
     if (alliance) {
       const cursor = query.get("after") ?? undefined;
-      const { items, next } = await world.registry.pledgesIn(year, alliance.id, cursor);
-      return show(RegisteredPage({ ...props, shown: { alliance, pledges: items, next } }));
+      const { items, next } = await deps.registry.listPledgesByAlliance(year, alliance.id, cursor);
+      return htmlReply(RegisteredPage({ ...props, view: { alliance, pledges: items, next } }));
     }
-    const only = alliances === "all" ? undefined : alliances.map(({ id }) => id);
-    return show(RegisteredPage({ ...props, shown: { rows: await byAlliance(world, year, only) } }));
+    const onlyIds = alliances === "all" ? undefined : alliances.map(({ id }) => id);
+    return htmlReply(
+      RegisteredPage({ ...props, view: { rows: await loadAllianceRows(deps, year, onlyIds) } }),
+    );
   };
 
-/** Every alliance that was asked, or of which somebody registered. */
-const byAlliance = async (
-  { registry }: Pick<World, "registry">,
+/**
+ * Loads one row per alliance that was invited or has a registered unit, or per id in `onlyIds` if
+ * given.
+ */
+const loadAllianceRows = async (
+  { registry }: Pick<Deps, "registry">,
   year: CampaignYear,
-  only: readonly string[] | undefined,
+  onlyIds: readonly string[] | undefined,
 ): Promise<AllianceRow[]> => {
   const [clusters, sums] = await Promise.all([
-    registry.clusters(year.year),
-    registry.pledgeSums(year),
+    registry.listClusters(year.year),
+    registry.listPledgeSums(year),
   ]);
-  const all = [
+  const candidateIds = [
     ...clusters.flatMap(({ members }) => members),
     ...sums.map(({ allianceId }) => allianceId),
   ];
-  const ids = only ?? [...new Set(all)];
-  const [bodies, own] = await Promise.all([
-    registry.organisations(ids),
-    registry.pledges(year, ids),
+  const ids = onlyIds ?? [...new Set(candidateIds)];
+  const [alliances, own] = await Promise.all([
+    registry.findOrganisations(ids),
+    registry.findPledges(year, ids),
   ]);
-  return bodies
-    .toSorted((one, two) => one.name.localeCompare(two.name, "vi"))
+  return alliances
+    .toSorted((a, b) => a.name.localeCompare(b.name, "vi"))
     .map((alliance) => ({
       alliance,
       own: own.find(({ organisationId }) => organisationId === alliance.id),

@@ -1,89 +1,92 @@
 import type { AmendingAct } from "../../../schemas/nomination.ts";
-import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   SelectField,
   TextArea,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import type { CurrentLine } from "../awardee-lines.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { CurrentAwardeeLine } from "../awardee-lines.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
-import { amendWords } from "./amend.messages.ts";
-import type { AmendError, TypedAmendment } from "./read-amend-form.rules.ts";
+import { amendMessages } from "./amend.messages.ts";
+import type { AmendError, AmendFormInput } from "./read-amend-form.rules.ts";
 
-/** What the pages of an amendment share. */
+/** Props shared by the amendment form and its preview page. */
 export type AmendView = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly act: AmendingAct;
   readonly decisionId: string;
-  /** Number of the decision to be amended, and its subject. */
+  /** Formatted number of the decision being amended. */
   readonly number: string;
   readonly subject: string;
-  readonly lines: readonly CurrentLine[];
-  /** How many it still honours, in words. */
+  readonly lines: readonly CurrentAwardeeLine[];
+  /** Localised count of the awardees whose award has not been revoked. */
   readonly count: string;
-  /** The provision that it usually rests on; empty when we know of none. */
+  /** Citation of the usual legal basis for this kind of amendment; empty if none is known. */
   readonly provision: string;
-  readonly typed: TypedAmendment;
-  /** The id that the new decision will have. */
+  readonly formInput: AmendFormInput;
+  /** Pre-generated id of the amending decision, which makes submitting idempotent. */
   readonly formId: string;
 };
 
-/** What is to be corrected, changed or revoked, why, on what ground and on whose request. */
+/** Renders the form for correcting, changing or revoking an issued decision. */
 export const AmendDecisionPage = (view: AmendView & { readonly errors: readonly AmendError[] }) => {
-  const { frame, act, decisionId, number, subject, typed, formId, provision } = view;
-  const { language } = frame;
-  const words = amendWords[language];
-  const errors = view.errors.map(({ field, error }) => ({ field, message: words.errors[error] }));
-  const title = words.titles[act](number);
-  const common = { language, errors };
+  const { pageContext, act, decisionId, number, subject, formInput, formId, provision } = view;
+  const { language } = pageContext;
+  const messages = amendMessages[language];
+  const errors = view.errors.map(({ field, error }) => ({
+    field,
+    message: messages.errors[error],
+  }));
+  const title = messages.titles[act](number);
+  const fieldProps = { language, errors };
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={title} over={subject} lead={words.leads[act]} />
+      <PageHead title={title} caption={subject} lead={messages.leads[act]} />
       <form method="post" action={`/decisions/${decisionId}/amend/${act}`}>
-        <HiddenNonce frame={frame} />
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="decision" value={formId} />
         {act === "revoke" ? (
-          <AmendScope {...view} errors={errors} />
+          <RevocationScope {...view} errors={errors} />
         ) : (
-          <AmendRows {...view} errors={errors} />
+          <ChangeRows {...view} errors={errors} />
         )}
         <TextArea
-          {...common}
+          {...fieldProps}
           name="reason"
-          label={words.reason}
-          hint={words.reasonHint[act]}
-          value={typed.reason}
+          label={messages.reason}
+          hint={messages.reasonHint[act]}
+          value={formInput.reason}
           rows={3}
         />
         <TextField
-          {...common}
+          {...fieldProps}
           name="basis"
-          label={words.basis}
-          hint={words.basisHint(provision)}
-          value={typed.basis}
+          label={messages.basis}
+          hint={messages.basisHint(provision)}
+          value={formInput.basis}
           maxlength={300}
         />
         <TextField
-          {...common}
+          {...fieldProps}
           name="askedBy"
-          label={words.askedBy}
-          hint={words.askedByHint}
-          value={typed.askedBy}
+          label={messages.askedBy}
+          hint={messages.askedByHint}
+          value={formInput.askedBy}
           maxlength={300}
         />
         <div class="acts">
           <Button name="action" value="preview">
-            {words.preview}
+            {messages.preview}
           </Button>
-          <a href={`/decisions/${decisionId}`}>{words.back}</a>
+          <a href={`/decisions/${decisionId}`}>{messages.back}</a>
         </div>
       </form>
     </Layout>
@@ -92,28 +95,28 @@ export const AmendDecisionPage = (view: AmendView & { readonly errors: readonly 
 
 type Props = AmendView & { readonly errors: readonly FieldError[] };
 
-/** Whose award is taken back: everybody's whom the decision still honours, or some of them. */
-const AmendScope = ({ frame: { language }, lines, count, typed, errors }: Props) => {
-  const words = amendWords[language];
+/** Renders the choice between revoking all remaining awards and revoking selected ones. */
+const RevocationScope = ({ pageContext: { language }, lines, count, formInput, errors }: Props) => {
+  const messages = amendMessages[language];
   return (
     <RadioGroup
       language={language}
       errors={errors}
       name="scope"
-      label={words.scope}
-      value={typed.scope}
+      label={messages.scope}
+      value={formInput.scope}
       options={[
-        { value: "whole", label: words.whole(count) },
+        { value: "whole", label: messages.whole(count) },
         {
           value: "named",
-          label: words.named,
+          label: messages.named,
           more: (
             <CheckboxGroup
               language={language}
               errors={errors}
               name="who"
-              label={words.who}
-              values={typed.who}
+              label={messages.who}
+              values={formInput.who}
               options={lines
                 .filter(({ revokedBy }) => revokedBy === undefined)
                 .map(({ nominationId, line: { name, kind, place } }) => ({
@@ -129,9 +132,9 @@ const AmendScope = ({ frame: { language }, lines, count, typed, errors }: Props)
   );
 };
 
-/** The places to change, one under the other, and a button for one more. */
-const AmendRows = ({ frame: { language }, lines, typed, errors }: Props) => {
-  const words = amendWords[language];
+/** Renders one fieldset per change, and a button that adds another. */
+const ChangeRows = ({ pageContext: { language }, lines, formInput, errors }: Props) => {
+  const messages = amendMessages[language];
   const nominees = lines
     .filter(({ revokedBy }) => revokedBy === undefined)
     .map(({ nominationId, line: { name, kind, place } }, index) => ({
@@ -140,35 +143,35 @@ const AmendRows = ({ frame: { language }, lines, typed, errors }: Props) => {
     }));
   return (
     <>
-      {typed.rows.map(({ nominee, part, to }, at) => (
+      {formInput.rows.map(({ nominee, part, to }, index) => (
         <fieldset class="field">
-          <legend>{words.change(at + 1)}</legend>
+          <legend>{messages.change(index + 1)}</legend>
           <SelectField
             language={language}
             errors={errors}
-            name={`nominee-${at}`}
-            label={words.nominee}
+            name={`nominee-${index}`}
+            label={messages.nominee}
             value={nominee}
-            options={[{ value: "", label: words.choose }, ...nominees]}
+            options={[{ value: "", label: messages.choose }, ...nominees]}
           />
           <RadioGroup
             language={language}
             errors={errors}
-            name={`part-${at}`}
-            label={words.part}
+            name={`part-${index}`}
+            label={messages.part}
             value={part}
             inline
             options={(["name", "kind", "place"] as const).map((value) => ({
               value,
-              label: words.parts[value],
+              label: messages.parts[value],
             }))}
           />
           <TextField
             language={language}
             errors={errors}
-            name={`to-${at}`}
-            label={words.to}
-            hint={words.toHint}
+            name={`to-${index}`}
+            label={messages.to}
+            hint={messages.toHint}
             value={to}
             maxlength={300}
           />
@@ -176,47 +179,49 @@ const AmendRows = ({ frame: { language }, lines, typed, errors }: Props) => {
       ))}
       <p>
         <Button kind="secondary" name="action" value="more">
-          {words.more}
+          {messages.more}
         </Button>
       </p>
     </>
   );
 };
 
-/** The amending decision as the chairman will read it; then the way to him, or back to the form. */
-export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionPaper }) => {
-  const { frame, act, decisionId, number, typed, formId, paper } = view;
-  const words = amendWords[frame.language];
+/**
+ * Renders the draft of an amending decision, with buttons to send it to the chairman or edit it.
+ */
+export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDocument }) => {
+  const { pageContext, act, decisionId, number, formInput, formId, paper } = view;
+  const messages = amendMessages[pageContext.language];
   return (
-    <Layout frame={frame} title={words.previewTitle}>
+    <Layout pageContext={pageContext} title={messages.previewTitle}>
       <PageHead
-        title={words.previewTitle}
-        over={words.titles[act](number)}
-        lead={words.previewLead}
+        title={messages.previewTitle}
+        caption={messages.titles[act](number)}
+        lead={messages.previewLead}
       />
       <DecisionText paper={paper} />
       <form class="confirm" method="post" action={`/decisions/${decisionId}/amend/${act}`}>
-        <h2>{words.sendTitle}</h2>
-        <p>{words.consequence}</p>
-        <HiddenNonce frame={frame} />
+        <h2>{messages.sendTitle}</h2>
+        <p>{messages.consequence}</p>
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="decision" value={formId} />
-        {typed.rows.flatMap(({ nominee, part, to }, at) => [
-          <input type="hidden" name={`nominee-${at}`} value={nominee} />,
-          <input type="hidden" name={`part-${at}`} value={part} />,
-          <input type="hidden" name={`to-${at}`} value={to} />,
+        {formInput.rows.flatMap(({ nominee, part, to }, index) => [
+          <input type="hidden" name={`nominee-${index}`} value={nominee} />,
+          <input type="hidden" name={`part-${index}`} value={part} />,
+          <input type="hidden" name={`to-${index}`} value={to} />,
         ])}
-        {typed.who.map((one) => (
-          <input type="hidden" name="who" value={one} />
+        {formInput.who.map((nominationId) => (
+          <input type="hidden" name="who" value={nominationId} />
         ))}
         {(["scope", "reason", "basis", "askedBy"] as const).map((name) => (
-          <input type="hidden" name={name} value={typed[name]} />
+          <input type="hidden" name={name} value={formInput[name]} />
         ))}
         <div class="acts">
           <Button name="action" value="send">
-            {words.send}
+            {messages.send}
           </Button>
           <Button kind="secondary" name="action" value="edit">
-            {words.edit}
+            {messages.edit}
           </Button>
         </div>
       </form>

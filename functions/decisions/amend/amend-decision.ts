@@ -1,29 +1,29 @@
 import { amendingProvisions } from "../../../schemas/catalogue/amending-provisions.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { AmendingAct } from "../../../schemas/nomination.ts";
-import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
 import { Id, type LocalDate } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { counted } from "../../nominations/letter/grant.rules.ts";
-import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { signingSeat } from "../ask-signer.ts";
-import { currentLines } from "../awardee-lines.rules.ts";
+import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { composeDecision } from "../compose-decision.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
-import { findDecision } from "../find-decision.ts";
-import { stillHonoured, whyNotAmend } from "../standing.rules.ts";
+import { loadDecisionForDesk } from "../find-decision.ts";
+import { unrevokedAwardees, findAmendmentBlocker } from "../standing.rules.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
-import { readAmendForm, typedAmendment, withAnotherRow } from "./read-amend-form.rules.ts";
-import { drawnUp, startAmendment } from "./start-amendment.ts";
+import { validateAmendForm, readAmendFormInput, appendEmptyRow } from "./read-amend-form.rules.ts";
+import { buildAmendment, startAmendment } from "./start-amendment.ts";
 
-type Asked = Pick<SignedInVisit, "frame" | "viewer" | "params" | "method" | "form">;
+type AmendRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "params" | "method" | "form">;
 
 const dependencies = [
   providers.clock,
@@ -35,87 +35,107 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** The form that amends an issued decision: filled in, seen as a draft, sent to the chairman. */
+/**
+ * Handles the form that amends an issued decision: editing, previewing the draft and sending it to
+ * the chairman.
+ */
 export const amendDecision =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, params, method, form }: Asked): Promise<Reply> => {
-    const { decision } = await findDecision(world)(viewer, params["id"]);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, params, method, form }: AmendRequest): Promise<Reply> => {
+    const { decision } = await loadDecisionForDesk(deps)(viewer, params["id"]);
     const act = AmendingAct.safeParse(params["act"]);
-    if (!act.success) throw new NotFound("act");
-    const there = `/decisions/${decision.id}`;
+    if (!act.success) throw new NotFound("The URL does not name a valid kind of amendment");
+    const decisionPath = `/decisions/${decision.id}`;
     if (method === "GET") {
-      if (whyNotAmend(decision) !== undefined) return seeOther(there);
-      const view = await viewOf(world, frame, decision, act.data, form, world.random.id("d"));
-      return show(AmendDecisionPage({ ...view, errors: [] }));
+      if (findAmendmentBlocker(decision) !== undefined) return seeOther(decisionPath);
+      const view = await loadAmendView(
+        deps,
+        pageContext,
+        decision,
+        act.data,
+        form,
+        deps.random.id("d"),
+      );
+      return htmlReply(AmendDecisionPage({ ...view, errors: [] }));
     }
     const formId = Id.safeParse(form.get("decision"));
-    if (!formId.success || !formId.data.startsWith("d-")) throw new InvalidInput("decision");
-    // Sent twice: what was drawn up by the first form is shown again.
-    if (form.get("action") === "send" && (await world.decisions.find(formId.data))) {
+    if (!formId.success || !formId.data.startsWith("d-"))
+      throw new InvalidInput('Form field "decision" is not a valid decision id');
+    // Duplicate submission: redirect to the decision that the first one created.
+    if (form.get("action") === "send" && (await deps.decisions.find(formId.data))) {
       return seeOther(`/decisions/${formId.data}?said=drafted`);
     }
-    if (whyNotAmend(decision) !== undefined) return seeOther(`${there}?said=changed`);
-    const view = await viewOf(world, frame, decision, act.data, form, formId.data);
+    if (findAmendmentBlocker(decision) !== undefined)
+      return seeOther(`${decisionPath}?said=changed`);
+    const view = await loadAmendView(deps, pageContext, decision, act.data, form, formId.data);
     const action = form.get("action");
     if (action === "more") {
-      return show(AmendDecisionPage({ ...view, typed: withAnotherRow(view.typed), errors: [] }));
+      return htmlReply(
+        AmendDecisionPage({ ...view, formInput: appendEmptyRow(view.formInput), errors: [] }),
+      );
     }
-    if (action === "edit") return show(AmendDecisionPage({ ...view, errors: [] }));
-    const read = readAmendForm(act.data, view.typed, view.lines);
-    if (read.outcome === "wrong") {
-      return show(AmendDecisionPage({ ...view, errors: read.errors }), 422);
+    if (action === "edit") return htmlReply(AmendDecisionPage({ ...view, errors: [] }));
+    const parsed = validateAmendForm(act.data, view.formInput, view.lines);
+    if (parsed.outcome === "wrong") {
+      return htmlReply(AmendDecisionPage({ ...view, errors: parsed.errors }), 422);
     }
-    const wanted = { ...read, id: formId.data, original: decision.id, act: act.data };
+    const amendment = { ...parsed, id: formId.data, original: decision.id, act: act.data };
     if (action === "preview") {
-      const drawn = await drawnUp(world, wanted);
-      if (drawn.outcome !== "drafted") return seeOther(`${there}?said=changed`);
-      return show(AmendPreviewPage({ ...view, paper: await draftOf(world, drawn.decision) }));
+      const built = await buildAmendment(deps, amendment);
+      if (built.outcome !== "drafted") return seeOther(`${decisionPath}?said=changed`);
+      return htmlReply(
+        AmendPreviewPage({ ...view, paper: await composeDraft(deps, built.decision) }),
+      );
     }
-    if (action !== "send") throw new InvalidInput("action");
-    return (await startAmendment(world)(wanted)) === "drafted"
+    if (action !== "send")
+      throw new InvalidInput('Form field "action" must be more, edit, preview or send');
+    return (await startAmendment(deps)(amendment)) === "drafted"
       ? seeOther(`/decisions/${formId.data}?said=drafted`)
-      : seeOther(`${there}?said=changed`);
+      : seeOther(`${decisionPath}?said=changed`);
   };
 
-const viewOf = async (
-  { registry, clock: { now } }: Pick<World, "clock" | "registry">,
-  frame: Frame,
+const loadAmendView = async (
+  { registry, clock: { now } }: Pick<Deps, "clock" | "registry">,
+  pageContext: PageContext,
   decision: Decision,
   act: AmendingAct,
   form: URLSearchParams,
   formId: string,
 ): Promise<AmendView> => {
   const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
-  const season = await registry.season(decision.seasonId);
-  if (!season) throw new NotFound("season");
+  const season = await registry.findSeason(decision.seasonId);
+  if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
   return {
-    frame,
+    pageContext,
     act,
     formId,
     decisionId: decision.id,
-    number: decisionNumber(decision.number ?? 0),
+    number: formatDecisionNumber(decision.number ?? 0),
     subject: decisionSubject(decision, season.kind),
-    lines: currentLines(decision, await registry.organisations(ids)),
-    count: counted(stillHonoured(decision), frame.language),
-    provision: provisionFor(act, dayOf(now())) ?? "",
-    typed: typedAmendment(form),
+    lines: currentAwardeeLines(decision, await registry.findOrganisations(ids)),
+    count: formatAwardeeCount(unrevokedAwardees(decision), pageContext.language),
+    provision: findProvisionCitation(act, toLocalDate(now())) ?? "",
+    formInput: readAmendFormInput(form),
   };
 };
 
-/** The text as whoever holds the signing seat today would read it. */
-const draftOf = async (
-  world: Pick<World, "clock" | "publicUrl" | "registry" | "sessions">,
+/** Composes the draft text, with the current holder of the signing seat as signer. */
+const composeDraft = async (
+  deps: Pick<Deps, "clock" | "publicUrl" | "registry" | "sessions">,
   decision: Decision,
-): Promise<DecisionPaper> => {
-  const day = dayOf(world.clock.now());
-  const [holder] = await world.registry.holdersOf(signingSeat, day);
+): Promise<DecisionDocument> => {
+  const day = toLocalDate(deps.clock.now());
+  const [holder] = await deps.registry.listSeatHolders(signingSeat, day);
   const signer = { name: holder?.person.name ?? "…", signsAs: holder?.role.signsAs };
-  return composeDecision(world)(decision, { signer, day, mode: "draft" });
+  return composeDecision(deps)(decision, { signer, day, mode: "draft" });
 };
 
-/** The provision on which an amendment of a day usually rests, as it is cited; none that we know of. */
-const provisionFor = (act: AmendingAct, day: LocalDate): string | undefined =>
-  amendingProvisions.find((provision) => provision.acts.includes(act) && inForce(provision, day))
+/**
+ * Returns the citation of the usual legal basis for this kind of amendment on `day`, if one is
+ * known.
+ */
+const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undefined =>
+  amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))
     ?.citation;
 
 export const handler = page({

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the form by which the desk corrects, changes or revokes an issued decision. */
-export const amendWords = catalogue({
+/** Messages for the form on which the desk corrects, changes or revokes an issued decision. */
+export const amendMessages = defineMessages({
   vi: {
     titles: {
       correct: (number: string) => `Đính chính Quyết định số ${number}`,
@@ -72,23 +72,23 @@ export const amendWords = catalogue({
     },
     leads: {
       correct:
-        "For something that the decision says wrongly: a name, a position, a unit. The system writes a correcting decision for the chairman to sign; the former one is kept as it is and says that it was corrected. Slips of layout alone are corrected by an official letter, not here.",
+        "Use this for an error in the decision, such as a wrong name, position or unit. The system drafts a correcting decision for the chairman to sign. The original is kept and marked as corrected. Layout errors are corrected by official letter, not here.",
       change:
-        "For what was right when it was signed and has to read otherwise now. The system writes a decision for the chairman to sign.",
+        "Use this for details that were correct at signing but have since changed. The system drafts a decision for the chairman to sign.",
       revoke:
-        "The system writes a decision that takes awards back, for the chairman to sign. Once signed, a revoked award counts no more.",
+        "The system drafts a decision that revokes awards, for the chairman to sign. Once it is signed, the revoked awards no longer count.",
     },
     change: (number: number) => `Change ${number}`,
     nominee: "Nominee",
     choose: "Choose a nominee",
     part: "What to change",
     parts: { name: "Name", kind: "Position", place: "Unit, place" },
-    to: "Shall read",
+    to: "New wording",
     toHint: "In full, as it will be printed, in Vietnamese.",
     more: "Add another change",
     scope: "Whose award is revoked?",
     whole: (count: string) => `The whole decision: ${count}`,
-    named: "Some of those named",
+    named: "Selected awardees only",
     who: "Revoked from",
     reason: "Reason",
     reasonHint: {
@@ -96,34 +96,34 @@ export const amendWords = catalogue({
       change: "In Vietnamese, as it will be printed.",
       revoke: "In Vietnamese, as it will be printed.",
     },
-    basis: "Legal ground",
+    basis: "Legal basis",
     basisHint: (provision: string) =>
       provision === ""
         ? "The provision that allows it, in Vietnamese, as it will be printed."
         : `The provision that allows it, in Vietnamese, as it will be printed: ${provision}.`,
-    askedBy: "Who asked for it?",
+    askedBy: "Who requested it?",
     askedByHint: "In Vietnamese, with the letter’s number if there is one.",
-    preview: "See the draft",
+    preview: "Preview the draft",
     previewTitle: "Check the draft",
     previewLead:
-      "This is what the chairman will read and sign. Nothing was sent yet; number and date come with the signature.",
+      "This is what the chairman will read and sign. Nothing has been sent yet. The number and date are assigned on signing.",
     sendTitle: "When you send it",
     send: "Send to the chairman",
     consequence:
-      "The chairman gets a mail with a link. Nothing about the former decision changes until it is signed, and no second amendment can be drawn up meanwhile. Until then the draft can be cancelled.",
+      "The chairman receives an email with a link. The original decision does not change until the amendment is signed, and no other amendment can be drafted in the meantime. The draft can be cancelled until it is signed.",
     edit: "Change it",
     back: "Back to the decision",
     errors: {
-      nothing: "Give at least one change: choose a nominee and say how it shall read.",
-      nominee: "Choose a nominee of the list.",
-      to: "Say how it shall read, in up to 300 characters.",
-      same: "That is how it reads already, so there is nothing to change.",
-      twice: "This was changed above already; give each change once.",
-      scope: "Choose all of it or some of those named.",
+      nothing: "Enter at least one change: choose a nominee and enter the new wording.",
+      nominee: "Choose a nominee from the list.",
+      to: "Enter the new wording, in up to 300 characters.",
+      same: "The new wording is the same as the current wording.",
+      twice: "This change is already listed above. Enter each change once.",
+      scope: "Choose the whole decision or selected awardees.",
       who: "Choose at least one.",
       reason: "Give the reason in 10 to 1,000 characters.",
-      basis: "Give the legal ground in up to 300 characters.",
-      askedBy: "Say who asked for it in up to 300 characters.",
+      basis: "Enter the legal basis, in up to 300 characters.",
+      askedBy: "Enter who requested it, in up to 300 characters.",
     },
   },
 });

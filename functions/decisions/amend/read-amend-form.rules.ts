@@ -1,14 +1,14 @@
-import { LinePart, type LineChange } from "../../../schemas/decision.ts";
+import { AwardeeLinePart, type AwardeeLineChange } from "../../../schemas/decision.ts";
 import type { AmendingAct } from "../../../schemas/nomination.ts";
 import { Line, type Id } from "../../../schemas/primitives.ts";
-import type { CurrentLine } from "../awardee-lines.rules.ts";
+import type { CurrentAwardeeLine } from "../awardee-lines.rules.ts";
 
-/** One row of the form, as it was typed. */
-type TypedChange = { readonly nominee: string; readonly part: string; readonly to: string };
+/** Unvalidated input of one change row. */
+type ChangeRowInput = { readonly nominee: string; readonly part: string; readonly to: string };
 
-/** The form as it was typed, so that nothing is lost when it comes back. */
-export type TypedAmendment = {
-  readonly rows: readonly TypedChange[];
+/** Unvalidated input of the amendment form, used to refill the form when it is shown again. */
+export type AmendFormInput = {
+  readonly rows: readonly ChangeRowInput[];
   readonly scope: string;
   readonly who: readonly string[];
   readonly reason: string;
@@ -16,7 +16,7 @@ export type TypedAmendment = {
   readonly askedBy: string;
 };
 
-/** What is wrong, and with which field. */
+/** A validation error of the amendment form and the field it belongs to. */
 export type AmendError = {
   readonly field: string;
   readonly error:
@@ -32,60 +32,68 @@ export type AmendError = {
     | "askedBy";
 };
 
-/** What the form asks for, or everything that is wrong with it. */
-type ReadAmendment =
+/** The validated amendment, or all validation errors. */
+type AmendFormResult =
   | {
       readonly outcome: "read";
       readonly nominationIds: readonly Id[];
-      readonly changes: readonly Omit<LineChange, "from">[];
+      readonly changes: readonly Omit<AwardeeLineChange, "from">[];
       readonly reason: string;
       readonly basis: string;
       readonly askedBy: string;
     }
   | { readonly outcome: "wrong"; readonly errors: readonly AmendError[] };
 
-const mostRows = 20;
-const longest = 300;
+const maxRows = 20;
+const maxFieldChars = 300;
 
-/** Takes the fields of the form as they were typed; a form without rows has one empty one. */
-export const typedAmendment = (form: URLSearchParams): TypedAmendment => {
-  const line = (name: string) => Line.parse(form.get(name) ?? "");
-  const rows = Array.from({ length: mostRows }, (_, at) => at)
-    .filter((at) => at === 0 || form.has(`to-${at}`))
-    .map((at) => ({
-      nominee: line(`nominee-${at}`),
-      part: line(`part-${at}`) || "name",
-      to: line(`to-${at}`),
+/**
+ * Reads the amendment form's fields without validating them. The result always has at least one
+ * row.
+ */
+export const readAmendFormInput = (form: URLSearchParams): AmendFormInput => {
+  const readField = (name: string) => Line.parse(form.get(name) ?? "");
+  const rows = Array.from({ length: maxRows }, (_, index) => index)
+    .filter((index) => index === 0 || form.has(`to-${index}`))
+    .map((index) => ({
+      nominee: readField(`nominee-${index}`),
+      part: readField(`part-${index}`) || "name",
+      to: readField(`to-${index}`),
     }));
   return {
     rows,
-    scope: line("scope"),
+    scope: readField("scope"),
     who: form.getAll("who"),
-    reason: line("reason"),
-    basis: line("basis"),
-    askedBy: line("askedBy"),
+    reason: readField("reason"),
+    basis: readField("basis"),
+    askedBy: readField("askedBy"),
   };
 };
 
-/** Another empty row, as long as there may be one. */
-export const withAnotherRow = (typed: TypedAmendment): TypedAmendment =>
-  typed.rows.length >= mostRows
-    ? typed
-    : { ...typed, rows: [...typed.rows, { nominee: "", part: "name", to: "" }] };
+/** Appends an empty change row, unless the form already has the maximum number. */
+export const appendEmptyRow = (formInput: AmendFormInput): AmendFormInput =>
+  formInput.rows.length >= maxRows
+    ? formInput
+    : { ...formInput, rows: [...formInput.rows, { nominee: "", part: "name", to: "" }] };
 
-/** Reads a typed form against the list as it stands: those whose award was taken back are not on it. */
-export const readAmendForm = (
+/**
+ * Validates the amendment form against the decision's current list. Revoked awardees cannot be
+ * selected.
+ */
+export const validateAmendForm = (
   act: AmendingAct,
-  typed: TypedAmendment,
-  lines: readonly CurrentLine[],
-): ReadAmendment => {
-  const standing = lines.filter(({ revokedBy }) => revokedBy === undefined);
-  const { reason, basis, askedBy } = typed;
+  formInput: AmendFormInput,
+  lines: readonly CurrentAwardeeLine[],
+): AmendFormResult => {
+  const activeLines = lines.filter(({ revokedBy }) => revokedBy === undefined);
+  const { reason, basis, askedBy } = formInput;
   const errors = [
-    ...(act === "revoke" ? whoWrong(typed, standing) : rowsWrong(typed, standing)),
-    ...wrongIf(reason.length < 10 || reason.length > 1000, "reason", "reason"),
-    ...wrongIf(basis === "" || basis.length > longest, "basis", "basis"),
-    ...wrongIf(askedBy === "" || askedBy.length > longest, "askedBy", "askedBy"),
+    ...(act === "revoke"
+      ? validateRevocationScope(formInput, activeLines)
+      : validateRows(formInput, activeLines)),
+    ...errorIf(reason.length < 10 || reason.length > 1000, "reason", "reason"),
+    ...errorIf(basis === "" || basis.length > maxFieldChars, "basis", "basis"),
+    ...errorIf(askedBy === "" || askedBy.length > maxFieldChars, "askedBy", "askedBy"),
   ];
   if (errors.length > 0) return { outcome: "wrong", errors };
   return {
@@ -96,48 +104,54 @@ export const readAmendForm = (
     nominationIds:
       act !== "revoke"
         ? []
-        : typed.scope === "whole"
-          ? standing.map(({ nominationId }) => nominationId)
-          : [...new Set(typed.who)],
-    changes: act === "revoke" ? [] : filled(typed).map(({ row }) => changeOf(row)),
+        : formInput.scope === "whole"
+          ? activeLines.map(({ nominationId }) => nominationId)
+          : [...new Set(formInput.who)],
+    changes: act === "revoke" ? [] : filledRows(formInput).map(({ row }) => toLineChange(row)),
   };
 };
 
-const wrongIf = (wrong: boolean, field: string, error: AmendError["error"]): AmendError[] =>
-  wrong ? [{ field, error }] : [];
+const errorIf = (isInvalid: boolean, field: string, error: AmendError["error"]): AmendError[] =>
+  isInvalid ? [{ field, error }] : [];
 
-const filled = ({ rows }: TypedAmendment) =>
+const filledRows = ({ rows }: AmendFormInput) =>
   rows
-    .map((row, at) => ({ row, at }))
+    .map((row, index) => ({ row, at: index }))
     .filter(({ row: { nominee, to } }) => nominee !== "" || to !== "");
 
-const changeOf = ({ nominee, part, to }: TypedChange) => ({
+const toLineChange = ({ nominee, part, to }: ChangeRowInput) => ({
   nominationId: nominee,
   to,
-  part: LinePart.catch("name").parse(part),
+  part: AwardeeLinePart.catch("name").parse(part),
 });
 
-const rowsWrong = (typed: TypedAmendment, standing: readonly CurrentLine[]): AmendError[] => {
-  const rows = filled(typed);
+const validateRows = (
+  formInput: AmendFormInput,
+  activeLines: readonly CurrentAwardeeLine[],
+): AmendError[] => {
+  const rows = filledRows(formInput);
   if (rows.length === 0) return [{ field: "nominee-0", error: "nothing" }];
-  return rows.flatMap(({ row, at }, order) => {
-    const line = standing.find(({ nominationId }) => nominationId === row.nominee)?.line;
-    if (!line) return [{ field: `nominee-${at}`, error: "nominee" as const }];
-    const { part } = changeOf(row);
-    const same = rows.slice(0, order).some(({ row: other }) => {
-      return other.nominee === row.nominee && changeOf(other).part === part;
+  return rows.flatMap(({ row, at: index }, order) => {
+    const line = activeLines.find(({ nominationId }) => nominationId === row.nominee)?.line;
+    if (!line) return [{ field: `nominee-${index}`, error: "nominee" as const }];
+    const { part } = toLineChange(row);
+    const isDuplicate = rows.slice(0, order).some(({ row: other }) => {
+      return other.nominee === row.nominee && toLineChange(other).part === part;
     });
     return [
-      ...wrongIf(same, `nominee-${at}`, "twice"),
-      ...wrongIf(row.to === "" || row.to.length > longest, `to-${at}`, "to"),
-      ...wrongIf(row.to !== "" && line[part] === row.to, `to-${at}`, "same"),
+      ...errorIf(isDuplicate, `nominee-${index}`, "twice"),
+      ...errorIf(row.to === "" || row.to.length > maxFieldChars, `to-${index}`, "to"),
+      ...errorIf(row.to !== "" && line[part] === row.to, `to-${index}`, "same"),
     ];
   });
 };
 
-const whoWrong = ({ scope, who }: TypedAmendment, standing: readonly CurrentLine[]) => {
+const validateRevocationScope = (
+  { scope, who }: AmendFormInput,
+  activeLines: readonly CurrentAwardeeLine[],
+) => {
   if (scope === "whole") return [];
-  if (scope !== "named") return wrongIf(true, "scope", "scope");
-  const known = who.every((id) => standing.some(({ nominationId }) => nominationId === id));
-  return wrongIf(who.length === 0 || !known, "who", "who");
+  if (scope !== "named") return errorIf(true, "scope", "scope");
+  const allListed = who.every((id) => activeLines.some(({ nominationId }) => nominationId === id));
+  return errorIf(who.length === 0 || !allListed, "who", "who");
 };

@@ -1,99 +1,115 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
-import type { Decision, LineChange } from "../../../schemas/decision.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { Decision, AwardeeLineChange } from "../../../schemas/decision.ts";
 import type { AmendingAct } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { dueAfter, secondsFor } from "../../../schemas/values/working-days.ts";
+import {
+  dueAfterWorkingDays,
+  workingDaysToTimeoutSeconds,
+} from "../../../schemas/values/working-days.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { World } from "../../ports/deps.ts";
-import { currentLines } from "../awardee-lines.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
-import { stillHonoured, type Unamendable, whyNotAmend } from "../standing.rules.ts";
+import {
+  unrevokedAwardees,
+  type AmendmentBlocker,
+  findAmendmentBlocker,
+} from "../standing.rules.ts";
 
-/** What is to be done to which decision, for whom, why, on what ground, on whose request. */
-export type WantedAmendment = {
-  /** The id of the decision to be drawn up, so that sending twice makes one. */
+/** A request to correct, change or revoke an issued decision. */
+export type AmendmentInput = {
+  /** Id of the new decision; serves as the idempotency key. */
   readonly id: Id;
   readonly original: Id;
   readonly act: AmendingAct;
-  /** Whose award is taken back; for other acts they follow from the changes. */
+  /** Nominations whose award is revoked. For other acts they are derived from `changes`. */
   readonly nominationIds: readonly Id[];
-  readonly changes: readonly Omit<LineChange, "from">[];
+  readonly changes: readonly Omit<AwardeeLineChange, "from">[];
   readonly reason: string;
   readonly basis: string;
   readonly askedBy: string;
 };
 
-/** Drawn up, or what stands against it; `nothing-left` when it would change nothing any more. */
-type StartedAmendment = "drafted" | Unamendable | "nothing-left";
+/**
+ * `drafted`, or the reason for refusal. `nothing-left` means that the amendment would change
+ * nothing.
+ */
+type StartAmendmentResult = "drafted" | AmendmentBlocker | "nothing-left";
 
-const { workingDays } = stageOf("decision");
+const { workingDays } = getStageRule("decision");
 
 /**
- * Records a decision that amends another and sends it on its way to the signature. The amended one
- * takes its id in the same write, so that of two at the same moment one is drawn up. Safe to repeat.
+ * Saves an amending decision and starts its signing workflow. The original is marked `pending` in
+ * the same transaction, so only one of two concurrent amendments succeeds. Idempotent.
  */
 export const startAmendment =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "registry">) =>
-  async (wanted: WantedAmendment): Promise<StartedAmendment> => {
-    const outcome = await recorded(world, wanted);
+  (deps: Pick<Deps, "clock" | "decisions" | "executions" | "registry">) =>
+  async (input: AmendmentInput): Promise<StartAmendmentResult> => {
+    const outcome = await saveAmendment(deps, input);
     if (outcome === "drafted") {
-      await world.executions.startDecision(wanted, secondsFor(workingDays));
+      await deps.executions.startDecision(input, workingDaysToTimeoutSeconds(workingDays));
     }
     return outcome;
   };
 
-const recorded = (
-  world: Pick<World, "clock" | "decisions" | "registry">,
-  wanted: WantedAmendment,
-): Promise<StartedAmendment> =>
+const saveAmendment = (
+  deps: Pick<Deps, "clock" | "decisions" | "registry">,
+  input: AmendmentInput,
+): Promise<StartAmendmentResult> =>
   retryOnConflict(async () => {
-    if (await world.decisions.find(wanted.id)) return "drafted"; // By an earlier try.
-    const drawn = await drawnUp(world, wanted);
-    if (drawn.outcome !== "drafted") return drawn.outcome;
-    const original: Decision = { ...drawn.original, pending: wanted.id };
-    await world.decisions.saveTogether([original, drawn.decision]);
+    if (await deps.decisions.find(input.id)) return "drafted"; // Saved by an earlier attempt.
+    const built = await buildAmendment(deps, input);
+    if (built.outcome !== "drafted") return built.outcome;
+    const original: Decision = { ...built.original, pending: input.id };
+    await deps.decisions.saveMany([original, built.decision]);
     return "drafted";
   });
 
-/** The amending decision as it would be recorded now, with the one it amends; nothing is written. */
-export const drawnUp = async (
-  { decisions, registry, clock }: Pick<World, "clock" | "decisions" | "registry">,
-  wanted: WantedAmendment,
+/**
+ * Builds the amending decision without saving it. Returns it with the original, or the reason for
+ * refusal.
+ */
+export const buildAmendment = async (
+  { decisions, registry, clock }: Pick<Deps, "clock" | "decisions" | "registry">,
+  input: AmendmentInput,
 ): Promise<
   | { readonly outcome: "drafted"; readonly decision: Decision; readonly original: Decision }
-  | { readonly outcome: Unamendable | "nothing-left" }
+  | { readonly outcome: AmendmentBlocker | "nothing-left" }
 > => {
-  const original = await decisions.find(wanted.original);
-  const season = original && (await registry.season(original.seasonId));
-  if (!original || !season) throw new NotFound("decision");
-  const why = whyNotAmend(original);
-  if (why !== undefined) return { outcome: why };
+  const original = await decisions.find(input.original);
+  const season = original && (await registry.findSeason(original.seasonId));
+  if (!original || !season)
+    throw new NotFound(`Decision ${input.original} or its season was not found`);
+  const refusal = findAmendmentBlocker(original);
+  if (refusal !== undefined) return { outcome: refusal };
   const { number, date, seasonId, award, year } = original;
   if (number === undefined || date === undefined) return { outcome: "not-published" };
 
   const ids = original.awardees.map(({ nominee }) => nominee.organisationId);
-  const lines = currentLines(original, await registry.organisations(ids));
-  const changes = wanted.changes.flatMap((change): LineChange[] => {
-    const from = lines.find((one) => one.nominationId === change.nominationId)?.line[change.part];
+  const lines = currentAwardeeLines(original, await registry.findOrganisations(ids));
+  const changes = input.changes.flatMap((change): AwardeeLineChange[] => {
+    const from = lines.find((entry) => entry.nominationId === change.nominationId)?.line[
+      change.part
+    ];
     return change.to === from ? [] : [{ ...change, from: from ?? "" }];
   });
-  const named =
-    wanted.act === "revoke" ? wanted.nominationIds : changes.map((one) => one.nominationId);
-  const standing = stillHonoured(original);
-  const awardees = standing.filter(({ nominationId }) => named.includes(nominationId));
-  const concerned = awardees.flatMap(
-    ({ nominationId }) => lines.find((one) => one.nominationId === nominationId)?.line ?? [],
+  const affectedIds =
+    input.act === "revoke" ? input.nominationIds : changes.map((entry) => entry.nominationId);
+  const activeAwardees = unrevokedAwardees(original);
+  const awardees = activeAwardees.filter(({ nominationId }) => affectedIds.includes(nominationId));
+  const affectedLines = awardees.flatMap(
+    ({ nominationId }) => lines.find((entry) => entry.nominationId === nominationId)?.line ?? [],
   );
   if (awardees.length === 0) return { outcome: "nothing-left" };
 
   const now = clock.now();
-  const { act, reason, basis, askedBy } = wanted;
+  const { act, reason, basis, askedBy } = input;
   return {
     outcome: "drafted",
     original,
     decision: {
-      id: wanted.id,
+      id: input.id,
       seasonId,
       award,
       year,
@@ -109,14 +125,14 @@ export const drawnUp = async (
         basis,
         askedBy,
         subject: decisionSubject(original, season.kind),
-        changes: changes.filter((one) =>
-          awardees.some(({ nominationId }) => nominationId === one.nominationId),
+        changes: changes.filter((entry) =>
+          awardees.some(({ nominationId }) => nominationId === entry.nominationId),
         ),
-        lines: concerned,
-        whole: awardees.length === standing.length,
+        lines: affectedLines,
+        whole: awardees.length === activeAwardees.length,
       },
       openedAt: now,
-      due: dueAfter(now, workingDays),
+      due: dueAfterWorkingDays(now, workingDays),
       version: 0,
     },
   };

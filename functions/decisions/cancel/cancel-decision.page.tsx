@@ -3,49 +3,51 @@ import { ButtonLink } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { nameOfDecision } from "../decision-names.rules.ts";
-import { oneDecisionWords } from "../follow/decision.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { decisionLabel } from "../decision-names.rules.ts";
+import { decisionDetailMessages } from "../follow/decision.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly reason: string;
-  readonly wrong: boolean;
+  readonly isReasonInvalid: boolean;
 };
 
-/** What cancelling a draft means, its reason, then the act; or that the chairman was faster. */
-export const CancelDecisionPage = ({ frame, decision, reason, wrong }: Props) => {
-  const { language } = frame;
-  const words = oneDecisionWords[language];
-  const here = `/decisions/${decision.id}`;
-  const over = nameOfDecision(decision, language);
+/**
+ * Renders the form for cancelling a draft decision, or a notice that it has already been signed.
+ */
+export const CancelDecisionPage = ({ pageContext, decision, reason, isReasonInvalid }: Props) => {
+  const { language } = pageContext;
+  const messages = decisionDetailMessages[language];
+  const decisionPath = `/decisions/${decision.id}`;
+  const over = decisionLabel(decision, language);
   if (decision.state !== "waiting") {
     return (
-      <Layout frame={frame} title={words.tooLateTitle}>
-        <PageHead title={words.tooLateTitle} over={over} lead={words.tooLate} />
-        <ButtonLink href={here}>{words.keep}</ButtonLink>
+      <Layout pageContext={pageContext} title={messages.tooLateTitle}>
+        <PageHead title={messages.tooLateTitle} caption={over} lead={messages.tooLate} />
+        <ButtonLink href={decisionPath}>{messages.keep}</ButtonLink>
       </Layout>
     );
   }
-  const errors = wrong ? [{ field: "reason", message: words.cancelReasonWrong }] : [];
+  const errors = isReasonInvalid ? [{ field: "reason", message: messages.cancelReasonWrong }] : [];
   return (
-    <Layout frame={frame} title={words.cancelTitle}>
+    <Layout pageContext={pageContext} title={messages.cancelTitle}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.cancelTitle} over={over} lead={words.cancelLead} />
+      <PageHead title={messages.cancelTitle} caption={over} lead={messages.cancelLead} />
       <ConfirmStep
-        frame={frame}
-        action={`${here}/cancel`}
-        act={words.cancel}
+        pageContext={pageContext}
+        action={`${decisionPath}/cancel`}
+        submitLabel={messages.cancel}
         kind="danger"
-        back={{ href: here, label: words.keep }}
+        back={{ href: decisionPath, label: messages.keep }}
       >
         <TextArea
           language={language}
           errors={errors}
           name="reason"
-          label={words.cancelReason}
-          hint={words.cancelReasonHint}
+          label={messages.cancelReason}
+          hint={messages.cancelReasonHint}
           value={reason}
           rows={3}
         />

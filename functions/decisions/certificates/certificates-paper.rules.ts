@@ -1,59 +1,60 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../../schemas/catalogue/signing-forms.ts";
-import type { CertificatesPaper } from "../../../schemas/papers/certificate-paper.ts";
+import type { CertificatesDocument } from "../../../schemas/papers/certificate-paper.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { merits } from "../../nominations/letter/grant.rules.ts";
+import { formatMerits } from "../../nominations/letter/grant.rules.ts";
 import {
   decisionCode,
-  decisionNumber,
+  formatDecisionNumber,
   verifyPath,
   yearOf,
 } from "../../../schemas/rules/decision-number.rules.ts";
-import { currentLines } from "../awardee-lines.rules.ts";
+import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { signatureBlock } from "../signer.rules.ts";
 
-/** Everything that the certificates of a decision follow from. */
+/** The data from which a decision's certificates are built. */
 type CertificateFacts = {
   readonly decision: Decision;
   readonly season: Pick<Season, "kind">;
   readonly organisations: readonly Organisation[];
-  readonly mode: CertificatesPaper["mode"];
+  readonly mode: CertificatesDocument["mode"];
   readonly publicUrl: string;
 };
 
 /**
- * A certificate for each awardee of an issued decision, or for the one whose nomination is named;
- * there is none before, none for an award that was taken back, and a mended line is printed mended.
+ * Builds the certificates of an issued decision: one per awardee, or just the one for nomination
+ * `only`. Corrections are applied and revoked awards are skipped. Returns undefined if the decision
+ * is not issued, is an amendment or has no matching awardee.
  */
-export const certificatesPaper = (
+export const buildCertificatesDocument = (
   { decision, season, organisations, mode, publicUrl }: CertificateFacts,
   only?: Id,
-): CertificatesPaper | undefined => {
+): CertificatesDocument | undefined => {
   const { award, number, date, approval, file } = decision;
   if (!file || number === undefined || date === undefined || !approval) return undefined;
   if (decision.amends) return undefined;
-  const holders = currentLines(decision, organisations).flatMap((current, index) => {
+  const holders = currentAwardeeLines(decision, organisations).flatMap((current, index) => {
     const { nominationId, line, revokedBy } = current;
     if (revokedBy !== undefined || (only !== undefined && nominationId !== only)) return [];
     const about = [line.kind, line.place].filter((part) => part !== undefined).join(", ");
     return {
       name: line.name,
       ...(about !== "" && { about }),
-      rollNumber: rollNumber(number, index + 1, yearOf(date)),
+      rollNumber: formatRollNumber(number, index + 1, yearOf(date)),
     };
   });
   if (holders.length === 0) return undefined;
-  const { authority } = signingBodies[awardOf(award).signedFor];
-  const why = merits(decision, season.kind);
-  const form = certificateForm(award);
+  const { authority } = signingBodies[getAward(award).signedFor];
+  const meritText = formatMerits(decision, season.kind);
+  const headline = certificateHeadline(award);
   return {
     mode,
     issuer: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
     authority,
-    ...form,
-    merit: why.charAt(0).toLocaleUpperCase("vi") + why.slice(1),
+    ...headline,
+    merit: meritText.charAt(0).toLocaleUpperCase("vi") + meritText.slice(1),
     number,
     code: decisionCode,
     date,
@@ -61,21 +62,21 @@ export const certificatesPaper = (
     signature: signatureBlock(award, approval),
     verifyUrl: `${publicUrl}${verifyPath(number, yearOf(date))}`,
     words: {
-      ...certificateWords,
-      title: certificateWords.title(form.award, decisionNumber(number)),
+      ...certificateMessages,
+      title: certificateMessages.title(headline.award, formatDecisionNumber(number)),
     },
     holders,
   };
 };
 
 /**
- * What a certificate says in large letters, and around them, by the forms of Nghị định 98/2023/NĐ-CP
- * (before 2024: Nghị định 85/2014/NĐ-CP): state, who gives, what, whom, what for, number and roll.
+ * Returns the headline wording of an award's certificate, following the templates of Nghị định
+ * 98/2023/NĐ-CP (before 2024: Nghị định 85/2014/NĐ-CP).
  */
-export const certificateForm = (
+export const certificateHeadline = (
   award: AwardCode,
-): Pick<CertificatesPaper, "act" | "award" | "inscription"> => {
-  const { name, conferred } = awardOf(award);
+): Pick<CertificatesDocument, "act" | "award" | "inscription"> => {
+  const { name, conferred } = getAward(award);
   if (conferred === "title") {
     return { act: "TẶNG DANH HIỆU", award: name.vi.toLocaleUpperCase("vi") };
   }
@@ -87,8 +88,8 @@ export const certificateForm = (
   };
 };
 
-/** Fixed words of a certificate; always Vietnamese, whatever the language of the page around it. */
-export const certificateWords = {
+/** Fixed text of a certificate. Always Vietnamese, regardless of the page language. */
+export const certificateMessages = {
   title: (award: string, number: string) => `${award} theo Quyết định số ${number}`,
   decision: "Quyết định số",
   roll: "Số vào sổ vàng:",
@@ -96,10 +97,11 @@ export const certificateWords = {
 } as const;
 
 /**
- * The entry of an awardee in the roll of honour, `05.02/2023`: the decision's number, the place in its
- * list and the year. It follows from the decision, so no second series can come to differ from it.
+ * Formats an awardee's entry in the roll of honour, such as `05.02/2023`: decision number, list
+ * position and year. It is derived from the decision, so there is no separate counter that could
+ * diverge.
  */
-const rollNumber = (number: number, position: number, year: number): string =>
-  `${two(number)}.${two(position)}/${year}`;
+const formatRollNumber = (number: number, position: number, year: number): string =>
+  `${padTwoDigits(number)}.${padTwoDigits(position)}/${year}`;
 
-const two = (value: number) => String(value).padStart(2, "0");
+const padTwoDigits = (value: number) => String(value).padStart(2, "0");

@@ -1,16 +1,16 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { fileSlug } from "../../platform/pure/file-name.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { pdf, type Reply } from "../../platform/reply.ts";
-import { findReadable } from "../../nominations/find-nomination.ts";
-import { certificatesPaper } from "./certificates-paper.rules.ts";
+import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { pdfReply, type Reply } from "../../platform/reply.ts";
+import { loadReadableNomination } from "../../nominations/find-nomination.ts";
+import { buildCertificatesDocument } from "./certificates-paper.rules.ts";
 
-type Asked = Pick<SignedInVisit, "viewer" | "params" | "frame">;
+type PrintRequest = Pick<SignedInRequest, "viewer" | "params" | "pageContext">;
 
 const dependencies = [
   providers.decisions,
@@ -20,33 +20,41 @@ const dependencies = [
   providers.registry,
 ];
 
-/** The certificate of one nomination for its readers, or all of a decision for the desk, to be printed. */
+/**
+ * Returns a PDF with one nomination's certificate (for users who may read the nomination) or all
+ * certificates of a decision (for the desk).
+ */
 export const printCertificates =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, params, frame }: Asked): Promise<Reply> => {
-    const { decisions, drawCertificates, publicUrl, registry } = world;
-    const nomination = pathOf(frame).startsWith("/nominations/")
-      ? await findReadable(world)(viewer, params["id"])
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ viewer, params, pageContext }: PrintRequest): Promise<Reply> => {
+    const { decisions, drawCertificates, publicUrl, registry } = deps;
+    const nomination = pagePathname(pageContext).startsWith("/nominations/")
+      ? await loadReadableNomination(deps)(viewer, params["id"])
       : undefined;
-    if (!nomination && !deskSeat(viewer)) throw new Forbidden("desk");
-    if (nomination && nomination.ending !== "decided") throw new NotFound("certificate");
+    if (!nomination && !findDeskSeat(viewer))
+      throw new Forbidden("Only the desk may print all certificates of a decision");
+    if (nomination && nomination.ending !== "decided")
+      throw new NotFound(
+        `Nomination ${nomination.id} has no certificate because it did not end in a decision`,
+      );
     const id = nomination ? nomination.decisionId : Id.safeParse(params["id"]).data;
     const decision = id === undefined ? undefined : await decisions.find(id);
-    if (!decision) throw new NotFound("certificate");
+    if (!decision) throw new NotFound("The decision for the requested certificate was not found");
     const [season, organisations] = await Promise.all([
-      registry.season(decision.seasonId),
-      registry.organisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
+      registry.findSeason(decision.seasonId),
+      registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
     ]);
-    if (!season) throw new NotFound("certificate");
-    const mode = frame.mock ? "mock" : "configured";
+    if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
+    const mode = pageContext.mock ? "mock" : "configured";
     const facts = { decision, season, organisations, mode, publicUrl } as const;
-    const paper = certificatesPaper(facts, nomination?.id);
-    if (!paper) throw new NotFound("certificate");
-    const [holder] = paper.holders;
-    const name = fileSlug(
-      `${paper.award} ${nomination && holder ? holder.rollNumber : paper.number}`,
+    const certificates = buildCertificatesDocument(facts, nomination?.id);
+    if (!certificates)
+      throw new NotFound(`Decision ${decision.id} has no matching certificate to print`);
+    const [holder] = certificates.holders;
+    const name = toFileSlug(
+      `${certificates.award} ${nomination && holder ? holder.rollNumber : certificates.number}`,
     );
-    return pdf(await drawCertificates(paper), `${name}.pdf`);
+    return pdfReply(await drawCertificates(certificates), `${name}.pdf`);
   };
 
 export const handler = page({

@@ -1,33 +1,33 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
-import { type ShapeName, StateTag } from "../../platform/components/state-tag.tsx";
-import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
-import { counted } from "../../nominations/letter/grant.rules.ts";
-import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import { nameOfDecision, whyCancelled } from "../decision-names.rules.ts";
-import { oneDecisionWords } from "../follow/decision.messages.ts";
-import { signerInWords } from "../signer.rules.ts";
-import { standingOf, stillHonoured } from "../standing.rules.ts";
-import { decisionWords } from "./decisions.messages.ts";
+import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { decisionLabel, formatCancellationReason } from "../decision-names.rules.ts";
+import { decisionDetailMessages } from "../follow/decision.messages.ts";
+import { formatSigner } from "../signer.rules.ts";
+import { decisionLegalStatus, unrevokedAwardees } from "../standing.rules.ts";
+import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly now: string;
   readonly waiting: readonly Decision[];
   readonly seasons: readonly Season[];
   readonly season: Season | undefined;
   readonly signed: readonly Decision[];
   readonly cancelled: readonly Decision[];
-  readonly earlier: string | undefined;
+  readonly earlierHref: string | undefined;
 };
 
-const shapes: Readonly<Record<Decision["state"], ShapeName>> = {
+const stateShapes: Readonly<Record<Decision["state"], IconName>> = {
   waiting: "half",
   approved: "dot",
   numbered: "dot",
@@ -36,96 +36,98 @@ const shapes: Readonly<Record<Decision["state"], ShapeName>> = {
   cancelled: "cross",
 };
 
-/** Decisions on their way, and those of a season that were issued or cancelled. */
+/** Renders the tables of decisions in progress and of a season's issued and cancelled decisions. */
 export const DecisionTables = (props: Props) => {
-  const { frame, seasons, season, signed, cancelled, waiting, earlier, now } = props;
-  const { language } = frame;
-  const words = decisionWords[language];
-  const dueOf = ({ openedAt, state }: Decision) => {
+  const { pageContext, seasons, season, signed, cancelled, waiting, earlierHref, now } = props;
+  const { language } = pageContext;
+  const messages = decisionListMessages[language];
+  const renderDueDate = ({ openedAt, state }: Decision) => {
     if (state !== "waiting") return "";
-    // Its workflow waits longer for what is overdue.
-    const due = dueAfter(openedAt, stageOf("decision").workingDays);
-    const day = longDate(dayOf(due), language);
-    return due < now ? <strong>{`${day} – ${words.late}`}</strong> : day;
+    // Use the original due date: the workflow extends `due` once it has passed.
+    const due = dueAfterWorkingDays(openedAt, getStageRule("decision").workingDays);
+    const day = formatLongDate(toLocalDate(due), language);
+    return due < now ? <strong>{`${day} – ${messages.late}`}</strong> : day;
   };
   return (
     <>
-      <h2 id="waiting">{words.waitingTitle}</h2>
+      <h2 id="waiting">{messages.waitingTitle}</h2>
       <DataTable
-        caption={words.waitingTitle}
+        caption={messages.waitingTitle}
         captionHidden
-        empty={words.waitingNone}
+        empty={messages.waitingNone}
         columns={[
-          { key: "award", title: words.award },
-          { key: "count", title: words.count },
-          { key: "state", title: words.state },
-          { key: "due", title: words.due },
+          { key: "award", title: messages.award },
+          { key: "count", title: messages.count },
+          { key: "state", title: messages.state },
+          { key: "due", title: messages.due },
         ]}
         rows={waiting.map((decision) => ({
-          award: <a href={`/decisions/${decision.id}`}>{nameOfDecision(decision, language)}</a>,
-          count: counted(decision.awardees, language),
-          state: <StateTag shape={shapes[decision.state]} text={words.states[decision.state]} />,
-          due: dueOf(decision),
+          award: <a href={`/decisions/${decision.id}`}>{decisionLabel(decision, language)}</a>,
+          count: formatAwardeeCount(decision.awardees, language),
+          state: (
+            <StateTag shape={stateShapes[decision.state]} text={messages.states[decision.state]} />
+          ),
+          due: renderDueDate(decision),
         }))}
       />
-      <h2 id="signed">{words.signedTitle}</h2>
+      <h2 id="signed">{messages.signedTitle}</h2>
       {seasons.length > 1 && (
-        <FilterRow language={language} action="/decisions" label={words.filter}>
+        <FilterRow language={language} action="/decisions" label={messages.filter}>
           <SelectField
             language={language}
             name="season"
-            label={words.season}
+            label={messages.season}
             value={season?.id}
             options={seasons.map(({ id, name }) => ({ value: id, label: name }))}
           />
         </FilterRow>
       )}
       <DataTable
-        caption={words.signedTitle}
+        caption={messages.signedTitle}
         captionHidden
-        empty={words.signedNone}
+        empty={messages.signedNone}
         columns={[
-          { key: "number", title: words.number },
-          { key: "award", title: words.award },
-          { key: "count", title: words.count },
-          { key: "state", title: words.state },
-          { key: "date", title: words.date },
-          { key: "signer", title: words.signer },
-          { key: "print", title: words.print },
+          { key: "number", title: messages.number },
+          { key: "award", title: messages.award },
+          { key: "count", title: messages.count },
+          { key: "state", title: messages.state },
+          { key: "date", title: messages.date },
+          { key: "signer", title: messages.signer },
+          { key: "print", title: messages.print },
         ]}
-        rows={signed.map((decision) => signedRow(frame, decision))}
+        rows={signed.map((decision) => buildSignedRow(pageContext, decision))}
       />
-      <CancelledDecisions frame={frame} cancelled={cancelled} />
-      {earlier !== undefined && (
+      <CancelledDecisions pageContext={pageContext} cancelled={cancelled} />
+      {earlierHref !== undefined && (
         <p>
-          <a href={earlier}>{words.earlier}</a>
+          <a href={earlierHref}>{messages.earlier}</a>
         </p>
       )}
     </>
   );
 };
 
-const signedRow = ({ language }: Frame, decision: Decision) => {
+const buildSignedRow = ({ language }: PageContext, decision: Decision) => {
   const { id, awardees, number = 0, date = "", approval, amends } = decision;
-  const printable = stillHonoured(decision).length;
+  const certificateCount = unrevokedAwardees(decision).length;
   return {
-    number: <a href={`/decisions/${id}`}>{decisionNumber(number)}</a>,
-    award: nameOfDecision(decision, language),
-    print: !amends && printable > 0 && (
+    number: <a href={`/decisions/${id}`}>{formatDecisionNumber(number)}</a>,
+    award: decisionLabel(decision, language),
+    print: !amends && certificateCount > 0 && (
       <a href={`/decisions/${id}/certificates.pdf`}>
-        {decisionWords[language].certificates(printable)}
-        <span class="hidden"> – {decisionNumber(number)}</span>
+        {decisionListMessages[language].certificates(certificateCount)}
+        <span class="hidden"> – {formatDecisionNumber(number)}</span>
       </a>
     ),
-    count: counted(awardees, language),
-    state: oneDecisionWords[language].standings[standingOf(decision)],
-    date: longDate(date, language),
+    count: formatAwardeeCount(awardees, language),
+    state: decisionDetailMessages[language].standings[decisionLegalStatus(decision)],
+    date: formatLongDate(date, language),
     signer: approval && (
       <>
-        {signerInWords(approval)}
+        {formatSigner(approval)}
         <p class="hint">
-          {decisionWords[language].signedBy(
-            dateAndTime(approval.at, language),
+          {decisionListMessages[language].signedBy(
+            formatDateTime(approval.at, language),
             approval.link.email,
           )}
         </p>
@@ -134,29 +136,32 @@ const signedRow = ({ language }: Frame, decision: Decision) => {
   };
 };
 
-type CancelledDecisionsProps = { readonly frame: Frame; readonly cancelled: readonly Decision[] };
+type CancelledDecisionsProps = {
+  readonly pageContext: PageContext;
+  readonly cancelled: readonly Decision[];
+};
 
-/** Drafts of a season that were taken back before the signature, with the reason; nothing without one. */
-const CancelledDecisions = ({ frame: { language }, cancelled }: CancelledDecisionsProps) => {
-  const words = decisionWords[language];
+/** Renders a season's cancelled drafts with their reasons, or nothing if there are none. */
+const CancelledDecisions = ({ pageContext: { language }, cancelled }: CancelledDecisionsProps) => {
+  const messages = decisionListMessages[language];
   if (cancelled.length === 0) return null;
   return (
     <>
-      <h2 id="cancelled">{words.cancelledTitle}</h2>
+      <h2 id="cancelled">{messages.cancelledTitle}</h2>
       <DataTable
-        caption={words.cancelledTitle}
+        caption={messages.cancelledTitle}
         captionHidden
         columns={[
-          { key: "award", title: words.award },
-          { key: "count", title: words.proposed },
-          { key: "date", title: words.cancelledOn },
-          { key: "why", title: words.cancelledWhy },
+          { key: "award", title: messages.award },
+          { key: "count", title: messages.proposed },
+          { key: "date", title: messages.cancelledOn },
+          { key: "why", title: messages.cancelledWhy },
         ]}
         rows={cancelled.map((decision) => ({
-          award: <a href={`/decisions/${decision.id}`}>{nameOfDecision(decision, language)}</a>,
-          count: counted(decision.awardees, language),
-          date: decision.cancelled && longDate(dayOf(decision.cancelled.at), language),
-          why: decision.cancelled && whyCancelled(decision.cancelled, language),
+          award: <a href={`/decisions/${decision.id}`}>{decisionLabel(decision, language)}</a>,
+          count: formatAwardeeCount(decision.awardees, language),
+          date: decision.cancelled && formatLongDate(toLocalDate(decision.cancelled.at), language),
+          why: decision.cancelled && formatCancellationReason(decision.cancelled, language),
         }))}
       />
     </>

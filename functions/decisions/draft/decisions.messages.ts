@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the desk's list of decisions. */
-export const decisionWords = catalogue({
+/** Messages for the desk's list of decisions. */
+export const decisionListMessages = defineMessages({
   vi: {
     title: "Quyết định",
     lead: "Lập quyết định cho hồ sơ đã thẩm định xong, theo dõi quyết định chờ ký và tra cứu quyết định đã ban hành.",
@@ -54,19 +54,19 @@ export const decisionWords = catalogue({
   },
   en: {
     title: "Decisions",
-    lead: "Draw up decisions for nominations that passed appraisal, follow those that wait for a signature, find those that were issued.",
+    lead: "Draft decisions for nominations that passed appraisal, track those awaiting signature and find issued ones.",
     draftedTitle: "The decision was drawn up and sent for signature",
-    drafted: "The chairman receives a mail with the link within a few minutes.",
-    nothingTitle: "No nomination is left for a decision",
+    drafted: "The chairman will receive an email with the link within a few minutes.",
+    nothingTitle: "No nominations are left to include",
     nothing: "They have just been put into another decision, or were withdrawn.",
-    gatherTitle: "Nominations that wait for a decision",
+    gatherTitle: "Nominations awaiting a decision",
     gatherLead:
-      "Ad-hoc nominations go to no vote, so they are gathered into a decision here. For those that passed the council this is done automatically.",
+      "Ad-hoc nominations are not voted on, so their decisions are drafted here. Decisions for nominations that passed the council are drafted automatically.",
     gatherAgain:
-      "The council chose these; the decision that was drawn up before was cancelled unsigned, or was drawn up while they were on hold.",
+      "The council chose these nominations, but the previous decision was cancelled unsigned or was drafted while they were on hold.",
     frozenTitle: "On hold",
-    frozenLead: "These go into no decision until they go on.",
-    gatherNone: "No nomination waits for a decision.",
+    frozenLead: "These cannot be included in a decision until the hold is lifted.",
+    gatherNone: "No nominations are awaiting a decision.",
     gatherMore: (season: string) => `See more nominations at the decision stage: ${season}`,
     earlier: "See earlier decisions",
     consequence: (count: string) =>
@@ -75,7 +75,7 @@ export const decisionWords = catalogue({
     waitingTitle: "Waiting for a signature, or being issued",
     waitingNone: "No decision is waiting.",
     signedTitle: "Issued",
-    signedNone: "No decision was issued in this season yet.",
+    signedNone: "No decisions have been issued in this season yet.",
     cancelledTitle: "Drafts that were cancelled, not issued",
     proposed: "In the draft",
     cancelledOn: "Cancelled on",
@@ -89,7 +89,7 @@ export const decisionWords = catalogue({
     number: "Number",
     date: "Signed on",
     signer: "Signed by",
-    signedBy: (at: string, email: string) => `At ${at}, by the link mailed to ${email}.`,
+    signedBy: (at: string, email: string) => `At ${at}, using the link emailed to ${email}.`,
     print: "To print",
     certificates: (count: number) =>
       `Download ${count} ${count === 1 ? "certificate" : "certificates"} (PDF)`,

@@ -1,4 +1,4 @@
-import { type AwardCode, awardOf } from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
@@ -6,103 +6,121 @@ import type { Season } from "../../../schemas/registry.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { counted } from "../../nominations/letter/grant.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import { DecisionTables } from "./decision-tables.page.tsx";
-import { decisionWords } from "./decisions.messages.ts";
+import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly now: string;
-  readonly groups: readonly Group[];
-  /** Those that wait for a decision, and cannot have one while they are frozen. */
+  readonly groups: readonly UndecidedGroup[];
+  /** Nominations at the decision stage that cannot be included while they are frozen. */
   readonly frozen: readonly ListedNomination[];
-  /** Seasons in which more nominations wait than are listed, and where they are. */
-  readonly goesOn: readonly { readonly name: string; readonly href: string }[];
+  /** Next-page links for seasons with more waiting nominations than are listed. */
+  readonly nextPages: readonly { readonly name: string; readonly href: string }[];
   readonly waiting: readonly Decision[];
   readonly seasons: readonly Season[];
   readonly season: Season | undefined;
   readonly signed: readonly Decision[];
   readonly cancelled: readonly Decision[];
-  /** Where earlier decisions of the season are, if there are any. */
-  readonly earlier: string | undefined;
-  /** What became of the form that was sent just now. */
+  /** URL of the season's earlier decisions, if there are any. */
+  readonly earlierHref: string | undefined;
+  /** Outcome of the form that was just submitted. */
   readonly result: "drafted" | "nothing" | undefined;
 };
 
-/** The desk's decisions: to be drawn up, waiting for the signature, issued. */
-export const DecisionsPage = ({ frame, groups, frozen, goesOn, result, ...lists }: Props) => {
-  const { language } = frame;
-  const words = decisionWords[language];
+/**
+ * Renders the desk's decisions page: nominations awaiting a decision, drafts awaiting signature and
+ * issued decisions.
+ */
+export const DecisionsPage = ({
+  pageContext,
+  groups,
+  frozen,
+  nextPages,
+  result,
+  ...lists
+}: Props) => {
+  const { language } = pageContext;
+  const messages = decisionListMessages[language];
   return (
-    <Layout frame={frame} title={words.title} width="board">
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title} width="board">
+      <PageHead title={messages.title} lead={messages.lead} />
       {result === "drafted" && (
-        <Notice kind="done" title={words.draftedTitle}>
-          <p>{words.drafted}</p>
+        <Notice kind="done" title={messages.draftedTitle}>
+          <p>{messages.drafted}</p>
         </Notice>
       )}
       {result === "nothing" && (
-        <Notice kind="warning" title={words.nothingTitle}>
-          <p>{words.nothing}</p>
+        <Notice kind="warning" title={messages.nothingTitle}>
+          <p>{messages.nothing}</p>
         </Notice>
       )}
       <section aria-labelledby="gather">
-        <h2 id="gather">{words.gatherTitle}</h2>
-        <p class="hint">{words.gatherLead}</p>
-        {groups.length === 0 && <p class="empty">{words.gatherNone}</p>}
+        <h2 id="gather">{messages.gatherTitle}</h2>
+        <p class="hint">{messages.gatherLead}</p>
+        {groups.length === 0 && <p class="empty">{messages.gatherNone}</p>}
         {groups.map((group) => (
-          <GatherForm frame={frame} group={group} title={awardOf(group.award).name[language]} />
+          <DraftDecisionForm
+            pageContext={pageContext}
+            group={group}
+            title={getAward(group.award).name[language]}
+          />
         ))}
-        {goesOn.map(({ name, href }) => (
+        {nextPages.map(({ name, href }) => (
           <p>
-            <a href={href}>{words.gatherMore(name)}</a>
+            <a href={href}>{messages.gatherMore(name)}</a>
           </p>
         ))}
         {frozen.length > 0 && (
           <>
-            <h3>{words.frozenTitle}</h3>
-            <p class="hint">{words.frozenLead}</p>
+            <h3>{messages.frozenTitle}</h3>
+            <p class="hint">{messages.frozenLead}</p>
             <ul>
               {frozen.map(({ id, nominee, award }) => (
                 <li>
                   <a href={`/nominations/${id}`}>{nominee.name}</a>
-                  {`, ${awardOf(award).name[language]}`}
+                  {`, ${getAward(award).name[language]}`}
                 </li>
               ))}
             </ul>
           </>
         )}
       </section>
-      <DecisionTables frame={frame} {...lists} />
+      <DecisionTables pageContext={pageContext} {...lists} />
     </Layout>
   );
 };
 
-/** Nominations of one season and award that wait for a decision. */
-export type Group = {
+/** Nominations of one season and award that are waiting for a decision. */
+export type UndecidedGroup = {
   readonly season: Season;
   readonly award: AwardCode;
   readonly nominations: readonly ListedNomination[];
-  /** The id that the decision will have, so that sending the form twice makes one. */
+  /** Pre-generated id of the decision, which makes submitting idempotent. */
   readonly formId: Id;
-  /** The cancelled decision whose place this one takes. */
+  /** The cancelled decision that the new one replaces. */
   readonly before: Id | undefined;
-  /** Where the part of the list begins that they stand on. */
+  /** Cursor of the page on which these nominations are listed. */
   readonly after: string | undefined;
 };
 
-type GroupProps = { readonly frame: Frame; readonly group: Group; readonly title: string };
+type GroupProps = {
+  readonly pageContext: PageContext;
+  readonly group: UndecidedGroup;
+  readonly title: string;
+};
 
-/** One award of a season: who waits, what drawing up the decision does, and the button for it. */
-const GatherForm = ({ frame, group, title }: GroupProps) => {
-  const words = decisionWords[frame.language];
+/** Renders a group's waiting nominations and the form that drafts their decision. */
+const DraftDecisionForm = ({ pageContext, group, title }: GroupProps) => {
+  const messages = decisionListMessages[pageContext.language];
   const { season, award, nominations, formId, before, after } = group;
-  const count = counted(nominations, frame.language);
+  const count = formatAwardeeCount(nominations, pageContext.language);
   return (
     <>
       <h3>{`${title} – ${season.name}`}</h3>
-      {before !== undefined && <p class="hint">{words.gatherAgain}</p>}
+      {before !== undefined && <p class="hint">{messages.gatherAgain}</p>}
       <ul>
         {nominations.map(({ id, nominee, province }) => (
           <li>
@@ -111,9 +129,9 @@ const GatherForm = ({ frame, group, title }: GroupProps) => {
         ))}
       </ul>
       <ConfirmStep
-        frame={frame}
+        pageContext={pageContext}
         action="/decisions"
-        act={words.gather(count)}
+        submitLabel={messages.gather(count)}
         values={{
           season: season.id,
           award,
@@ -122,7 +140,7 @@ const GatherForm = ({ frame, group, title }: GroupProps) => {
           ...(after !== undefined && { after }),
         }}
       >
-        <p>{words.consequence(count)}</p>
+        <p>{messages.consequence(count)}</p>
       </ConfirmStep>
     </>
   );

@@ -1,5 +1,5 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Awardee } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/event.ts";
 import {
@@ -10,16 +10,16 @@ import {
 import { Id, Slug } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { startDecision } from "./start-decision.ts";
-import { undecidedFrom } from "./undecided-from.ts";
+import { loadUndecidedNominations } from "./undecided-from.ts";
 
 const dependencies = [
   providers.clock,
@@ -29,21 +29,24 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Draws up a decision for the nominations that wait for one. Sending the form twice makes one. */
+/**
+ * Handles the desk's form that drafts a decision for waiting nominations. A duplicate submission
+ * creates no second decision.
+ */
 export const draftDecision =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, form }: Pick<SignedInVisit, "viewer" | "form">): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ viewer, form }: Pick<SignedInRequest, "viewer" | "form">): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may draft a decision");
     const season = Slug.safeParse(form.get("season"));
     const award = AwardCodeSchema.safeParse(form.get("award"));
     const id = Id.safeParse(form.get("decision"));
     const before = Id.optional().safeParse(form.get("before") ?? undefined);
     if (!season.success || !before.success || !award.success || !id.data?.startsWith("d-")) {
-      throw new InvalidInput("decision");
+      throw new InvalidInput('Form field "season", "award", "decision" or "before" is invalid');
     }
     const { personId, role, organisationId } = seat;
-    const gathered = await gatherDecision(world)({
+    const outcome = await draftDecisionForGroup(deps)({
       id: id.data,
       seasonId: season.data,
       award: award.data,
@@ -51,39 +54,44 @@ export const draftDecision =
       after: form.get("after") ?? undefined,
       actor: { kind: "person", personId, role, organisationId },
     });
-    return seeOther(`/decisions?result=${gathered === "drafted" ? "drafted" : "nothing"}`);
+    return seeOther(`/decisions?result=${outcome === "drafted" ? "drafted" : "nothing"}`);
   };
 
-/** What is to be gathered, by whom, under which id. */
-type Gathering = {
+/** The season and award to draft a decision for, the actor, and the new decision's id. */
+type DraftDecisionInput = {
   readonly id: Id;
   readonly seasonId: string;
   readonly award: AwardCode;
   readonly actor: Actor;
-  /** The cancelled decision, resting on a vote, whose place this one takes. */
+  /** The cancelled, vote-based decision that the new one replaces. */
   readonly before?: Id | undefined;
-  /** Where the list went on that was shown; it goes on there for the decision, too. */
+  /**
+   * Cursor of the page that the desk was shown, so that the decision covers the same nominations.
+   */
   readonly after?: string | undefined;
 };
 
 /**
- * Draws up one decision for the nominations of a season and award that a page showed as waiting for one. Each is claimed
- * first, under the condition that nobody else did, so that two gatherings never share a nominee. Those
- * that are frozen go on waiting. Safe to repeat with the same id.
+ * Drafts one decision for the waiting nominations of a season and award on one page of the list.
+ * Each nomination is first claimed with a conditional write, so two decisions never share one.
+ * Frozen nominations are skipped. Idempotent for the same id.
  */
-export const gatherDecision =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (gathering: Gathering): Promise<"drafted" | "nothing left"> => {
-    const { id, seasonId, award } = gathering;
-    const existing = await world.decisions.find(id);
-    const awardees = existing?.awardees ?? (await claimed(world, gathering));
+export const draftDecisionForGroup =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (input: DraftDecisionInput): Promise<"drafted" | "nothing left"> => {
+    const { id, seasonId, award } = input;
+    const existing = await deps.decisions.find(id);
+    const awardees = existing?.awardees ?? (await claimAwardees(deps, input));
     if (awardees.length === 0) return "nothing left";
-    const vote = await voteBehind(world, gathering);
-    await startDecision(world)({ id, award, seasonId, awardees: [...awardees], ...vote });
+    const vote = await loadOriginalVote(deps, input);
+    await startDecision(deps)({ id, award, seasonId, awardees: [...awardees], ...vote });
     return "drafted";
   };
 
-const voteBehind = async ({ decisions }: Pick<World, "decisions">, { before }: Gathering) => {
+const loadOriginalVote = async (
+  { decisions }: Pick<Deps, "decisions">,
+  { before }: DraftDecisionInput,
+) => {
   const cancelled = before === undefined ? undefined : await decisions.find(before);
   return {
     ...(cancelled?.sessionId !== undefined && { sessionId: cancelled.sessionId }),
@@ -91,44 +99,47 @@ const voteBehind = async ({ decisions }: Pick<World, "decisions">, { before }: G
   };
 };
 
-const claimed = async (
-  world: Pick<World, "clock" | "decisions" | "nominations" | "registry">,
-  gathering: Gathering,
+const claimAwardees = async (
+  deps: Pick<Deps, "clock" | "decisions" | "nominations" | "registry">,
+  input: DraftDecisionInput,
 ): Promise<Awardee[]> => {
-  const { seasonId, after, id } = gathering;
-  const { items: shown } = await undecidedFrom(world)(seasonId, after, id);
-  const wanted = shown.filter(
+  const { seasonId, after, id } = input;
+  const { items: pageItems } = await loadUndecidedNominations(deps)(seasonId, after, id);
+  const candidates = pageItems.filter(
     ({ nomination: { award, decisionId }, before }) =>
-      award === gathering.award &&
-      // What this gathering claimed in an earlier try no longer shows what it was claimed from.
-      (decisionId === gathering.id || before?.id === gathering.before),
+      award === input.award &&
+      // A nomination claimed by an earlier attempt no longer refers to the cancelled decision.
+      (decisionId === input.id || before?.id === input.before),
   );
-  const own = await fewAtOnce(wanted, ({ nomination }) => claim(world, nomination, gathering));
-  return awardeesOf(
-    world,
-    own.filter((nomination) => nomination !== undefined),
+  const claimResults = await mapInBatches(candidates, ({ nomination }) =>
+    claimNomination(deps, nomination, input),
+  );
+  return loadAwardees(
+    deps,
+    claimResults.filter((nomination) => nomination !== undefined),
   );
 };
 
 /**
- * Takes a nomination into a decision: whoever signs has the time that the decision gives, from today on.
- * A claim of an earlier try is made again, since it may be somebody else's by now.
+ * Assigns a nomination to the decision and restarts its due date from today. A claim from an
+ * earlier attempt is written again, because another decision may have taken the nomination since.
  */
-const claim = async (
-  { nominations, clock }: Pick<World, "clock" | "nominations">,
+const claimNomination = async (
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
   listed: ListedNomination,
-  { id, actor }: Gathering,
+  { id, actor }: DraftDecisionInput,
 ): Promise<Nomination | undefined> => {
-  // The list may lag behind; what counts is the nomination itself. The same form may be at work twice.
+  // The index may be stale, so read the nomination itself. A duplicate submission may be running
+  // concurrently.
   const [nomination, stage] = await Promise.all([
     nominations.find(listed.id),
-    nominations.stage(listed.id, listed.visit),
+    nominations.findStage(listed.id, listed.visit),
   ]);
   if (nomination?.state !== "in-stage" || nomination.visit !== listed.visit) return undefined;
   if (![listed.decisionId, id].includes(nomination.decisionId)) return undefined;
   if (isFrozen(nomination)) return undefined;
   const at = clock.now();
-  const due = dueAfter(at, stageOf("decision").workingDays);
+  const due = dueAfterWorkingDays(at, getStageRule("decision").workingDays);
   try {
     return await nominations.save({
       before: nomination,
@@ -141,20 +152,21 @@ const claim = async (
     });
   } catch (error) {
     if (!(error instanceof StaleWrite)) throw error;
-    // Somebody was faster: the same form, or another decision, and then the next list shows it.
-    const now = await nominations.find(nomination.id);
-    return now?.decisionId === id ? now : undefined;
+    // A concurrent write won: either a duplicate submission, or another decision, which the list
+    // will show next time.
+    const current = await nominations.find(nomination.id);
+    return current?.decisionId === id ? current : undefined;
   }
 };
 
-const awardeesOf = async (
-  { registry }: Pick<World, "registry">,
+const loadAwardees = async (
+  { registry }: Pick<Deps, "registry">,
   nominations: readonly Nomination[],
 ): Promise<Awardee[]> => {
   const ids = nominations.map(({ nominee }) => nominee.organisationId);
-  const organisations = await registry.organisations(ids);
+  const organisations = await registry.findOrganisations(ids);
   return nominations.map(({ id, nominee, province }): Awardee => {
-    const organisation = organisations.find((one) => one.id === nominee.organisationId);
+    const organisation = organisations.find((candidate) => candidate.id === nominee.organisationId);
     return {
       nominationId: id,
       nominee,

@@ -7,12 +7,12 @@ import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/step
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { finalResults } from "../../votes/results.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { type NewDecision, startDecision } from "./start-decision.ts";
 
 const dependencies = [
@@ -26,44 +26,50 @@ const dependencies = [
 ];
 
 /**
- * Drafts one decision for each award of a council session and starts its way to the signature. Whoever
- * was chosen and is frozen is set aside for a later one. Safe to repeat, also while an earlier try is still at
- * work: a decision's id follows from session and award, its execution bears that id, and a nomination is put on
- * one list before there is any.
+ * Drafts one decision per award of a council session and starts each signing workflow. Chosen
+ * nominations that are frozen are set aside for a later decision. Idempotent, even under concurrent
+ * attempts: the decision id derives from session and award, the execution is named after that id,
+ * and each nomination is claimed before the decision is saved.
  */
 export const draftDecisions =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ sessionId }: DraftDecisionsInput): Promise<DraftDecisionsOutput> => {
-    const session = await world.sessions.find(sessionId);
+    const session = await deps.sessions.find(sessionId);
     if (!session) throw new NotFound(sessionId);
     const ids = session.candidates.map(({ nominationId }) => nominationId);
-    const lists = chosenIn(session, await world.nominations.findMany(ids));
+    const chosenByAward = groupChosenByAward(session, await deps.nominations.findMany(ids));
     const tallyDigest = session.results.at(-1)?.digest;
     const decisionIds: Id[] = [];
-    for (const [award, chosen] of lists) {
+    for (const [award, chosen] of chosenByAward) {
       const vote = { award, sessionId, seasonId: session.seasonId };
-      const shown = { ...vote, ...(tallyDigest !== undefined && { tallyDigest }) };
-      const idOf = (name: string) => `d-${world.digester(name).slice(0, 16)}`;
-      const id = idOf(`${session.id} ${award}`);
-      const later = idOf(`${session.id} ${award} frozen`);
-      const listed = await fewAtOnce(chosen, ({ nomination }) =>
-        claim(world, nomination, { id, later }),
+      const common = { ...vote, ...(tallyDigest !== undefined && { tallyDigest }) };
+      const deriveId = (name: string) => `d-${deps.digester(name).slice(0, 16)}`;
+      const id = deriveId(`${session.id} ${award}`);
+      const later = deriveId(`${session.id} ${award} frozen`);
+      const assignedIds = await mapInBatches(chosen, ({ nomination }) =>
+        claimNomination(deps, nomination, { id, later }),
       );
-      const on = (list: Id) =>
-        chosen.flatMap(({ awardee }, at) => (listed[at] === list ? [awardee] : []));
-      const [awardees, frozen] = [on(id), on(later)];
-      if (frozen.length > 0) await recordHeld(world)({ id: later, ...shown, awardees: frozen });
+      const awardeesAssignedTo = (decisionId: Id) =>
+        chosen.flatMap(({ awardee }, index) =>
+          assignedIds[index] === decisionId ? [awardee] : [],
+        );
+      const [awardees, frozen] = [awardeesAssignedTo(id), awardeesAssignedTo(later)];
+      if (frozen.length > 0)
+        await saveHeldDecision(deps)({ id: later, ...common, awardees: frozen });
       if (awardees.length === 0) continue;
-      await startDecision(world)({ id, ...shown, awardees });
+      await startDecision(deps)({ id, ...common, awardees });
       decisionIds.push(id);
     }
-    if (!session.done) await world.sessions.save({ ...session, done: true });
+    if (!session.done) await deps.sessions.save({ ...session, done: true });
     return { decisionIds };
   };
 
-/** Puts a nomination on a list unless it stands on one, or has ended; answers on which it stands. */
-const claim = (
-  { nominations, clock }: Pick<World, "clock" | "nominations">,
+/**
+ * Assigns a nomination to decision `id`, or to `later` if it is frozen, unless it is already
+ * assigned. Returns its decision id, or undefined if it is closed.
+ */
+const claimNomination = (
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
   listed: Nomination,
   { id, later }: { readonly id: Id; readonly later: Id },
 ): Promise<Id | undefined> =>
@@ -83,18 +89,18 @@ const claim = (
   });
 
 /**
- * Records, as cancelled from the start, the decision that the frozen ones would have had: it keeps the
- * vote that theirs will rest on, and the desk sees it with the reason.
+ * Saves an already cancelled decision for the frozen nominations. It preserves the vote for their
+ * later decision and shows the desk the reason.
  */
-const recordHeld =
-  ({ decisions, registry, clock }: Pick<World, "clock" | "decisions" | "registry">) =>
-  async (wanted: NewDecision): Promise<void> => {
-    const season = await registry.season(wanted.seasonId);
-    if (!season) throw new NotFound(wanted.seasonId);
+const saveHeldDecision =
+  ({ decisions, registry, clock }: Pick<Deps, "clock" | "decisions" | "registry">) =>
+  async (draft: NewDecision): Promise<void> => {
+    const season = await registry.findSeason(draft.seasonId);
+    if (!season) throw new NotFound(draft.seasonId);
     const at = clock.now();
     try {
       await decisions.save({
-        ...wanted,
+        ...draft,
         year: season.year,
         state: "cancelled",
         cancelled: { at, why: "frozen", by: { kind: "system" } },
@@ -103,24 +109,24 @@ const recordHeld =
         version: 0,
       });
     } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error; // Recorded by an earlier try.
+      if (!(error instanceof StaleWrite)) throw error; // Saved by an earlier attempt.
     }
   };
 
-/** Somebody whom the council chose. */
-type Chosen = { readonly nomination: Nomination; readonly awardee: Awardee };
+/** A nomination that the council chose, with its awardee entry. */
+type ChosenNomination = { readonly nomination: Nomination; readonly awardee: Awardee };
 
 /**
- * By award, those whom the council chose and who did not withdraw since. A cluster decides nothing by
- * itself: what it chooses goes on to appraisal.
+ * Groups the council's chosen nominations by award, omitting those closed since. Empty for a
+ * cluster session, whose choices go on to appraisal instead.
  */
-const chosenIn = (
+const groupChosenByAward = (
   session: Session,
   nominations: readonly Nomination[],
-): ReadonlyMap<AwardCode, readonly Chosen[]> => {
+): ReadonlyMap<AwardCode, readonly ChosenNomination[]> => {
   if (session.body !== "council") return new Map();
   const chosen = finalResults(session).flatMap(({ outcome, nominationId }) => {
-    const candidate = session.candidates.find((one) => one.nominationId === nominationId);
+    const candidate = session.candidates.find((entry) => entry.nominationId === nominationId);
     const nomination = nominations.find(({ id }) => id === nominationId);
     if (outcome !== "chosen" || !candidate || !nomination) return [];
     if (nomination.state === "closed" || nomination.sessionId !== session.id) return [];

@@ -1,20 +1,23 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { dueAfter, secondsFor } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
+import {
+  dueAfterWorkingDays,
+  workingDaysToTimeoutSeconds,
+} from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
 
-/** A decision before anybody was asked to sign it. */
+/** The fields needed to create a decision. */
 export type NewDecision = Pick<
   Decision,
   "id" | "seasonId" | "award" | "awardees" | "sessionId" | "tallyDigest"
 >;
 
-const { workingDays } = stageOf("decision");
+const { workingDays } = getStageRule("decision");
 
 /**
- * Records a decision that waits for its signature and starts its workflow. Safe to repeat with the
- * same id: the record that is there stays, and an execution that runs is not started again.
+ * Saves a decision that awaits signature and starts its workflow. Idempotent for the same id: an
+ * existing record is kept and a running execution is not restarted.
  */
 export const startDecision =
   ({
@@ -22,23 +25,23 @@ export const startDecision =
     executions,
     registry,
     clock,
-  }: Pick<World, "clock" | "decisions" | "executions" | "registry">) =>
-  async (wanted: NewDecision): Promise<void> => {
-    const season = await registry.season(wanted.seasonId);
-    if (!season) throw new NotFound(wanted.seasonId);
+  }: Pick<Deps, "clock" | "decisions" | "executions" | "registry">) =>
+  async (draft: NewDecision): Promise<void> => {
+    const season = await registry.findSeason(draft.seasonId);
+    if (!season) throw new NotFound(draft.seasonId);
     const now = clock.now();
     try {
       await decisions.save({
-        ...wanted,
+        ...draft,
         year: season.year,
         state: "waiting",
         resumed: false,
         openedAt: now,
-        due: dueAfter(now, workingDays),
+        due: dueAfterWorkingDays(now, workingDays),
         version: 0,
       });
     } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error; // Recorded by an earlier try.
+      if (!(error instanceof StaleWrite)) throw error; // Saved by an earlier attempt.
     }
-    await executions.startDecision(wanted, secondsFor(workingDays));
+    await executions.startDecision(draft, workingDaysToTimeoutSeconds(workingDays));
   };

@@ -1,51 +1,65 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import type { World } from "../../ports/deps.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 
-/** A nomination to be decided; `before` is the decision that followed a council's vote and was cancelled, or went without it. */
-export type Undecided = {
+/**
+ * A nomination awaiting a decision. For a council-voted nomination, `before` is the earlier
+ * decision that was cancelled or left it out.
+ */
+export type UndecidedNomination = {
   readonly nomination: ListedNomination;
   readonly before: Decision | undefined;
 };
 
-/** Nominations that are looked through for one page. */
-const partOfQueue = 200;
-
-/** Longer than any function runs: whoever claims has recorded the decision by then, or never will. */
-const secondsToRecord = 120;
+/** Number of nominations scanned for one page. */
+const scanLimit = 200;
 
 /**
- * The nominations of a season that wait for a decision nobody has drawn up: a part of them. Those that a council
- * voted on get theirs from the session, and come here when that one was cancelled. A claim for a
- * decision that was cancelled, not recorded in time, or drawn up without it because it was frozen counts
- * for nothing, except for the gathering that made it.
+ * Longer than any Lambda timeout: by then the claiming request has saved its decision or never
+ * will.
  */
-export const undecidedFrom =
-  ({ clock, nominations, decisions }: Pick<World, "clock" | "decisions" | "nominations">) =>
-  async (seasonId: string, cursor?: string, own?: Id): Promise<Page<Undecided>> => {
-    const part = { limit: partOfQueue, cursor };
-    const { items: found, ...more } = await nominations.inStage(seasonId, "decision", part);
+const claimTimeoutSeconds = 120;
+
+/**
+ * Loads one page of a season's nominations that still need a decision drafted. Council-voted
+ * nominations get theirs from the session and appear only if it was cancelled or left them out. A
+ * claim is ignored if its decision was cancelled, was not saved in time or omits the nomination.
+ * Nominations claimed by the decision `ownDecisionId` are included, so that a retry finds them.
+ */
+export const loadUndecidedNominations =
+  ({ clock, nominations, decisions }: Pick<Deps, "clock" | "decisions" | "nominations">) =>
+  async (
+    seasonId: string,
+    cursor?: string,
+    ownDecisionId?: Id,
+  ): Promise<Page<UndecidedNomination>> => {
+    const paging = { limit: scanLimit, cursor };
+    const { items: found, ...rest } = await nominations.listByStage(seasonId, "decision", paging);
     const ids = new Set(found.flatMap(({ decisionId }) => decisionId ?? []));
-    const claimed = await Promise.all([...ids].filter((id) => id !== own).map(decisions.find));
-    const claims = new Map(claimed.flatMap((claim) => (claim ? [[claim.id, claim] as const] : [])));
+    const claimingDecisions = await Promise.all(
+      [...ids].filter((id) => id !== ownDecisionId).map(decisions.find),
+    );
+    const claims = new Map(
+      claimingDecisions.flatMap((claim) => (claim ? [[claim.id, claim] as const] : [])),
+    );
     const items = found.flatMap((nomination) => {
       const claim = claims.get(nomination.decisionId ?? "");
-      if (claim && claim.state !== "cancelled" && names(claim, nomination)) return [];
-      const isOwn = own !== undefined && nomination.decisionId === own;
-      const isBeingDrawnUp =
+      if (claim && claim.state !== "cancelled" && listsNomination(claim, nomination)) return [];
+      const isOwn = ownDecisionId !== undefined && nomination.decisionId === ownDecisionId;
+      const isBeingDrafted =
         nomination.decisionId !== undefined &&
         !claim &&
-        after(nomination.updatedAt, secondsToRecord) > clock.now();
-      if (isBeingDrawnUp && !isOwn) return [];
+        addSeconds(nomination.updatedAt, claimTimeoutSeconds) > clock.now();
+      if (isBeingDrafted && !isOwn) return [];
       const voted = nomination.route.some(({ name }) => name === "council-vote");
       if (voted && !claim && !isOwn) return [];
       return [{ nomination, before: voted ? claim : undefined }];
     });
-    return { items, ...more };
+    return { items, ...rest };
   };
 
-const names = ({ awardees }: Decision, { id }: ListedNomination): boolean =>
+const listsNomination = ({ awardees }: Decision, { id }: ListedNomination): boolean =>
   awardees.some(({ nominationId }) => nominationId === id);

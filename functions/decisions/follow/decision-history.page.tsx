@@ -1,15 +1,15 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import { whyCancelled } from "../decision-names.rules.ts";
-import { oneDecisionWords } from "./decision.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatCancellationReason } from "../decision-names.rules.ts";
+import { decisionDetailMessages } from "./decision.messages.ts";
 
-type Props = { readonly frame: Frame; readonly decision: Decision };
+type Props = { readonly pageContext: PageContext; readonly decision: Decision };
 
-/** What happened to a decision, newest first, as its record tells. */
-export const DecisionHistory = ({ frame: { language }, decision }: Props) => {
-  const words = oneDecisionWords[language];
+/** Renders a decision's amendments and its timeline, newest first. */
+export const DecisionHistory = ({ pageContext: { language }, decision }: Props) => {
+  const messages = decisionDetailMessages[language];
   const {
     openedAt,
     remindedAt,
@@ -20,41 +20,43 @@ export const DecisionHistory = ({ frame: { language }, decision }: Props) => {
     amendedBy = [],
   } = decision;
   const items: TimelineItem[] = [
-    { at: openedAt, title: words.events.opened },
-    ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: words.events.reminded }]),
-    ...(approval ? [{ at: approval.at, title: words.events.signed, by: approval.name }] : []),
+    { at: openedAt, title: messages.events.opened },
+    ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: messages.events.reminded }]),
+    ...(approval ? [{ at: approval.at, title: messages.events.signed, by: approval.name }] : []),
     ...(approval && number !== undefined
       ? [
           {
             at: approval.at,
-            title: words.events.numbered,
-            detail: words.byNumber(decisionNumber(number)),
+            title: messages.events.numbered,
+            detail: messages.byNumber(formatDecisionNumber(number)),
           },
         ]
       : []),
-    ...(publishedAt === undefined ? [] : [{ at: publishedAt, title: words.events.published }]),
+    ...(publishedAt === undefined ? [] : [{ at: publishedAt, title: messages.events.published }]),
     ...(cancelled
       ? [
           {
             at: cancelled.at,
-            title: words.events.cancelled,
-            detail: whyCancelled(cancelled, language),
+            title: messages.events.cancelled,
+            detail: formatCancellationReason(cancelled, language),
           },
         ]
       : []),
   ];
   return (
     <section aria-labelledby="history">
-      <h2 id="history">{words.historyTitle}</h2>
+      <h2 id="history">{messages.historyTitle}</h2>
       {amendedBy.length > 0 && (
         <>
-          <h3>{words.amendedTitle}</h3>
+          <h3>{messages.amendedTitle}</h3>
           <ul>
-            {amendedBy.map(({ by, act, number: amending }) => (
+            {amendedBy.map(({ by, act, number: amendmentNumber }) => (
               <li>
-                {words.events[act]}
+                {messages.events[act]}
                 {": "}
-                <a href={`/decisions/${by}`}>{words.byNumber(decisionNumber(amending))}</a>
+                <a href={`/decisions/${by}`}>
+                  {messages.byNumber(formatDecisionNumber(amendmentNumber))}
+                </a>
               </li>
             ))}
           </ul>

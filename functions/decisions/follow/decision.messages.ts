@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the desk's page of one decision, and of taking it back. */
-export const oneDecisionWords = catalogue({
+/** Messages for the desk's decision page and the cancellation form. */
+export const decisionDetailMessages = defineMessages({
   vi: {
     title: (number: string) => `Quyết định số ${number}`,
     draftTitle: "Dự thảo quyết định",
@@ -12,7 +12,7 @@ export const oneDecisionWords = catalogue({
     since: "Trình ký từ",
     holder: "Đang ở",
     chairman: (name: string) => `Chủ tịch, ${name}`,
-    nobodyHolds: "Chưa có ai giữ vai trò Chủ tịch",
+    seatVacant: "Chưa có ai giữ vai trò Chủ tịch",
     subject: "Nội dung",
     reason: "Lý do",
     basis: "Căn cứ",
@@ -24,7 +24,7 @@ export const oneDecisionWords = catalogue({
     part: "Chức vụ, địa phương",
     standing: "Tình trạng",
     revokedIn: (number: string) => `Đã bị thu hồi theo Quyết định số ${number}`,
-    stands: "Còn hiệu lực",
+    inForce: "Còn hiệu lực",
     standings: {
       "in-force": "Còn hiệu lực",
       amended: "Còn hiệu lực, đã được đính chính hoặc sửa đổi",
@@ -54,7 +54,7 @@ export const oneDecisionWords = catalogue({
         "Một quyết định sửa quyết định này đang chờ ký. Xin chờ ban hành, hoặc hủy dự thảo đó trước.",
     },
     seePending: "Xem dự thảo đang chờ ký",
-    /** What it does to another decision, as a name for lists and mails. */
+    /** Labels of an amending decision in lists and emails. */
     amending: {
       correct: (number: string) => `đính chính Quyết định số ${number}`,
       change: (number: string) => `sửa đổi, bổ sung Quyết định số ${number}`,
@@ -77,8 +77,8 @@ export const oneDecisionWords = catalogue({
     byNumber: (number: string) => `Quyết định số ${number}`,
     heldFrozen:
       "Có hồ sơ trong danh sách đang tạm dừng xét, nên không ban hành. Các hồ sơ được lập quyết định khác khi đủ điều kiện.",
-    ownTitle: "Cần người khác ký",
-    own: (names: string) =>
+    conflictTitle: "Cần người khác ký",
+    conflict: (names: string) =>
       `Người đang giữ vai trò ký không ký được, vì trong danh sách có chính mình, đơn vị của mình hoặc hồ sơ đã tự mình thẩm định: ${names}. Xin đề nghị quản trị danh bạ giao vai trò ký cho một Phó Chủ tịch (ký thay) cho đến khi ký xong.`,
     frozenTitle: "Dự thảo này chưa ký được",
     frozen: (names: string) =>
@@ -87,12 +87,12 @@ export const oneDecisionWords = catalogue({
     unreachedTitle: (names: string) => `Thư chưa tới: ${names}`,
     unreached:
       "Quyết định vẫn chờ ký và không mất gì. Xin hỏi lại địa chỉ thư; nếu sai, báo người quản trị sửa trong danh bạ vai trò hoặc giao vai trò cho người khác, rồi bấm nút nhắc ký ở cuối trang.",
-    untold:
+    notNotified:
       "Những người này chưa nhận được thư báo về quyết định. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
     remind: "Nhắc Chủ tịch ký",
     remindNext: "Chủ tịch nhận thư mới; đường dẫn trong thư trước hết tác dụng.",
     cancel: "Hủy dự thảo",
-    said: {
+    notices: {
       reminded: { title: "Đã gửi thư nhắc", next: "Đường dẫn mới thay cho đường dẫn cũ." },
       before: {
         title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
@@ -132,19 +132,19 @@ export const oneDecisionWords = catalogue({
     since: "Sent for signature on",
     holder: "With",
     chairman: (name: string) => `the chairman, ${name}`,
-    nobodyHolds: "Nobody holds the chairman’s seat",
+    seatVacant: "The chairman’s seat is vacant",
     subject: "What it does",
     reason: "Reason",
-    basis: "Ground",
-    askedBy: "On the request of",
-    check: "Public page to check it",
+    basis: "Legal basis",
+    askedBy: "Requested by",
+    check: "Public verification page",
     file: "Open the decision (PDF)",
     listTitle: (count: string) => `List: ${count}`,
     name: "Name",
     part: "Position, place",
     standing: "State",
     revokedIn: (number: string) => `Revoked by decision ${number}`,
-    stands: "In force",
+    inForce: "In force",
     standings: {
       "in-force": "In force",
       amended: "In force, corrected or changed",
@@ -156,18 +156,19 @@ export const oneDecisionWords = catalogue({
       "The issued file is never replaced. Every change is a new decision with its own number, date and signature.",
     acts: { correct: "Correct", change: "Change", revoke: "Revoke awards" },
     hints: {
-      correct: "Correct a slip: a name, a position, a place.",
-      change: "Say something else because the facts are different.",
-      revoke: "Take awards back from some or all of those named.",
+      correct: "Correct an error in a name, position or place.",
+      change: "Change the wording because the facts have changed.",
+      revoke: "Revoke the awards of some or all awardees.",
     },
     blocked: {
       "not-published": "It is still being published. Open this page again in a few minutes.",
-      "amends-another": "This decision amends another. To change more, start from the first one.",
-      revoked: "Nobody is honoured by it any more, so there is nothing to change.",
+      "amends-another":
+        "This decision amends another. To make further changes, start from the original.",
+      revoked: "All of its awards have been revoked, so there is nothing to change.",
       pending:
-        "A decision that amends this one waits for its signature. Wait for it, or cancel that draft first.",
+        "An amendment to this decision is awaiting signature. Wait for it, or cancel that draft first.",
     },
-    seePending: "See the draft that waits",
+    seePending: "See the pending draft",
     amending: {
       correct: (number: string) => `correction of decision ${number}`,
       change: (number: string) => `change of decision ${number}`,
@@ -189,31 +190,32 @@ export const oneDecisionWords = catalogue({
     },
     byNumber: (number: string) => `Decision ${number}`,
     heldFrozen:
-      "A nomination on its list is on hold, so it was not issued. They go into another decision when they may.",
-    ownTitle: "Somebody else has to sign",
-    own: (names: string) =>
-      `Whoever holds the seat that signs cannot, because the list has the signer or a unit of the signer: ${names}. Ask an administrator to hand the seat to a vice chairman until it is signed.`,
+      "A listed nomination is on hold, so the decision was not issued. The nominations can be included in another decision later.",
+    conflictTitle: "A different signer is needed",
+    conflict: (names: string) =>
+      `The holder of the signing seat cannot sign, because the list includes the signer or one of the signer’s units: ${names}. Ask an administrator to assign the seat to a vice chairman until the decision is signed.`,
     frozenTitle: "This draft cannot be signed yet",
     frozen: (names: string) =>
-      `On hold: ${names}. Please cancel the draft and draw it up anew for the others, or wait until the nomination goes on.`,
+      `On hold: ${names}. Please cancel the draft and create a new one for the others, or wait until the hold is lifted.`,
     nobodyLeft: "Every nomination on its list was withdrawn.",
-    unreachedTitle: (names: string) => `No mail has reached: ${names}`,
+    unreachedTitle: (names: string) => `Email could not be delivered to: ${names}`,
     unreached:
-      "The decision still waits, and nothing is lost. Ask for the right address; if it is wrong, have an administrator mend it or give the role to somebody else, then use the button at the end of this page.",
-    untold:
-      "These people have not been told of the decision. Please tell them in another way, and have an administrator mend the address.",
+      "The decision is still awaiting signature, and nothing is lost. Confirm the address. If it is wrong, have an administrator correct it or reassign the role, then use the button at the end of this page.",
+    notNotified:
+      "These people have not been notified of the decision. Please contact them another way, and have an administrator correct the address.",
     remind: "Remind the chairman",
-    remindNext: "The chairman gets a new mail; the link in the earlier one stops working.",
+    remindNext:
+      "The chairman receives a new email, and the link in the previous one stops working.",
     cancel: "Cancel the draft",
-    said: {
+    notices: {
       reminded: { title: "Reminder sent", next: "The new link replaces the earlier one." },
       before: {
-        title: "There was a reminder today already, so no other mail was sent",
-        next: "Under “What happened” you see when. You can remind again tomorrow; if it is urgent, please phone.",
+        title: "A reminder was already sent today, so no new email was sent",
+        next: "See “What happened” for the time. You can send another reminder tomorrow; if it is urgent, please phone.",
       },
       drafted: {
         title: "Drawn up and sent to the chairman",
-        next: "The chairman gets a mail within minutes. Nothing about the first decision changes until it is signed.",
+        next: "The chairman will receive an email within minutes. The original decision does not change until this one is signed.",
       },
       cancelled: {
         title: "Draft cancelled",
@@ -226,13 +228,13 @@ export const oneDecisionWords = catalogue({
     },
     cancelTitle: "Cancel the draft decision",
     cancelLead:
-      "The chairman’s link stops working at once. No number is given. The nominations on the list wait for a decision again.",
+      "The chairman’s link stops working immediately. No number is assigned. The listed nominations go back to awaiting a decision.",
     cancelReason: "Reason",
-    cancelReasonHint: "Kept with the decision, for example: one collective is missing.",
+    cancelReasonHint: "Stored with the decision. For example: one collective is missing.",
     cancelReasonWrong: "Give the reason in 5 to 500 characters.",
     tooLateTitle: "It can no longer be cancelled",
     tooLate:
-      "The chairman had signed before this arrived; the decision is issued. To change it, draw up a decision that amends or revokes it.",
+      "The chairman signed before this request arrived, so the decision is being issued. To change it, draft a decision that amends or revokes it.",
     keep: "Keep it and go back",
   },
 });

@@ -1,98 +1,103 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { counted } from "../../nominations/letter/grant.rules.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import {
-  decisionNumber,
+  formatDecisionNumber,
   verifyPath,
   yearOf,
 } from "../../../schemas/rules/decision-number.rules.ts";
-import type { CurrentLine } from "../awardee-lines.rules.ts";
-import { nameOfDecision } from "../decision-names.rules.ts";
-import { decisionWords } from "../draft/decisions.messages.ts";
-import { standingOf, whyNotAmend } from "../standing.rules.ts";
+import type { CurrentAwardeeLine } from "../awardee-lines.rules.ts";
+import { decisionLabel } from "../decision-names.rules.ts";
+import { decisionListMessages } from "../draft/decisions.messages.ts";
+import { decisionLegalStatus, findAmendmentBlocker } from "../standing.rules.ts";
 import { DecisionHistory } from "./decision-history.page.tsx";
-import { oneDecisionWords } from "./decision.messages.ts";
+import { decisionDetailMessages } from "./decision.messages.ts";
 
-/** What the desk has just done, told once. */
-export type DecisionSaid = "before" | "reminded" | "drafted" | "cancelled" | "changed";
+/**
+ * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
+ * reminder was already sent today.
+ */
+export type DecisionNotice = "before" | "reminded" | "drafted" | "cancelled" | "changed";
 
-/** Everything that the desk's page of a decision shows. */
+/** The data shown on the desk's page for one decision. */
 type DecisionView = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly subject: string;
   readonly season: string;
-  readonly lines: readonly CurrentLine[];
-  /** Who is asked to sign; undefined when nobody holds the seat. */
+  readonly lines: readonly CurrentAwardeeLine[];
+  /** Name of the signer; undefined if no seat holder is eligible. */
   readonly signer: string | undefined;
-  /** Who keeps a draft from being signed, by name. */
+  /** Names of frozen awardees, who block the signing. */
   readonly frozen: readonly string[];
-  /** Whom no mail about it has reached, by name. */
+  /** Names of the recipients whom emails about this decision have not reached. */
   readonly unreached: readonly string[];
-  /** Whom nobody who holds the seat may honour, by name. */
-  readonly own: readonly string[];
-  readonly said: DecisionSaid | undefined;
+  /** Names of the awardees who cause a conflict of interest for the seat holders. */
+  readonly conflictingNames: readonly string[];
+  readonly notice: DecisionNotice | undefined;
 };
 
-/** Where a decision is, with whom, whom it concerns, what became of it, and what may be done. */
+/** Renders the desk's page for one decision: status, awardees, history and available actions. */
 export const DecisionPage = (view: DecisionView) => {
-  const { frame, decision, subject, season, said } = view;
-  const { language } = frame;
-  const words = oneDecisionWords[language];
+  const { pageContext, decision, subject, season, notice } = view;
+  const { language } = pageContext;
+  const messages = decisionDetailMessages[language];
   const title =
-    decision.number === undefined ? words.draftTitle : words.title(decisionNumber(decision.number));
+    decision.number === undefined
+      ? messages.draftTitle
+      : messages.title(formatDecisionNumber(decision.number));
   return (
-    <Layout frame={frame} title={title}>
-      {said !== undefined && (
+    <Layout pageContext={pageContext} title={title}>
+      {notice !== undefined && (
         <Notice
-          kind={said === "changed" || said === "before" ? "warning" : "done"}
-          title={words.said[said].title}
+          kind={notice === "changed" || notice === "before" ? "warning" : "done"}
+          title={messages.notices[notice].title}
         >
-          <p>{words.said[said].next}</p>
+          <p>{messages.notices[notice].next}</p>
         </Notice>
       )}
       <PageHead
         title={title}
-        over={`${nameOfDecision(decision, language)} · ${season}`}
+        caption={`${decisionLabel(decision, language)} · ${season}`}
         lead={subject}
       />
       {view.frozen.length > 0 && (
-        <Notice kind="warning" title={words.frozenTitle}>
-          <p>{words.frozen(view.frozen.join("; "))}</p>
+        <Notice kind="warning" title={messages.frozenTitle}>
+          <p>{messages.frozen(view.frozen.join("; "))}</p>
         </Notice>
       )}
-      {view.own.length > 0 && (
-        <Notice kind="warning" title={words.ownTitle}>
-          <p>{words.own(view.own.join("; "))}</p>
+      {view.conflictingNames.length > 0 && (
+        <Notice kind="warning" title={messages.conflictTitle}>
+          <p>{messages.conflict(view.conflictingNames.join("; "))}</p>
         </Notice>
       )}
       {view.unreached.length > 0 && (
-        <Notice kind="warning" title={words.unreachedTitle(view.unreached.join(", "))}>
-          <p>{decision.state === "waiting" ? words.unreached : words.untold}</p>
+        <Notice kind="warning" title={messages.unreachedTitle(view.unreached.join(", "))}>
+          <p>{decision.state === "waiting" ? messages.unreached : messages.notNotified}</p>
         </Notice>
       )}
-      <Facts {...view} />
+      <DecisionSummary {...view} />
       {decision.file && decision.number !== undefined && decision.date !== undefined && (
         <div class="acts">
           <ButtonLink href={`${publicPath(decision.number, decision.date)}/decision.pdf`}>
-            {words.file}
+            {messages.file}
           </ButtonLink>
-          <a href={publicPath(decision.number, decision.date)}>{words.check}</a>
+          <a href={publicPath(decision.number, decision.date)}>{messages.check}</a>
         </div>
       )}
-      <List {...view} />
-      <DecisionHistory frame={frame} decision={decision} />
-      <DecisionActs frame={frame} decision={decision} />
+      <AwardeeTable {...view} />
+      <DecisionHistory pageContext={pageContext} decision={decision} />
+      <DecisionActions pageContext={pageContext} decision={decision} />
       <p>
-        <a href="/decisions">{words.back}</a>
+        <a href="/decisions">{messages.back}</a>
       </p>
     </Layout>
   );
@@ -100,39 +105,40 @@ export const DecisionPage = (view: DecisionView) => {
 
 const publicPath = (number: number, date: string) => verifyPath(number, yearOf(date));
 
-const Facts = ({ frame: { language }, decision, signer }: DecisionView) => {
-  const words = oneDecisionWords[language];
+const DecisionSummary = ({ pageContext: { language }, decision, signer }: DecisionView) => {
+  const messages = decisionDetailMessages[language];
   const { state, due, openedAt, amends, number } = decision;
-  const standing = state === "published" ? words.standings[standingOf(decision)] : undefined;
+  const standing =
+    state === "published" ? messages.standings[decisionLegalStatus(decision)] : undefined;
   return (
     <SummaryList
       rows={[
-        { label: words.state, value: standing ?? decisionWords[language].states[state] },
+        { label: messages.state, value: standing ?? decisionListMessages[language].states[state] },
         ...(state === "waiting"
           ? [
               {
-                label: words.holder,
-                value: signer === undefined ? words.nobodyHolds : words.chairman(signer),
+                label: messages.holder,
+                value: signer === undefined ? messages.seatVacant : messages.chairman(signer),
               },
-              { label: words.since, value: dateAndTime(openedAt, language) },
+              { label: messages.since, value: formatDateTime(openedAt, language) },
             ]
           : []),
         ...(due !== undefined && number === undefined && state === "waiting"
-          ? [{ label: words.due, value: longDate(dayOf(due), language) }]
+          ? [{ label: messages.due, value: formatLongDate(toLocalDate(due), language) }]
           : []),
         ...(amends
           ? [
               {
-                label: words.subject,
+                label: messages.subject,
                 value: (
                   <a href={`/decisions/${amends.decisionId}`}>
-                    {words.amends(decisionNumber(amends.number))}
+                    {messages.amends(formatDecisionNumber(amends.number))}
                   </a>
                 ),
               },
-              { label: words.reason, value: amends.reason },
-              { label: words.basis, value: amends.basis },
-              { label: words.askedBy, value: amends.askedBy },
+              { label: messages.reason, value: amends.reason },
+              { label: messages.basis, value: amends.basis },
+              { label: messages.askedBy, value: amends.askedBy },
             ]
           : []),
       ]}
@@ -140,20 +146,22 @@ const Facts = ({ frame: { language }, decision, signer }: DecisionView) => {
   );
 };
 
-const List = ({ frame: { language }, decision, lines }: DecisionView) => {
-  const words = oneDecisionWords[language];
-  const title = words.listTitle(counted(decision.awardees, language));
-  const revoking = (by: string) =>
-    (decision.amendedBy ?? []).find((one) => one.by === by)?.number ?? 0;
+const AwardeeTable = ({ pageContext: { language }, decision, lines }: DecisionView) => {
+  const messages = decisionDetailMessages[language];
+  const title = messages.listTitle(formatAwardeeCount(decision.awardees, language));
+  const revokingDecisionNumber = (by: string) =>
+    (decision.amendedBy ?? []).find((amendment) => amendment.by === by)?.number ?? 0;
   const rows = lines.map(({ nominationId, line, revokedBy }, index) => ({
     name: <a href={`/nominations/${nominationId}`}>{`${index + 1}. ${line.name}`}</a>,
     part: [line.kind, line.place].filter((part) => part !== undefined).join(", "),
     standing:
-      revokedBy === undefined ? words.stands : words.revokedIn(decisionNumber(revoking(revokedBy))),
+      revokedBy === undefined
+        ? messages.inForce
+        : messages.revokedIn(formatDecisionNumber(revokingDecisionNumber(revokedBy))),
   }));
   const columns = [
-    { key: "name", title: words.name },
-    { key: "part", title: words.part },
+    { key: "name", title: messages.name },
+    { key: "part", title: messages.part },
   ] as const;
   return (
     <>
@@ -162,7 +170,7 @@ const List = ({ frame: { language }, decision, lines }: DecisionView) => {
         caption={title}
         captionHidden
         columns={
-          decision.amendedBy ? [...columns, { key: "standing", title: words.standing }] : columns
+          decision.amendedBy ? [...columns, { key: "standing", title: messages.standing }] : columns
         }
         rows={rows}
       />
@@ -170,52 +178,52 @@ const List = ({ frame: { language }, decision, lines }: DecisionView) => {
   );
 };
 
-type Props = { readonly frame: Frame; readonly decision: Decision };
+type Props = { readonly pageContext: PageContext; readonly decision: Decision };
 
-/** What the desk may do with a decision: remind or cancel while it waits, amend once it is issued. */
-const DecisionActs = ({ frame, decision }: Props) => {
-  const words = oneDecisionWords[frame.language];
+/** Renders the desk's actions: remind or cancel before signing, amend once published. */
+const DecisionActions = ({ pageContext, decision }: Props) => {
+  const messages = decisionDetailMessages[pageContext.language];
   const { id, state, version, pending } = decision;
   if (state === "cancelled") {
     return decision.amends ? null : (
       <p>
-        <a href={`/decisions?season=${decision.seasonId}`}>{words.drawUpAnother}</a>
+        <a href={`/decisions?season=${decision.seasonId}`}>{messages.drawUpAnother}</a>
       </p>
     );
   }
   if (state === "waiting") {
     return (
       <form class="confirm" method="post" action={`/decisions/${id}/remind`}>
-        <HiddenNonce frame={frame} />
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="form" value={String(version)} />
-        <p>{words.remindNext}</p>
+        <p>{messages.remindNext}</p>
         <div class="acts">
-          <Button>{words.remind}</Button>
-          <a href={`/decisions/${id}/cancel`}>{words.cancel}</a>
+          <Button>{messages.remind}</Button>
+          <a href={`/decisions/${id}/cancel`}>{messages.cancel}</a>
         </div>
       </form>
     );
   }
-  const why = whyNotAmend(decision);
+  const blocker = findAmendmentBlocker(decision);
   return (
     <section aria-labelledby="acts">
-      <h2 id="acts">{words.actsTitle}</h2>
-      {why === undefined ? (
+      <h2 id="acts">{messages.actsTitle}</h2>
+      {blocker === undefined ? (
         <>
-          <p>{words.actsLead}</p>
+          <p>{messages.actsLead}</p>
           <LinkList
             items={(["correct", "change", "revoke"] as const).map((act) => ({
               href: `/decisions/${id}/amend/${act}`,
-              title: words.acts[act],
-              hint: words.hints[act],
+              title: messages.acts[act],
+              hint: messages.hints[act],
             }))}
           />
         </>
       ) : (
         <p>
-          {words.blocked[why]}{" "}
-          {why === "pending" && pending !== undefined && (
-            <a href={`/decisions/${pending}`}>{words.seePending}</a>
+          {messages.blocked[blocker]}{" "}
+          {blocker === "pending" && pending !== undefined && (
+            <a href={`/decisions/${pending}`}>{messages.seePending}</a>
           )}
         </p>
       )}

@@ -1,14 +1,14 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { newestMails } from "../../platform/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { latestMailPerRecipient } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { askingSigner } from "../ask-signer.ts";
-import { findDecision } from "../find-decision.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildSignatureRequestEmails } from "../ask-signer.ts";
+import { loadDecisionForDesk } from "../find-decision.ts";
 
 const dependencies = [
   providers.clock,
@@ -21,45 +21,47 @@ const dependencies = [
 ];
 
 /**
- * Asks the chairman again, once a day: that it was done is written first, on the condition that nothing has changed
- * since the form was shown.
+ * Sends the chairman a signing reminder, at most once a day unless an email bounced. The reminder
+ * is saved before sending, on condition that the decision is unchanged since the form was shown.
  */
 export const remindSigner =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({
     viewer,
     params,
     form,
-  }: Pick<SignedInVisit, "viewer" | "params" | "form">): Promise<Reply> => {
-    const { decision } = await findDecision(world)(viewer, params["id"]);
-    const back = (said: "before" | "changed" | "reminded") =>
-      seeOther(`/decisions/${decision.id}?said=${said}`);
+  }: Pick<SignedInRequest, "viewer" | "params" | "form">): Promise<Reply> => {
+    const { decision } = await loadDecisionForDesk(deps)(viewer, params["id"]);
+    const redirectWith = (notice: "before" | "changed" | "reminded") =>
+      seeOther(`/decisions/${decision.id}?said=${notice}`);
     const { state, version, remindedAt } = decision;
-    if (state !== "waiting" || form.get("form") !== String(version)) return back("changed");
-    const today = dayOf(world.clock.now());
+    if (state !== "waiting" || form.get("form") !== String(version)) return redirectWith("changed");
+    const today = toLocalDate(deps.clock.now());
     if (
       remindedAt !== undefined &&
-      dayOf(remindedAt) === today &&
-      !(await cameBack(world, decision))
+      toLocalDate(remindedAt) === today &&
+      !(await hasBouncedEmail(deps, decision))
     )
-      return back("before");
+      return redirectWith("before");
     try {
-      const mails = await askingSigner(world)(decision, true, `m${version}`);
-      await world.decisions.save({ ...decision, remindedAt: world.clock.now() }, mails);
-      await world.mailer.sendWritten(...mails);
-      return back("reminded");
+      const mails = await buildSignatureRequestEmails(deps)(decision, true, `m${version}`);
+      await deps.decisions.save({ ...decision, remindedAt: deps.clock.now() }, mails);
+      await deps.mailer.sendQueued(...mails);
+      return redirectWith("reminded");
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
-      return back("changed");
+      return redirectWith("changed");
     }
   };
 
-/** The address may have been mended since. */
-const cameBack = async (
-  { mailRecords }: Pick<World, "mailRecords">,
+/** A bounce allows another reminder on the same day, since the address may have been corrected. */
+const hasBouncedEmail = async (
+  { mailRecords }: Pick<Deps, "mailRecords">,
   { id }: Decision,
 ): Promise<boolean> =>
-  newestMails(await mailRecords.about(id)).some(({ state }) => state === "bounced");
+  latestMailPerRecipient(await mailRecords.listBySubject(id)).some(
+    ({ state }) => state === "bounced",
+  );
 
 export const handler = page({
   name: "remind-signer",

@@ -1,18 +1,18 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { signersOf } from "../ask-signer.ts";
-import { currentLines } from "../awardee-lines.rules.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadEligibleSigners } from "../ask-signer.ts";
+import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
-import { findDecision } from "../find-decision.ts";
-import { frozenIn } from "../listed-nominations.ts";
-import { DecisionPage, type DecisionSaid } from "./decision.page.tsx";
+import { loadDecisionForDesk } from "../find-decision.ts";
+import { loadFrozenAwardees } from "../listed-nominations.ts";
+import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
 
-type Asked = Pick<SignedInVisit, "frame" | "viewer" | "params" | "query">;
+type ShowDecisionRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "params" | "query">;
 
 const dependencies = [
   providers.clock,
@@ -22,49 +22,56 @@ const dependencies = [
   providers.registry,
 ];
 
-type Reading = DepsFrom<typeof dependencies>;
+type ShowDecisionDeps = DepsFrom<typeof dependencies>;
 
-/** The desk's page of one decision, drafts and cancelled ones included. */
+/** Shows the desk's page for one decision, including drafts and cancelled decisions. */
 export const showDecision =
-  (world: Reading) =>
-  async ({ frame, viewer, params, query }: Asked): Promise<Reply> => {
-    const { decision } = await findDecision(world)(viewer, params["id"]);
-    const [season, organisations, { may, own }, mails, frozen] = await around(world)(decision);
-    if (!season) throw new NotFound("season");
-    const signers = may.map(({ person }) => person.id);
-    return show(
+  (deps: ShowDecisionDeps) =>
+  async ({ pageContext, viewer, params, query }: ShowDecisionRequest): Promise<Reply> => {
+    const { decision } = await loadDecisionForDesk(deps)(viewer, params["id"]);
+    const [season, organisations, { eligible, conflictingNames }, mails, frozen] =
+      await loadRelatedData(deps)(decision);
+    if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
+    const signers = eligible.map(({ person }) => person.id);
+    return htmlReply(
       DecisionPage({
-        frame,
+        pageContext,
         decision,
         subject: decisionSubject(decision, season.kind),
         season: season.name,
-        lines: currentLines(decision, organisations),
-        signer: may[0]?.person.name,
-        // While a signature is awaited, those who held the seat before do not matter.
-        unreached: unreachedBy(mails, world.clock.now())
+        lines: currentAwardeeLines(decision, organisations),
+        signer: eligible[0]?.person.name,
+        // While the signature is pending, failed emails to former seat holders are irrelevant.
+        unreached: findUnreachedRecipients(mails, deps.clock.now())
           .filter(({ personId }) => decision.state !== "waiting" || signers.includes(personId))
           .map(({ name }) => name),
-        own: decision.state === "waiting" ? own : [],
+        conflictingNames: decision.state === "waiting" ? conflictingNames : [],
         frozen: frozen.map(({ nominee }) => nominee.name),
-        said: known.find((said) => said === query.get("said")),
+        notice: notices.find((notice) => notice === query.get("said")),
       }),
     );
   };
 
-const around = (world: Reading) => (decision: Decision) =>
+const loadRelatedData = (deps: ShowDecisionDeps) => (decision: Decision) =>
   Promise.all([
-    world.registry.season(decision.seasonId),
-    world.registry.organisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
-    signersOf(world)(decision),
-    world.mailRecords.about(decision.id),
-    decision.state === "waiting" ? frozenIn(world)(decision) : [],
+    deps.registry.findSeason(decision.seasonId),
+    deps.registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
+    loadEligibleSigners(deps)(decision),
+    deps.mailRecords.listBySubject(decision.id),
+    decision.state === "waiting" ? loadFrozenAwardees(deps)(decision) : [],
   ]);
 
-const known: readonly DecisionSaid[] = ["before", "reminded", "drafted", "cancelled", "changed"];
+const notices: readonly DecisionNotice[] = [
+  "before",
+  "reminded",
+  "drafted",
+  "cancelled",
+  "changed",
+];
 
 export const handler = page({
   name: "show-decision",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.decisions.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.decisions.get().find(id),
   run: inject(dependencies, showDecision),
 });

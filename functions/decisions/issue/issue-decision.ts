@@ -1,23 +1,29 @@
-import type { Approval, Decision, IssuedFile } from "../../../schemas/decision.ts";
+import type { DecisionApproval, Decision, IssuedFile } from "../../../schemas/decision.ts";
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { after, dayOf } from "../../../schemas/values/dates.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { sealHeadsNow } from "../../platform/seal-heads.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { tryWriteAuditCheckpoint } from "../../platform/seal-heads.ts";
 import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { decisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decision-number.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { composeDecision } from "../compose-decision.ts";
-import { digestChains, frozenIn, noteDecision } from "../listed-nominations.ts";
-import { folderOf } from "../signed-file.ts";
-import { signerOf } from "../signer.rules.ts";
+import {
+  digestAuditChains,
+  loadFrozenAwardees,
+  recordDecisionEvent,
+} from "../listed-nominations.ts";
+import { decisionArchiveFolder } from "../signed-file.ts";
+import { signerActor } from "../signer.rules.ts";
 
-/** Decisions on commendation are kept for good; a store's lock needs an end. */
-const keptSeconds = 70 * 366 * 86_400;
+/**
+ * Commendation decisions are retained permanently, but the archive's object lock needs an end date.
+ */
+const retentionSeconds = 70 * 366 * 86_400;
 
 const dependencies = [
   providers.archive,
@@ -36,96 +42,118 @@ const dependencies = [
 ];
 
 /**
- * Numbers, draws, signs and keeps an approved decision. Each part is safe to repeat: the audit digest
- * is fixed before the number, number and date are given once, and the first file that is kept stays.
- * While it has no number and somebody on its list is frozen, it is cancelled instead.
+ * Numbers, renders, signs and archives an approved decision. Each part is idempotent: the audit
+ * digest is fixed before numbering, number and date are assigned once, and the first archived file
+ * wins. If an awardee is frozen before numbering, the decision is cancelled instead.
  */
 export const issueDecision =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ decisionId }: IssueDecisionInput): Promise<IssueDecisionOutput> => {
-    const numbered = await numberedUnlessFrozen(world, decisionId);
+    const numbered = await assignNumberUnlessFrozen(deps, decisionId);
     if (numbered === "held") return {};
     const { number, date, approval } = numbered;
-    if (number === undefined || date === undefined || !approval) throw new IllegalMove("no number");
+    if (number === undefined || date === undefined || !approval)
+      throw new IllegalMove(`Decision ${decisionId} has no number, date or approval`);
     if (!numbered.file) {
-      const composition = { signer: approval, day: date, mode: world.mode };
-      const paper = await composeDecision(world)(numbered, composition);
-      const drawn = await world.drawDecision(paper);
-      const at = world.clock.now();
-      const reason = `Ban hành Quyết định số ${decisionNumber(number)}, đã được phê duyệt lúc ${approval.at}`;
-      const bytes = await world.sign({ bytes: drawn, at, reason });
-      const file = await keep(world, numbered, { bytes, until: after(at, keptSeconds) });
-      await world.decisions.save({ ...numbered, state: "issued", file });
+      const options = { signer: approval, day: date, mode: deps.mode };
+      const paper = await composeDecision(deps)(numbered, options);
+      const unsignedPdf = await deps.drawDecision(paper);
+      const at = deps.clock.now();
+      const reason = `Ban hành Quyết định số ${formatDecisionNumber(number)}, đã được phê duyệt lúc ${approval.at}`;
+      const bytes = await deps.sign({ bytes: unsignedPdf, at, reason });
+      const file = await archiveFile(deps, numbered, {
+        bytes,
+        until: addSeconds(at, retentionSeconds),
+      });
+      await deps.decisions.save({ ...numbered, state: "issued", file });
     }
-    await sealHeadsNow(world);
-    return { number: decisionNumber(number) };
+    await tryWriteAuditCheckpoint(deps);
+    return { number: formatDecisionNumber(number) };
   };
 
-/** Gives a signed decision its number, or holds it: whoever freezes somebody on its list comes before or after. */
-const numberedUnlessFrozen = (
-  world: Pick<World, "clock" | "decisions" | "digester" | "nominations">,
+/**
+ * Numbers a signed decision, or cancels it and returns `held` if an awardee is frozen. A concurrent
+ * freeze takes effect strictly before or after the numbering.
+ */
+const assignNumberUnlessFrozen = (
+  deps: Pick<Deps, "clock" | "decisions" | "digester" | "nominations">,
   id: Id,
 ): Promise<Decision | "held"> =>
   retryOnConflict(async () => {
-    const decision = await world.decisions.find(id);
+    const decision = await deps.decisions.find(id);
     if (!decision) throw new NotFound(id);
     const { approval } = decision;
     if (decision.cancelled?.why === "frozen") return "held";
-    if (decision.number === undefined && (await frozenIn(world)(decision)).length > 0) {
-      await hold(world, decision);
+    if (decision.number === undefined && (await loadFrozenAwardees(deps)(decision)).length > 0) {
+      await cancelAsFrozen(deps, decision);
       return "held";
     }
-    if (!approval) throw new IllegalMove("not signed");
-    const digested = await digestedOnce(world, decision, approval);
-    return world.decisions.number(digested, dayOf(approval.at));
+    if (!approval) throw new IllegalMove(`Decision ${id} is not signed`);
+    const digested = await ensureChainDigest(deps, decision, approval);
+    return deps.decisions.assignNumber(digested, toLocalDate(approval.at));
   });
 
-/** Keeps the file below its number, and one that amends another below that one's, too: no table leads there. */
-const keep = async (
-  { archive }: Pick<World, "archive">,
+/**
+ * Archives the file in its number's folder. An amendment is also copied to the original's folder,
+ * so that it can be found without the table.
+ */
+const archiveFile = async (
+  { archive }: Pick<Deps, "archive">,
   { id, number = 0, date = "", amends }: Decision,
   { bytes, until }: { readonly bytes: Uint8Array; readonly until: Instant },
 ): Promise<IssuedFile> => {
-  const below = (one: number, day: LocalDate) => `${folderOf(one, yearOf(day))}/${id}.pdf`;
-  if (amends) await archive.keep(below(amends.number, amends.date), bytes, until);
-  return archive.keep(below(number, date), bytes, until);
+  const archiveKey = (folderNumber: number, day: LocalDate) =>
+    `${decisionArchiveFolder(folderNumber, yearOf(day))}/${id}.pdf`;
+  if (amends) await archive.saveIfAbsent(archiveKey(amends.number, amends.date), bytes, until);
+  return archive.saveIfAbsent(archiveKey(number, date), bytes, until);
 };
 
-/** What was signed honours everybody on the list or nobody: the others need another draft. */
-const hold = async (
-  { decisions, clock }: Pick<World, "clock" | "decisions">,
+/**
+ * Cancels the decision. The signature covers the whole list, so the remaining awardees need a new
+ * draft.
+ */
+const cancelAsFrozen = async (
+  { decisions, clock }: Pick<Deps, "clock" | "decisions">,
   decision: Decision,
 ): Promise<void> => {
   const cancelled = { at: clock.now(), why: "frozen", by: { kind: "system" } } as const;
   await decisions.save({ ...decision, state: "cancelled", cancelled, resumed: true });
 };
 
-/** Fixes what the paper says about the audit chains, and notes that the workflow was resumed. */
-const digestedOnce = async (
-  world: Pick<World, "clock" | "decisions" | "digester" | "nominations">,
+/**
+ * Stores the audit chain digest that the document will print, unless already set, and marks the
+ * workflow as resumed.
+ */
+const ensureChainDigest = async (
+  deps: Pick<Deps, "clock" | "decisions" | "digester" | "nominations">,
   decision: Decision,
-  { at }: Approval,
+  { at }: DecisionApproval,
 ): Promise<Decision> => {
   if (decision.chainHead !== undefined) return decision;
-  // Before the digest: an event that came later with the same moment would change it.
-  await noteSigned(world, decision);
+  // Must precede the digest: an event written later with the same timestamp would change it.
+  await recordSignedEvents(deps, decision);
   const ids = decision.awardees.map(({ nominationId }) => nominationId);
-  const chainHead = await digestChains(world)(ids, at);
-  return world.decisions.save({ ...decision, resumed: true, chainHead });
+  const chainHead = await digestAuditChains(deps)(ids, at);
+  return deps.decisions.save({ ...decision, resumed: true, chainHead });
 };
 
-/** Whoever an amending decision concerns has ended, and learns of it when it is published. */
-const noteSigned = async (
-  world: Pick<World, "clock" | "nominations">,
+/**
+ * Adds a `signed` event to each open nomination. The nominations of an amendment are closed and get
+ * their event on publication.
+ */
+const recordSignedEvents = async (
+  deps: Pick<Deps, "clock" | "nominations">,
   decision: Decision,
 ): Promise<void> => {
-  const note = {
+  const event = {
     kind: "signed",
-    actor: signerOf(decision),
+    actor: signerActor(decision),
     facts: { decision: decision.id },
   } as const;
-  await fewAtOnce(decision.awardees, ({ nominationId }) =>
-    noteDecision(world)(nominationId, note, (one) => (one.state === "closed" ? undefined : one)),
+  await mapInBatches(decision.awardees, ({ nominationId }) =>
+    recordDecisionEvent(deps)(nominationId, event, (nomination) =>
+      nomination.state === "closed" ? undefined : nomination,
+    ),
   );
 };
 

@@ -1,61 +1,70 @@
 import type { Amendment, Awardee } from "../../../schemas/decision.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import { toOfficers } from "../../nominations/tell-people.ts";
-import type { World } from "../../ports/deps.ts";
-import { awardAmended } from "../decision.mails.ts";
-import { noteDecision } from "../listed-nominations.ts";
-import { signerOf } from "../signer.rules.ts";
-import { markOf } from "../standing.rules.ts";
-import { type NumberedDecision, pastAwardOf } from "../../../schemas/rules/issued-award.rules.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { buildMailsForOfficers } from "../../nominations/tell-people.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { awardAmendedEmail } from "../decision.mails.ts";
+import { recordDecisionEvent } from "../listed-nominations.ts";
+import { signerActor } from "../signer.rules.ts";
+import { buildAmendmentEntry } from "../standing.rules.ts";
+import {
+  type NumberedDecision,
+  buildPastAward,
+} from "../../../schemas/rules/issued-award.rules.ts";
 
 /**
- * Makes an issued amendment take effect: the amended decision names it and is free for another one,
- * the registry's awards and the nominations' stories say it, the officers are told. Safe to repeat.
+ * Applies an issued amendment: marks the original decision and clears its `pending` flag, updates
+ * the registry's awards and the nominations' histories, and notifies the officers. Idempotent.
  */
 export const publishAmendment =
-  (
-    world: Pick<World, "clock" | "decisions" | "mailer" | "nominations" | "publicUrl" | "registry">,
-  ) =>
+  (deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
   async (decision: NumberedDecision, amends: Amendment): Promise<void> => {
-    const original = await amended(world, decision, amends);
-    await world.registry.rememberAwards(
-      decision.awardees.map((awardee) => pastAwardOf(original, awardee)),
+    const original = await markOriginalAsAmended(deps, decision, amends);
+    await deps.registry.recordAwards(
+      decision.awardees.map((awardee) => buildPastAward(original, awardee)),
     );
-    await fewAtOnce(decision.awardees, (awardee) => tell(world, decision, amends, awardee));
+    await mapInBatches(decision.awardees, (awardee) =>
+      recordAndNotify(deps, decision, amends, awardee),
+    );
   };
 
-/** The amended decision with its mark, written once. */
-const amended = async (
-  { decisions }: Pick<World, "decisions">,
+/**
+ * Adds the amendment to the original's `formatAmendedBy`, unless already present, and returns the
+ * original.
+ */
+const markOriginalAsAmended = async (
+  { decisions }: Pick<Deps, "decisions">,
   decision: NumberedDecision,
   amends: Amendment,
 ): Promise<NumberedDecision> => {
   const { decisionId, number, date } = amends;
   const found = await decisions.find(decisionId);
-  if (!found) throw new NotFound("decision");
+  if (!found) throw new NotFound(`Decision ${decisionId} was not found`);
   const original = { ...found, number, date };
-  const before = original.amendedBy ?? [];
-  if (before.some(({ by }) => by === decision.id)) return original;
-  const { pending: _pending, ...free } = original;
-  const marked = { ...free, amendedBy: [...before, markOf(decision, amends)] };
+  const earlierAmendments = original.amendedBy ?? [];
+  if (earlierAmendments.some(({ by }) => by === decision.id)) return original;
+  const { pending: _pending, ...withoutPending } = original;
+  const marked = {
+    ...withoutPending,
+    amendedBy: [...earlierAmendments, buildAmendmentEntry(decision, amends)],
+  };
   const saved = await decisions.save(marked);
   return { ...marked, version: saved.version };
 };
 
-const tell = async (
-  world: Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
+const recordAndNotify = async (
+  deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
   decision: NumberedDecision,
   amends: Amendment,
   { nominationId }: Awardee,
 ): Promise<void> => {
-  const number = decisionNumber(decision.number);
-  await noteDecision(world)(
+  const number = formatDecisionNumber(decision.number);
+  await recordDecisionEvent(deps)(
     nominationId,
     {
       kind: amends.act === "revoke" ? "revoked" : "amended",
-      actor: signerOf(decision),
+      actor: signerActor(decision),
       facts: { number, decision: decision.id, reason: amends.reason },
     },
     (nomination) => ({
@@ -63,9 +72,11 @@ const tell = async (
       amended: { act: amends.act, number, date: decision.date },
     }),
   );
-  const nomination = await world.nominations.find(nominationId);
+  const nomination = await deps.nominations.find(nominationId);
   if (!nomination) return;
-  await world.mailer.send(
-    ...(await toOfficers(world)(nomination, (facts) => awardAmended(facts, decision, amends))),
+  await deps.mailer.send(
+    ...(await buildMailsForOfficers(deps)(nomination, (facts) =>
+      awardAmendedEmail(facts, decision, amends),
+    )),
   );
 };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the public page with all awards of a unit. */
-export const passportWords = catalogue({
+/** Messages for the public page that lists all of a unit's awards. */
+export const awardRecordMessages = defineMessages({
   vi: {
     over: "Khen thưởng của Liên minh Hợp tác xã Việt Nam",
     lead: (count: number, day: string) =>
@@ -26,9 +26,9 @@ export const passportWords = catalogue({
     over: "Awards of the Vietnam Cooperative Alliance",
     lead: (count, day) =>
       count === 0
-        ? `The Alliance’s record names no award until ${day}.`
-        : `Awarded ${count} ${count === 1 ? "time" : "times"} until ${day}.`,
-    before: (names) => `With what it was awarded as ${names}.`,
+        ? `The Alliance has no awards on record as of ${day}.`
+        : `Awarded ${count} ${count === 1 ? "time" : "times"} as of ${day}.`,
+    before: (names) => `Includes awards received as ${names}.`,
     until: (day) => `The unit had this name until ${day}.`,
     place: "Address",
     registrationNumber: "Registration number",
@@ -40,6 +40,6 @@ export const passportWords = catalogue({
     none: "No award yet.",
     code: "QR code leading to this page",
     check:
-      "A print may be old. Scan the code for the newest page, then press a decision to check it.",
+      "A printout may be out of date. Scan the code for the current page, then select a decision to verify it.",
   },
 });

@@ -1,98 +1,109 @@
-import type { ScannedCode } from "../../../schemas/papers/paper.ts";
+import type { QrCodeShape } from "../../../schemas/papers/paper.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dayInWords } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import { formatOfficialDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { decisionOf } from "./passport.rules.ts";
-import { passportWords } from "./passport.messages.ts";
+import { describeAwardDecision } from "./passport.rules.ts";
+import { awardRecordMessages } from "./passport.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly unit: Organisation;
-  /** What it was before mergers. */
-  readonly before: readonly Pick<Organisation, "name">[];
+  /** The unit's predecessors before mergers. */
+  readonly predecessors: readonly Pick<Organisation, "name">[];
   readonly awards: readonly PastAward[];
   readonly day: LocalDate;
-  /** Where this page lies, for whoever has it on paper. */
-  readonly address: string;
-  readonly code: ScannedCode;
+  /** URL of this page, shown for readers of a printout. */
+  readonly url: string;
+  readonly code: QrCodeShape;
 };
 
-/** All that a unit was awarded, for whoever wants to know it: a bank, a buyer, a member. */
-export const PassportPage = (props: Props) => {
-  const { frame, unit, before, awards, day, address, code } = props;
-  const { language } = frame;
-  const words = passportWords[language];
-  const standing = awards.filter(({ revokedBy }) => revokedBy === undefined).length;
+/**
+ * Renders the public record of all of a unit's awards, for readers such as banks, buyers and
+ * members.
+ */
+export const AwardRecordPage = (props: Props) => {
+  const { pageContext, unit, predecessors, awards, day, url, code } = props;
+  const { language } = pageContext;
+  const messages = awardRecordMessages[language];
+  const validCount = awards.filter(({ revokedBy }) => revokedBy === undefined).length;
   return (
-    <Layout frame={frame} title={unit.name}>
-      <PageHead title={unit.name} over={words.over} lead={words.lead(standing, dayInWords(day))} />
+    <Layout pageContext={pageContext} title={unit.name}>
+      <PageHead
+        title={unit.name}
+        caption={messages.over}
+        lead={messages.lead(validCount, formatOfficialDate(day))}
+      />
       <SummaryList
         rows={[
-          { label: words.place, value: unit.place ?? unit.province },
+          { label: messages.place, value: unit.place ?? unit.province },
           ...(unit.registrationNumber === undefined
             ? []
-            : [{ label: words.registrationNumber, value: unit.registrationNumber }]),
+            : [{ label: messages.registrationNumber, value: unit.registrationNumber }]),
         ]}
       />
-      {unit.until !== undefined && unit.until < day && <p>{words.until(dayInWords(unit.until))}</p>}
-      {before.length > 0 && <p>{words.before(before.map(({ name }) => name).join(", "))}</p>}
+      {unit.until !== undefined && unit.until < day && (
+        <p>{messages.until(formatOfficialDate(unit.until))}</p>
+      )}
+      {predecessors.length > 0 && (
+        <p>{messages.before(predecessors.map(({ name }) => name).join(", "))}</p>
+      )}
       <DataTable
-        caption={words.over}
+        caption={messages.over}
         captionHidden
         columns={[
-          { key: "award", title: words.award },
-          { key: "year", title: words.year },
-          { key: "decision", title: words.decision },
+          { key: "award", title: messages.award },
+          { key: "year", title: messages.year },
+          { key: "decision", title: messages.decision },
         ]}
         rows={awards.map((award) => ({
-          award: <Granted {...props} award={award} />,
+          award: <AwardCell {...props} award={award} />,
           year: <span class="date">{award.year}</span>,
-          decision: <Behind award={award} />,
+          decision: <DecisionCell award={award} />,
         }))}
-        empty={words.none}
+        empty={messages.none}
       />
       <div class="code">
-        <Code label={words.code} code={code} />
+        <QrCode label={messages.code} code={code} />
         <p>
-          {words.check}
+          {messages.check}
           <br />
-          {address}
+          {url}
         </p>
       </div>
     </Layout>
   );
 };
 
-type Row = { readonly award: PastAward };
+type AwardProps = { readonly award: PastAward };
 
-const Granted = ({ frame: { language }, unit, award }: Props & Row) => {
-  const words = passportWords[language];
+const AwardCell = ({ pageContext: { language }, unit, award }: Props & AwardProps) => {
+  const messages = awardRecordMessages[language];
   const { nominee, correctedTo = nominee, revokedBy } = award;
   return (
     <div>
       {awardTitle(award.award, language)}
-      {correctedTo !== unit.name && <span class="facts">{words.calledThen(correctedTo)}</span>}
-      {revokedBy !== undefined && <span class="facts">{words.revoked(revokedBy)}</span>}
+      {correctedTo !== unit.name && <span class="facts">{messages.calledThen(correctedTo)}</span>}
+      {revokedBy !== undefined && <span class="facts">{messages.revoked(revokedBy)}</span>}
     </div>
   );
 };
 
-const Behind = ({ award }: Row) => {
-  const { cited, path } = decisionOf(award);
+const DecisionCell = ({ award }: AwardProps) => {
+  const { cited, path } = describeAwardDecision(award);
   return path === undefined ? cited : <a href={path}>{cited}</a>;
 };
 
-const Code = ({
+const QrCode = ({
   label,
   code: { size, bars },
 }: {
   readonly label: string;
-  readonly code: ScannedCode;
+  readonly code: QrCodeShape;
 }) => (
   <svg role="img" aria-label={label} viewBox={`0 0 ${size} ${size}`} shape-rendering="crispEdges">
     <path

@@ -1,9 +1,12 @@
 import type { PastAward } from "../../../schemas/registry.ts";
-import { citedPath } from "../../../schemas/rules/decision-number.rules.ts";
-import { dayInWords } from "../../../schemas/values/dates.ts";
+import { verifyPathForCitation } from "../../../schemas/rules/decision-number.rules.ts";
+import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 
-/** The decision behind an award: as it is cited, and where anybody may check one that was issued here. */
-export const decisionOf = ({
+/**
+ * Returns the formatted citation of the decision behind an award, with its verification path if
+ * this system issued it.
+ */
+export const describeAwardDecision = ({
   citation = "",
   decidedHere,
 }: Pick<PastAward, "citation" | "decidedHere">): {
@@ -12,6 +15,6 @@ export const decisionOf = ({
 } => {
   const [, number, day] = /^(.+), (\d{4}-\d{2}-\d{2})$/u.exec(citation) ?? [];
   if (number === undefined || day === undefined) return { cited: citation };
-  const cited = `${number}, ${dayInWords(day)}`;
-  return decidedHere === true ? { cited, path: citedPath(number, day) } : { cited };
+  const cited = `${number}, ${formatOfficialDate(day)}`;
+  return decidedHere === true ? { cited, path: verifyPathForCitation(number, day) } : { cited };
 };

@@ -1,35 +1,40 @@
 import { Slug } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { pastAwardsOf, readLines } from "../../nominations/past-awards.ts";
-import { lineOf } from "../../../schemas/rules/award-history.rules.ts";
-import { PassportPage } from "./passport.page.tsx";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadPastAwards, loadLineages } from "../../nominations/past-awards.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { AwardRecordPage } from "./passport.page.tsx";
 
 const dependencies = [providers.clock, providers.drawCode, providers.publicUrl, providers.registry];
 
-/** What a unit was awarded under all its names, for anybody; awards of its people are theirs. */
+/**
+ * Shows the public list of a unit's awards under its current and former names. Awards of its
+ * individual members are not included.
+ */
 export const showAwards =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, params }: Pick<Visit, "frame" | "params">): Promise<Reply> => {
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, params }: Pick<PageRequest, "pageContext" | "params">): Promise<Reply> => {
     const id = Slug.safeParse(params["unit"]);
-    const line = id.success ? lineOf(id.data, await readLines(world)([id.data])) : [];
-    const [unit, ...before] = line;
-    if (!unit) throw new NotFound("unit");
+    const lineage = id.success
+      ? organisationLineage(id.data, await loadLineages(deps)([id.data]))
+      : [];
+    const [unit, ...predecessors] = lineage;
+    if (!unit) throw new NotFound("The unit named in the URL was not found");
     const nominee = { kind: "collective", name: unit.name, organisationId: unit.id } as const;
-    const address = `${world.publicUrl}/units/${unit.id}/awards`;
-    return show(
-      PassportPage({
-        frame,
+    const url = `${deps.publicUrl}/units/${unit.id}/awards`;
+    return htmlReply(
+      AwardRecordPage({
+        pageContext,
         unit,
-        before,
-        address,
-        awards: await pastAwardsOf(world)(nominee),
-        day: dayOf(world.clock.now()),
-        code: world.drawCode(address),
+        predecessors,
+        url,
+        awards: await loadPastAwards(deps)(nominee),
+        day: toLocalDate(deps.clock.now()),
+        code: deps.drawCode(url),
       }),
     );
   };

@@ -1,93 +1,105 @@
-import type { Approval, Awardee, Decision } from "../../../schemas/decision.ts";
+import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/link.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { followLink, type DeadReason, type LinkWorld } from "../../auth/follow-link.ts";
+import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/follow-link.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { signingSeat } from "../ask-signer.ts";
-import { resumeDecision } from "../end-decision.ts";
-import { ownAwardees } from "../own-awardees.ts";
+import { resumeDecisionWorkflow } from "../end-decision.ts";
+import { findConflictingAwardees } from "../own-awardees.ts";
 import type { Signer } from "../signer.rules.ts";
 
-/** A decision that may be signed, as it stands now. */
-type Signable = {
+/** The current state of a decision that awaits signature. */
+type SignableDecision = {
   readonly outcome: "waiting";
   readonly link: Link;
-  /** With those awardees only whose nominations still stand. */
+  /** Lists only the awardees whose nominations are still open. */
   readonly decision: Decision;
-  readonly gone: readonly Awardee[];
-  /** While anybody on the list is frozen it cannot be signed, and has to be drawn up anew. */
+  readonly withdrawn: readonly Awardee[];
+  /** Frozen awardees. While there are any, the decision cannot be signed. */
   readonly frozen: readonly Awardee[];
-  /** Whom the reader may not honour: somebody else has to sign. */
-  readonly own: readonly Awardee[];
+  /** Awardees for whom this signer has a conflict of interest, so that another signer is needed. */
+  readonly conflicting: readonly Awardee[];
 };
 
-/** What a link to sign is worth: nothing any more, a signature, or a look at the one that stands. */
-type FollowedSignLink =
-  | { readonly outcome: "dead"; readonly why: DeadReason }
+/**
+ * What a signing link resolves to: a dead link, a decision already signed, or one that awaits
+ * signature.
+ */
+type SignLinkResult =
+  | { readonly outcome: "dead"; readonly why: DeadLinkReason }
   | { readonly outcome: "signed"; readonly decision: Decision }
-  | Signable;
+  | SignableDecision;
 
-/** What a mailed link to sign shows now. Nominations that were withdrawn leave the decision. */
-export const followSignLink =
-  (world: LinkWorld & Pick<World, "decisions" | "nominations">) =>
-  async (token: string): Promise<FollowedSignLink> => {
-    const followed = await followLink(world)(token, "sign");
-    if (followed.outcome === "dead") return { outcome: "dead", why: followed.why };
-    const { link } = followed;
+/**
+ * Resolves an emailed signing link to its decision. Withdrawn nominations are removed from the
+ * returned awardees.
+ */
+export const resolveSignLink =
+  (deps: LinkDeps & Pick<Deps, "decisions" | "nominations">) =>
+  async (token: string): Promise<SignLinkResult> => {
+    const resolved = await resolveLink(deps)(token, "sign");
+    if (resolved.outcome === "dead") return { outcome: "dead", why: resolved.why };
+    const { link } = resolved;
     const [decision, person] = await Promise.all([
-      world.decisions.find(link.subjectId),
-      world.registry.person(link.personId),
+      deps.decisions.find(link.subjectId),
+      deps.registry.findPerson(link.personId),
     ]);
-    if (!decision) throw new NotFound("link");
+    if (!decision)
+      throw new NotFound(`Decision ${link.subjectId} of the signing link was not found`);
     if (decision.state === "cancelled") return { outcome: "dead", why: "cancelled" };
     if (decision.state !== "waiting") return { outcome: "signed", decision };
-    // What amends another decision concerns nominations that have ended, and all of them.
+    // An amendment's nominations are all closed, and all of them stay on the list.
     const listedIds = decision.amends
       ? []
       : decision.awardees.map(({ nominationId }) => nominationId);
-    const [own, found] = await Promise.all([
-      person ? ownAwardees(world)(decision, person) : [],
-      world.nominations.findMany(listedIds),
+    const [conflicting, found] = await Promise.all([
+      person ? findConflictingAwardees(deps)(decision, person) : [],
+      deps.nominations.findMany(listedIds),
     ]);
-    if (decision.amends) return { outcome: "waiting", link, decision, gone: [], frozen: [], own };
-    const stands = ({ nominationId }: Awardee) =>
+    if (decision.amends)
+      return { outcome: "waiting", link, decision, withdrawn: [], frozen: [], conflicting };
+    const isStillOpen = ({ nominationId }: Awardee) =>
       found.some(({ id, state }) => id === nominationId && state !== "closed");
     return {
       outcome: "waiting",
       link,
-      decision: { ...decision, awardees: decision.awardees.filter(stands) },
-      own: own.filter(stands),
-      gone: decision.awardees.filter((awardee) => !stands(awardee)),
+      decision: { ...decision, awardees: decision.awardees.filter(isStillOpen) },
+      conflicting: conflicting.filter(isStillOpen),
+      withdrawn: decision.awardees.filter((awardee) => !isStillOpen(awardee)),
       frozen: decision.awardees.filter(({ nominationId }) =>
-        found.some((one) => one.id === nominationId && isFrozen(one)),
+        found.some((nomination) => nomination.id === nominationId && isFrozen(nomination)),
       ),
     };
   };
 
-/** Whoever a link was mailed to, with the right by which the seat is held on a day. */
-export const signerBy = async (
-  registry: World["registry"],
+/**
+ * Loads the name and signing capacity of a link's recipient. Throws `NotFound` if the recipient
+ * does not hold the signing seat on `day`.
+ */
+export const loadSignerForLink = async (
+  registry: Deps["registry"],
   { personId }: Link,
   day: LocalDate,
 ): Promise<Signer> => {
-  const holders = await registry.holdersOf(signingSeat, day);
+  const holders = await registry.listSeatHolders(signingSeat, day);
   const holder = holders.find(({ person }) => person.id === personId);
-  if (!holder) throw new NotFound("link");
+  if (!holder) throw new NotFound(`Person ${personId} does not hold the signing seat`);
   const { person, role } = holder;
   return { name: person.name, ...(role.signsAs !== undefined && { signsAs: role.signsAs }) };
 };
 
 /**
- * Records an approval of a decision as it was read, over exactly these awardees, and wakes its workflow.
- * Throws `StaleWrite` when anything has changed since: it was signed or cancelled, or somebody on its list
- * was withdrawn or frozen.
+ * Saves the approval of a decision, with exactly the awardees passed in, and resumes its workflow.
+ * Throws `StaleWrite` if the decision has since been signed or cancelled, or an awardee was
+ * withdrawn or frozen.
  */
 export const approveDecision =
-  ({ decisions, executions }: Pick<World, "decisions" | "executions">) =>
-  async (decision: Decision, approval: Approval): Promise<void> => {
-    if (decision.state !== "waiting") throw new StaleWrite("decision");
+  ({ decisions, executions }: Pick<Deps, "decisions" | "executions">) =>
+  async (decision: Decision, approval: DecisionApproval): Promise<void> => {
+    if (decision.state !== "waiting")
+      throw new StaleWrite(`Decision ${decision.id} is ${decision.state}, not waiting`);
     const approved = { ...decision, approval, state: "approved", resumed: false } as const;
-    await resumeDecision({ executions })(await decisions.save(approved));
+    await resumeDecisionWorkflow({ executions })(await decisions.save(approved));
   };

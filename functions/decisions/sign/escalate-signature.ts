@@ -4,13 +4,13 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { atWork, dueAfter } from "../../../schemas/values/working-days.ts";
+import { nextWorkingTime, dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
-import { askingSigner } from "../ask-signer.ts";
-import { cancelIfNobodyLeft } from "../end-decision.ts";
-import { frozenIn } from "../listed-nominations.ts";
+import { buildSignatureRequestEmails } from "../ask-signer.ts";
+import { cancelIfNoAwardeesLeft } from "../end-decision.ts";
+import { loadFrozenAwardees } from "../listed-nominations.ts";
 
-const moreWorkingDays = 5;
+const extensionWorkingDays = 5;
 
 const dependencies = [
   providers.clock,
@@ -24,33 +24,35 @@ const dependencies = [
 ];
 
 /**
- * What a workflow whose clock ran out does: a signature that came at the same second wins, a wait
- * that is not yet due goes on, an overdue one is prolonged and asked for anew, one for nobody ends.
- * Never signs by itself.
+ * Handles a timeout of the wait for a signature. A signature that arrived meanwhile wins, a wait
+ * that is not yet due continues, an overdue one is extended with a reminder, and a decision without
+ * awardees is cancelled. Never signs automatically.
  */
 export const escalateSignature =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ decisionId }: EscalateSignatureInput): Promise<EscalateSignatureOutput> => {
-    await cancelIfNobodyLeft(world)(decisionId);
-    const decision = await world.decisions.find(decisionId);
+    await cancelIfNoAwardeesLeft(deps)(decisionId);
+    const decision = await deps.decisions.find(decisionId);
     if (!decision) throw new NotFound(decisionId);
     if (decision.state === "cancelled") return { outcome: "cancelled", seconds: 1 };
     if (decision.state !== "waiting") return { outcome: "approved", seconds: 1 };
-    const now = world.clock.now();
-    // What cannot be signed is not asked for.
-    const mayBeSigned = (await frozenIn(world)(decision)).length === 0;
-    // A due day ends at midnight; nobody is reminded then.
-    const ask = async (overdue: Decision) => {
-      const mails = await askingSigner(world)(overdue, true);
-      await world.mailer.send(...mails.map((mail) => ({ ...mail, notBefore: atWork(now) })));
+    const now = deps.clock.now();
+    // Send no reminder while a frozen awardee blocks the signing.
+    const canBeSigned = (await loadFrozenAwardees(deps)(decision)).length === 0;
+    // Due dates expire at midnight, so the email is deferred to working hours.
+    const sendReminder = async (overdue: Decision) => {
+      const mails = await buildSignatureRequestEmails(deps)(overdue, true);
+      await deps.mailer.send(
+        ...mails.map((mail) => ({ ...mail, notBefore: nextWorkingTime(now) })),
+      );
     };
     if (decision.due !== undefined && now < decision.due) {
-      if (mayBeSigned) await ask(decision);
+      if (canBeSigned) await sendReminder(decision);
       return { outcome: "waiting", seconds: secondsBetween(now, decision.due) };
     }
-    const due = dueAfter(now, moreWorkingDays);
-    const prolonged = await world.decisions.save({ ...decision, due });
-    if (mayBeSigned) await ask(prolonged);
+    const due = dueAfterWorkingDays(now, extensionWorkingDays);
+    const extended = await deps.decisions.save({ ...decision, due });
+    if (canBeSigned) await sendReminder(extended);
     return { outcome: "waiting", seconds: secondsBetween(now, due) };
   };
 

@@ -1,9 +1,9 @@
-import { Parked, RequestSignatureInput } from "../../../schemas/steps.ts";
+import { TaskTokenStepOutput, RequestSignatureInput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { askingSigner } from "../ask-signer.ts";
+import { buildSignatureRequestEmails } from "../ask-signer.ts";
 
 const dependencies = [
   providers.clock,
@@ -16,27 +16,28 @@ const dependencies = [
 ];
 
 /**
- * Parks the workflow's token on the decision and asks the chairman. Safe to repeat: the newest token
- * is kept, and a decision that was signed or cancelled in the meantime resumes its workflow at once.
+ * Stores the workflow's task token on the decision and emails the chairman. Idempotent: the latest
+ * token wins, and if the decision has already been signed or cancelled the workflow resumes
+ * immediately.
  */
 export const requestSignature =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ decisionId, taskToken }: RequestSignatureInput): Promise<Parked> => {
-    const decision = await world.decisions.find(decisionId);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ decisionId, taskToken }: RequestSignatureInput): Promise<TaskTokenStepOutput> => {
+    const decision = await deps.decisions.find(decisionId);
     if (!decision) throw new NotFound(decisionId);
     if (decision.state !== "waiting") {
       const outcome = decision.state === "cancelled" ? "cancelled" : "approved";
-      await world.executions.resume(taskToken, { outcome });
+      await deps.executions.resume(taskToken, { outcome });
       return { parked: false };
     }
-    const parked = await world.decisions.save({ ...decision, taskToken });
-    await world.mailer.send(...(await askingSigner(world)(parked, false)));
+    const saved = await deps.decisions.save({ ...decision, taskToken });
+    await deps.mailer.send(...(await buildSignatureRequestEmails(deps)(saved, false)));
     return { parked: true };
   };
 
 export const handler = step({
   name: "request-signature",
   input: RequestSignatureInput,
-  output: Parked,
+  output: TaskTokenStepOutput,
   run: inject(dependencies, requestSignature),
 });

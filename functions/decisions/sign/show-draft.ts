@@ -1,14 +1,14 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pdf, seeOther, show, type Reply } from "../../platform/reply.ts";
+import { pdfReply, seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { LinkProblemPage } from "../../auth/link-problem.page.tsx";
 import { composeDecision } from "../compose-decision.ts";
-import { followSignLink, signerBy } from "./approve-decision.ts";
+import { resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
 
-type LinkVisit = Pick<Visit, "frame"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "pageContext"> & { readonly token: string };
 
 const dependencies = [
   providers.clock,
@@ -21,21 +21,25 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** The decision as it will be, drawn, for whoever is asked to sign it. */
+/** Returns the draft decision as a PDF to the holder of a signing link. */
 export const showDraft =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, token }: LinkVisit): Promise<Reply> => {
-    const followed = await followSignLink(world)(token);
-    if (followed.outcome === "dead") {
-      return show(LinkProblemPage({ frame, why: followed.why, contact: undefined }), 410);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, token }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveSignLink(deps)(token);
+    if (resolved.outcome === "dead") {
+      return htmlReply(
+        LinkProblemPage({ pageContext, why: resolved.why, contact: undefined }),
+        410,
+      );
     }
-    if (followed.outcome === "signed") return seeOther(`/sign/${token}`);
-    const { decision, link } = followed;
-    if (decision.awardees.length === 0) throw new NotFound("draft");
-    const day = dayOf(world.clock.now());
-    const signer = await signerBy(world.registry, link, day);
-    const paper = await composeDecision(world)(decision, { signer, day, mode: "draft" });
-    return pdf(await world.drawDecision(paper), "du-thao-quyet-dinh.pdf");
+    if (resolved.outcome === "signed") return seeOther(`/sign/${token}`);
+    const { decision, link } = resolved;
+    if (decision.awardees.length === 0)
+      throw new NotFound(`Decision ${decision.id} has no awardees left`);
+    const day = toLocalDate(deps.clock.now());
+    const signer = await loadSignerForLink(deps.registry, link, day);
+    const paper = await composeDecision(deps)(decision, { signer, day, mode: "draft" });
+    return pdfReply(await deps.drawDecision(paper), "du-thao-quyet-dinh.pdf");
   };
 
 export const handler = page({

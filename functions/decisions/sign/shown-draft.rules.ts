@@ -1,51 +1,60 @@
-import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
 import type { Digest } from "../../../schemas/primitives.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
-/** The parts of a draft that a signer is told of by name when they change. */
+/** The sections of a draft that are named to the signer when they change. */
 export type DraftPart = "list" | "bases" | "head" | "signature" | "recipients";
 
-/** What a page showed of a draft, small enough for a form to bring back. */
-type ShownDraft = {
+/** Hashes of the draft that a page showed, small enough for a hidden form field. */
+type DraftFingerprint = {
   /** SHA-256 of the whole draft. */
   readonly digest: Digest;
   readonly parts: Readonly<Record<DraftPart, string>>;
 };
 
-/** Names a draft by what it says, whole and part by part. */
-export const shownDraft = (paper: DecisionPaper, sha256: (text: string) => string): ShownDraft => {
+/** Hashes a draft as a whole and section by section, so that later changes can be detected. */
+export const fingerprintDraft = (
+  paper: DecisionDocument,
+  sha256: (text: string) => string,
+): DraftFingerprint => {
   const { articles, appendix, bases, signature, recipients, ...head } = paper;
-  const short = (part: unknown) => sha256(canonical(part)).slice(0, partLength);
+  const shortHash = (part: unknown) => sha256(canonicalJson(part)).slice(0, partHashChars);
   return {
-    digest: sha256(canonical(paper)),
+    digest: sha256(canonicalJson(paper)),
     parts: {
-      list: short({ articles, appendix }),
-      bases: short(bases),
-      head: short(head),
-      signature: short(signature),
-      recipients: short(recipients),
+      list: shortHash({ articles, appendix }),
+      bases: shortHash(bases),
+      head: shortHash(head),
+      signature: shortHash(signature),
+      recipients: shortHash(recipients),
     },
   };
 };
 
-/** A shown draft as one field of a form. */
-export const writeShown = ({ digest, parts }: ShownDraft): string =>
+/** Serialises a draft fingerprint for a hidden form field. */
+export const serializeDraftFingerprint = ({ digest, parts }: DraftFingerprint): string =>
   [digest, ...partNames.map((name) => parts[name])].join(".");
 
-/** What a form brought back; undefined when no page of ours wrote it. */
-export const readShown = (text: string): ShownDraft | undefined => {
-  if (!written.test(text)) return undefined;
+/** Parses a serialised draft fingerprint. Returns undefined if it is malformed. */
+export const parseDraftFingerprint = (text: string): DraftFingerprint | undefined => {
+  if (!fingerprintPattern.test(text)) return undefined;
   const [digest = "", list = "", bases = "", head = "", signature = "", recipients = ""] =
     text.split(".");
   return { digest, parts: { list, bases, head, signature, recipients } };
 };
 
-/** What a draft says otherwise now than when it was shown: all of it when nothing smaller is known. */
-export const changedParts = (shown: ShownDraft, now: ShownDraft): readonly DraftPart[] => {
-  const changed = partNames.filter((name) => shown.parts[name] !== now.parts[name]);
+/**
+ * Returns the sections that differ between two draft fingerprints, or all sections if no section
+ * hash differs.
+ */
+export const changedDraftParts = (
+  shown: DraftFingerprint,
+  current: DraftFingerprint,
+): readonly DraftPart[] => {
+  const changed = partNames.filter((name) => shown.parts[name] !== current.parts[name]);
   return changed.length > 0 ? changed : partNames;
 };
 
-const partLength = 8;
+const partHashChars = 8;
 const partNames = ["list", "bases", "head", "signature", "recipients"] as const;
-const written = /^[0-9a-f]{64}(?:\.[0-9a-f]{8}){5}$/u;
+const fingerprintPattern = /^[0-9a-f]{64}(?:\.[0-9a-f]{8}){5}$/u;

@@ -1,132 +1,141 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import type { DecisionPaper } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { untickedError } from "../../platform/components/consent.tsx";
-import { CheckboxField, ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
-  askingForPasskey,
-  type AskedProof,
+  passkeyFormAttributes,
+  type PasskeyRequest,
   PasskeyFields,
-  PasskeyRefused,
+  PasskeyRejectedNotice,
 } from "../../platform/components/passkey-fields.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { counted } from "../../nominations/letter/grant.rules.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import {
-  decisionNumber,
+  formatDecisionNumber,
   verifyPath,
   yearOf,
 } from "../../../schemas/rules/decision-number.rules.ts";
-import { nameOfDecision } from "../decision-names.rules.ts";
+import { decisionLabel } from "../decision-names.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
 import type { DraftPart } from "./shown-draft.rules.ts";
-import { signWords } from "./sign.messages.ts";
+import { signMessages } from "./sign.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly season: string;
-  /** Absent when nobody is left on the list. */
-  readonly paper: DecisionPaper | undefined;
-  /** Names the draft that is shown; the form brings it back. */
+  /** Undefined when no awardees are left. */
+  readonly paper: DecisionDocument | undefined;
+  /** Fingerprint of the displayed draft, which the form posts back. */
   readonly shown: string;
-  readonly gone: readonly Awardee[];
-  /** Who keeps it from being signed. */
+  readonly withdrawn: readonly Awardee[];
+  /** Frozen awardees, who block the signing. */
   readonly frozen: readonly Awardee[];
-  /** Whom the reader may not honour. */
+  /** Awardees for whom the signer has a conflict of interest. */
   readonly own: readonly Awardee[];
-  /** What changed between the showing and the signing; undefined when nothing was refused. */
+  /**
+   * Sections that changed between display and submission; undefined unless the signature was
+   * refused for that reason.
+   */
   readonly changed: readonly DraftPart[] | undefined;
-  /** What the signer's passkey has to answer, where there is one; and whether it just did not. */
-  readonly proof?: AskedProof;
+  /**
+   * The passkey challenge, if the signer has a passkey. `unproven` is set when its verification has
+   * just failed.
+   */
+  readonly proof?: PasskeyRequest;
   readonly unproven?: boolean;
-  /** The form was submitted without the choice to sign. */
+  /** The form was submitted without the consent box ticked. */
   readonly unticked?: boolean;
 };
 
-/** The decision as it will be, what signing it does, and the choice to sign. */
+/**
+ * Renders the draft decision, the effect of signing and the signing form, or the reason why it
+ * cannot be signed.
+ */
 export const SignDecisionPage = (props: Props) => {
-  const { frame, decision, season, paper, gone, changed, proof } = props;
-  const { language } = frame;
-  const words = signWords[language];
-  const due = longDate(dayOf(decision.due ?? decision.openedAt), language);
-  const names = gone.map(({ nominee }) => nominee.name).join("; ");
+  const { pageContext, decision, season, paper, withdrawn, changed, proof } = props;
+  const { language } = pageContext;
+  const messages = signMessages[language];
+  const due = formatLongDate(toLocalDate(decision.due ?? decision.openedAt), language);
+  const names = withdrawn.map(({ nominee }) => nominee.name).join("; ");
   if (!paper) {
     return (
-      <Layout frame={frame} title={words.nobodyTitle}>
-        <PageHead title={words.nobodyTitle} over={season} lead={words.nobody} />
+      <Layout pageContext={pageContext} title={messages.nobodyTitle}>
+        <PageHead title={messages.nobodyTitle} caption={season} lead={messages.nobody} />
       </Layout>
     );
   }
-  const hindering = (["frozen", "own"] as const).find((why) => props[why].length > 0);
-  if (hindering) {
-    const { title: stopped, lead, next } = words.hindered[hindering];
-    const concerned = props[hindering].map(({ nominee }) => nominee.name).join("; ");
+  const blocker = (["frozen", "own"] as const).find((reason) => props[reason].length > 0);
+  if (blocker) {
+    const { title: blockedTitle, lead, next } = messages.blocked[blocker];
+    const blockingNames = props[blocker].map(({ nominee }) => nominee.name).join("; ");
     return (
-      <Layout frame={frame} title={stopped}>
-        <PageHead title={stopped} over={season} lead={lead(concerned)} />
-        <SummaryList rows={[{ label: words.award, value: nameOfDecision(decision, language) }]} />
+      <Layout pageContext={pageContext} title={blockedTitle}>
+        <PageHead title={blockedTitle} caption={season} lead={lead(blockingNames)} />
+        <SummaryList rows={[{ label: messages.award, value: decisionLabel(decision, language) }]} />
         <p>{next}</p>
       </Layout>
     );
   }
   const errors = props.unticked === true ? [untickedError("action", language)] : [];
   return (
-    <Layout frame={frame} title={words.title} {...(proof && { script: "passkey" })}>
+    <Layout pageContext={pageContext} title={messages.title} {...(proof && { script: "passkey" })}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.title} over={season} lead={words.asks(due)} />
-      {props.unproven === true && <PasskeyRefused language={language} />}
+      <PageHead title={messages.title} caption={season} lead={messages.asks(due)} />
+      {props.unproven === true && <PasskeyRejectedNotice language={language} />}
       {changed && (
-        <Notice kind="problem" title={words.changedTitle}>
-          <p>{words.changed(changed.map((part) => words.parts[part]).join("; "))}</p>
+        <Notice kind="problem" title={messages.changedTitle}>
+          <p>{messages.changed(changed.map((part) => messages.parts[part]).join("; "))}</p>
         </Notice>
       )}
-      {gone.length > 0 && (
-        <Notice kind="warning" title={words.goneTitle}>
-          <p>{words.gone(names)}</p>
+      {withdrawn.length > 0 && (
+        <Notice kind="warning" title={messages.withdrawnTitle}>
+          <p>{messages.withdrawn(names)}</p>
         </Notice>
       )}
       <SummaryList
         rows={[
-          { label: words.award, value: nameOfDecision(decision, language) },
+          { label: messages.award, value: decisionLabel(decision, language) },
           {
-            label: decision.amends ? words.concerned : words.count,
-            value: counted(decision.awardees, language),
+            label: decision.amends ? messages.concerned : messages.count,
+            value: formatAwardeeCount(decision.awardees, language),
           },
-          { label: words.due, value: due },
+          { label: messages.due, value: due },
         ]}
       />
       <section aria-labelledby="text">
-        <h2 id="text">{words.textTitle}</h2>
+        <h2 id="text">{messages.textTitle}</h2>
         <p>
-          <a href={`${pathOf(frame)}/draft.pdf`}>{words.draft}</a>
+          <a href={`${pagePathname(pageContext)}/draft.pdf`}>{messages.draft}</a>
         </p>
         <DecisionText paper={paper} />
       </section>
       <form
         class="confirm"
         method="post"
-        action={pathOf(frame)}
-        {...(proof && askingForPasskey(language, "sign"))}
+        action={pagePathname(pageContext)}
+        {...(proof && passkeyFormAttributes(language, "sign"))}
       >
-        <h2>{words.actTitle}</h2>
-        <p>{words.consequence}</p>
-        <p>{words.notYet}</p>
-        <HiddenNonce frame={frame} />
+        <h2>{messages.actTitle}</h2>
+        <p>{messages.consequence}</p>
+        <p>{messages.notYet}</p>
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="shown" value={props.shown} />
         <CheckboxField
           language={language}
           name="action"
           value="sign"
-          label={words.choice}
+          label={messages.choice}
           errors={errors}
         />
         {proof && <PasskeyFields language={language} proof={proof} />}
         <div class="acts">
-          <Button kind="agree">{words.act}</Button>
+          <Button kind="agree">{messages.act}</Button>
         </div>
       </form>
     </Layout>
@@ -134,61 +143,68 @@ export const SignDecisionPage = (props: Props) => {
 };
 
 type DecisionSignedPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly decision: Decision;
   readonly season: string;
-  /** How many passkeys the signer has. */
-  readonly passkeys: number;
+  /** Number of passkeys that the signer has registered. */
+  readonly passkeyCount: number;
 };
 
-/** What stands once a decision is signed: by whom, when, and where it is now. */
+/**
+ * Renders the confirmation of a signed decision: who signed, when, and whether it has been issued.
+ */
 export const DecisionSignedPage = (props: DecisionSignedPageProps) => {
-  const { frame, decision, season, passkeys } = props;
-  const { language } = frame;
-  const words = signWords[language];
+  const { pageContext, decision, season, passkeyCount } = props;
+  const { language } = pageContext;
+  const messages = signMessages[language];
   const { approval, number, date, file } = decision;
   const issued =
     number !== undefined && date !== undefined && file
-      ? { number: decisionNumber(number), href: verifyPath(number, yearOf(date)) }
+      ? { number: formatDecisionNumber(number), href: verifyPath(number, yearOf(date)) }
       : undefined;
   return (
-    <Layout frame={frame} title={words.signedTitle}>
-      <PageHead title={words.signedTitle} over={season} />
-      <Notice kind="done" title={issued ? words.issued(issued.number) : words.recorded}>
-        {approval && <p>{words.signedBy(approval.name, dateAndTime(approval.at, language))}</p>}
-        {!issued && <p>{words.issuing}</p>}
-        <p>{words.done}</p>
+    <Layout pageContext={pageContext} title={messages.signedTitle}>
+      <PageHead title={messages.signedTitle} caption={season} />
+      <Notice kind="done" title={issued ? messages.issued(issued.number) : messages.recorded}>
+        {approval && (
+          <p>{messages.signedBy(approval.name, formatDateTime(approval.at, language))}</p>
+        )}
+        {!issued && <p>{messages.issuing}</p>}
+        <p>{messages.done}</p>
       </Notice>
       <SummaryList
         rows={[
-          { label: words.award, value: nameOfDecision(decision, language) },
+          { label: messages.award, value: decisionLabel(decision, language) },
           {
-            label: decision.amends ? words.concerned : words.count,
-            value: counted(decision.awardees, language),
+            label: decision.amends ? messages.concerned : messages.count,
+            value: formatAwardeeCount(decision.awardees, language),
           },
           ...(approval
             ? [
-                { label: words.known, value: words.knownBy[approval.by](approval.link.email) },
-                { label: words.draftDigest, value: <code>{approval.draft}</code> },
+                {
+                  label: messages.identification,
+                  value: messages.identifiedBy[approval.by](approval.link.email),
+                },
+                { label: messages.draftDigest, value: <code>{approval.draft}</code> },
               ]
             : []),
         ]}
       />
       <div class="acts">
         {issued ? (
-          <ButtonLink href={issued.href}>{words.see}</ButtonLink>
+          <ButtonLink href={issued.href}>{messages.see}</ButtonLink>
         ) : (
-          <ButtonLink href={pathOf(frame)} kind="secondary">
-            {words.reload}
+          <ButtonLink href={pagePathname(pageContext)} kind="secondary">
+            {messages.reload}
           </ButtonLink>
         )}
       </div>
-      {passkeys === 0 && (
+      {passkeyCount === 0 && (
         <section aria-labelledby="passkey">
-          <h2 id="passkey">{words.passkey.title}</h2>
-          <p>{words.passkey.why}</p>
+          <h2 id="passkey">{messages.passkey.title}</h2>
+          <p>{messages.passkey.why}</p>
           <p>
-            <a href="/passkeys">{words.passkey.add}</a>
+            <a href="/passkeys">{messages.passkey.add}</a>
           </p>
         </section>
       )}

@@ -1,27 +1,29 @@
-import type { Approval } from "../../../schemas/decision.ts";
+import type { DecisionApproval } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/link.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
-import { challengeFor } from "../../platform/pure/challenge.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { LinkProblemPage } from "../../auth/link-problem.page.tsx";
 import { composeDecision } from "../compose-decision.ts";
-import { resumeDecision } from "../end-decision.ts";
+import { resumeDecisionWorkflow } from "../end-decision.ts";
 import type { Signer } from "../signer.rules.ts";
-import { approveDecision, followSignLink, signerBy } from "./approve-decision.ts";
+import { approveDecision, resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
 import {
-  changedParts,
-  readShown,
-  shownDraft,
-  writeShown,
+  changedDraftParts,
+  parseDraftFingerprint,
+  fingerprintDraft,
+  serializeDraftFingerprint,
   type DraftPart,
 } from "./shown-draft.rules.ts";
 import { DecisionSignedPage, SignDecisionPage } from "./sign-decision.page.tsx";
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
+  readonly token: string;
+};
 
 const dependencies = [
   providers.clock,
@@ -37,81 +39,101 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** The chairman's page: the decision as it will be on GET, the signature on POST. */
+/**
+ * Handles the chairman's signing link: shows the draft on GET and records the signature on POST.
+ */
 export const signDecision =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: LinkVisit): Promise<Reply> => {
-    const { frame, method, form, token } = visit;
-    const { clock, digester, registry } = world;
-    const followed = await followSignLink(world)(token);
-    if (followed.outcome === "dead") {
-      return show(LinkProblemPage({ frame, why: followed.why, contact: undefined }), 410);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: LinkRequest): Promise<Reply> => {
+    const { pageContext, method, form, token } = request;
+    const { clock, digester, registry } = deps;
+    const resolved = await resolveSignLink(deps)(token);
+    if (resolved.outcome === "dead") {
+      return htmlReply(
+        LinkProblemPage({ pageContext, why: resolved.why, contact: undefined }),
+        410,
+      );
     }
-    const posted = method === "POST";
-    const unticked = posted && !form.has("action");
-    if (posted && !unticked && form.getAll("action").join() !== "sign")
-      throw new InvalidInput("action");
-    const here = `/sign/${token}`;
-    const { decision } = followed;
-    const season = (await registry.season(decision.seasonId))?.name ?? decision.seasonId;
-    if (followed.outcome === "signed") {
-      if (posted) await resumeDecision(world)(decision);
-      if (posted) return seeOther(here);
+    const isPost = method === "POST";
+    const unticked = isPost && !form.has("action");
+    if (isPost && !unticked && form.getAll("action").join() !== "sign")
+      throw new InvalidInput('Form field "action" must be "sign"');
+    const signPath = `/sign/${token}`;
+    const { decision } = resolved;
+    const season = (await registry.findSeason(decision.seasonId))?.name ?? decision.seasonId;
+    if (resolved.outcome === "signed") {
+      if (isPost) await resumeDecisionWorkflow(deps)(decision);
+      if (isPost) return seeOther(signPath);
       const { approval } = decision;
-      const own = approval ? await world.passkeys.of(approval.personId) : [];
-      return show(DecisionSignedPage({ frame, decision, season, passkeys: own.length }));
+      const signerPasskeys = approval ? await deps.passkeys.listByPerson(approval.personId) : [];
+      return htmlReply(
+        DecisionSignedPage({ pageContext, decision, season, passkeyCount: signerPasskeys.length }),
+      );
     }
 
-    const { link, gone, frozen, own } = followed;
+    const { link, withdrawn, frozen, conflicting } = resolved;
     const at = clock.now();
-    const signer = await signerBy(registry, link, dayOf(at));
-    const composition = { signer, day: dayOf(at), mode: "draft" } as const;
-    const nobody = decision.awardees.length === 0;
-    const paper = nobody ? undefined : await composeDecision(world)(decision, composition);
-    const draft = paper && shownDraft(paper, digester);
-    const allow = (await world.passkeys.of(link.personId)).map(({ id }) => id);
-    const about = [decision.id, decision.version, draft?.digest ?? ""];
-    const proof = { challenge: challengeFor(digester, token, about), allow };
-    const signable = (changed?: readonly DraftPart[], unproven = false) => {
-      const shown = draft ? writeShown(draft) : "";
-      const facts = { frame, decision, season, paper, shown, gone, frozen, own, changed };
-      const asked = allow.length > 0 ? { proof, unproven } : {};
+    const signer = await loadSignerForLink(registry, link, toLocalDate(at));
+    const options = { signer, day: toLocalDate(at), mode: "draft" } as const;
+    const hasNoAwardees = decision.awardees.length === 0;
+    const paper = hasNoAwardees ? undefined : await composeDecision(deps)(decision, options);
+    const draft = paper && fingerprintDraft(paper, digester);
+    const allow = (await deps.passkeys.listByPerson(link.personId)).map(({ id }) => id);
+    const challengeParts = [decision.id, decision.version, draft?.digest ?? ""];
+    const proof = { challenge: derivePasskeyChallenge(digester, token, challengeParts), allow };
+    const showForm = (changed?: readonly DraftPart[], unproven = false) => {
+      const shown = draft ? serializeDraftFingerprint(draft) : "";
+      const facts = {
+        pageContext,
+        decision,
+        season,
+        paper,
+        shown,
+        withdrawn,
+        frozen,
+        own: conflicting,
+        changed,
+      };
+      const passkeyProps = allow.length > 0 ? { proof, unproven } : {};
       const status = changed || unproven ? 409 : unticked ? 422 : 200;
-      return show(SignDecisionPage({ ...facts, ...asked, unticked }), status);
+      return htmlReply(SignDecisionPage({ ...facts, ...passkeyProps, unticked }), status);
     };
-    if (!posted) return signable();
+    if (!isPost) return showForm();
 
-    const seen = readShown(form.getAll("shown").join());
-    if (!seen) throw new InvalidInput("shown");
-    if (!draft || frozen.length > 0 || own.length > 0) return signable(["list"]);
-    if (draft.digest !== seen.digest) return signable(changedParts(seen, draft));
-    if (unticked) return signable();
-    const answer = form.getAll("proof").join();
+    const submitted = parseDraftFingerprint(form.getAll("shown").join());
+    if (!submitted) throw new InvalidInput('Form field "shown" is not a valid draft fingerprint');
+    if (!draft || frozen.length > 0 || conflicting.length > 0) return showForm(["list"]);
+    if (draft.digest !== submitted.digest) return showForm(changedDraftParts(submitted, draft));
+    if (unticked) return showForm();
+    const assertion = form.getAll("proof").join();
     const proven =
-      allow.length > 0 && (await world.passkeys.prove(link.personId, answer, proof.challenge));
-    if (allow.length > 0 && !proven) return signable(undefined, true);
+      allow.length > 0 && (await deps.passkeys.verify(link.personId, assertion, proof.challenge));
+    if (allow.length > 0 && !proven) return showForm(undefined, true);
     const by = proven ? "passkey" : "mailed-link";
-    const approval = approvalBy(signer, link, { at, draft: draft.digest, by });
+    const approval = buildApproval(signer, link, { at, draft: draft.digest, by });
     try {
-      await approveDecision(world)(decision, approval);
-      return seeOther(here);
+      await approveDecision(deps)(decision, approval);
+      return seeOther(signPath);
     } catch (error) {
-      // Something has changed since it was read: the page is asked again, and says what stands.
+      // The decision changed since it was read, so handle the request again with the current state.
       if (!(error instanceof StaleWrite)) throw error;
-      return signDecision(world)(visit);
+      return signDecision(deps)(request);
     }
   };
 
-/** Everything that says later who signed: the person, the link that was mailed, the draft that was read. */
-const approvalBy = (
+/**
+ * Builds the evidence of a signature: the person, the emailed link and the digest of the draft that
+ * was read.
+ */
+const buildApproval = (
   signer: Signer,
   { personId, role, organisationId, email, hash, issuedAt }: Link,
-  read: Pick<Approval, "at" | "draft" | "by">,
-): Approval => ({
+  evidence: Pick<DecisionApproval, "at" | "draft" | "by">,
+): DecisionApproval => ({
   personId,
   ...signer,
   link: { role, organisationId, email, hash, mailedAt: issuedAt },
-  ...read,
+  ...evidence,
 });
 
 export const handler = page({

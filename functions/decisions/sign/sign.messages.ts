@@ -1,18 +1,18 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which the chairman signs. */
-export const signWords = catalogue({
+/** Messages for the page on which the chairman signs. */
+export const signMessages = defineMessages({
   vi: {
     title: "Ký quyết định",
     asks: (due: string) =>
       `Ban Tổ chức cán bộ trình ông/bà ký quyết định dưới đây, hạn ${due}. Đây là nội dung sẽ được ban hành; số và ngày do hệ thống cấp khi ký.`,
-    goneTitle: "Danh sách đã thay đổi",
-    gone: (names: string) =>
+    withdrawnTitle: "Danh sách đã thay đổi",
+    withdrawn: (names: string) =>
       `Đề nghị của các đối tượng sau đã được rút nên không còn trong quyết định: ${names}.`,
     nobodyTitle: "Không còn ai trong danh sách",
     nobody:
       "Mọi đề nghị trong quyết định này đã được rút, nên không có gì để ký. Ông/bà không cần làm gì thêm.",
-    hindered: {
+    blocked: {
       frozen: {
         title: "Chưa ký được quyết định này",
         lead: (names: string) =>
@@ -52,8 +52,8 @@ export const signWords = catalogue({
     signedTitle: "Quyết định đã được ký",
     signedBy: (name: string, at: string) =>
       `${name} đã ký lúc ${at}, qua đường dẫn gửi trong thư. Chữ ký được ghi một lần; mở lại trang này không làm thay đổi gì.`,
-    known: "Xác thực người ký",
-    knownBy: {
+    identification: "Xác thực người ký",
+    identifiedBy: {
       "mailed-link": (email: string) => `Đường dẫn riêng gửi tới ${email}`,
       passkey: (email: string) => `Đường dẫn riêng gửi tới ${email}, và khóa truy cập`,
     },
@@ -74,24 +74,24 @@ export const signWords = catalogue({
   en: {
     title: "Sign the decision",
     asks: (due: string) =>
-      `The appraisal desk asks you to sign the decision below before ${due}. This is the text that will be issued, in Vietnamese as the law asks; number and date are allocated when you sign.`,
-    goneTitle: "The list has changed",
-    gone: (names: string) =>
+      `The appraisal desk asks you to sign the decision below before ${due}. This is the text that will be issued, in Vietnamese as required by law. The number and date are assigned when you sign.`,
+    withdrawnTitle: "The list has changed",
+    withdrawn: (names: string) =>
       `These nominations were withdrawn and are no longer in the decision: ${names}.`,
     nobodyTitle: "Nobody is left on the list",
     nobody:
       "Every nomination in this decision was withdrawn, so there is nothing to sign and nothing for you to do.",
-    hindered: {
+    blocked: {
       frozen: {
         title: "This decision cannot be signed yet",
         lead: (names: string) =>
           `These nominations are on hold, so the decision cannot be signed: ${names}. Nothing was recorded.`,
-        next: "The appraisal desk was told and draws up the decision anew for the others. You will get a new mail then; there is nothing for you to do now.",
+        next: "The appraisal desk has been notified and will draft a new decision for the others. You will then receive a new email; there is nothing for you to do now.",
       },
       own: {
         title: "Somebody else has to sign this decision",
         lead: (names: string) =>
-          `You, a unit of yours, or a dossier that you appraised are on the list: ${names}. Nobody honours himself, so you cannot sign. Nothing was recorded.`,
+          `The list includes you, one of your units or a dossier that you appraised: ${names}. This is a conflict of interest, so you cannot sign. Nothing was recorded.`,
         next: "Please tell the appraisal desk, so that a vice chairman signs instead. There is nothing left for you to do on this page.",
       },
     },
@@ -101,7 +101,7 @@ export const signWords = catalogue({
     parts: {
       list: "the list of those honoured and the articles",
       bases: "the legal bases",
-      head: "the head and the subject",
+      head: "the heading and the subject",
       signature: "who signs",
       recipients: "the recipients",
     },
@@ -109,26 +109,26 @@ export const signWords = catalogue({
     concerned: "Concerned",
     award: "Award",
     due: "Sign before",
-    draft: "See the draft as on paper (PDF)",
+    draft: "View the draft as it will be printed (PDF)",
     textTitle: "Full text of the draft",
     actTitle: "When you sign",
     consequence:
-      "The system allocates number and date, seals, signs digitally and archives the decision; every nomination gets its result and everybody concerned is told by mail. An issued decision is never changed; a change needs a new decision.",
+      "The system assigns the number and date, then seals, digitally signs and archives the decision. Each nomination receives its result, and everyone concerned is notified by email. An issued decision is never edited; a change requires a new decision.",
     notYet:
       "If you would rather not sign yet, close this page and talk to the appraisal desk. Nothing is issued until you sign.",
     choice: "I have read this decision and agree to sign it",
     act: "Sign the decision",
     signedTitle: "The decision is signed",
     signedBy: (name: string, at: string) =>
-      `${name} signed at ${at}, by the link sent in a mail. The signature is recorded once; opening this page again changes nothing.`,
-    known: "How the signer was known",
-    knownBy: {
+      `${name} signed at ${at}, using the emailed link. The signature is recorded once; opening this page again changes nothing.`,
+    identification: "How the signer was identified",
+    identifiedBy: {
       "mailed-link": (email: string) => `Personal link mailed to ${email}`,
       passkey: (email: string) => `Personal link mailed to ${email}, and a passkey`,
     },
     passkey: {
       title: "So that only you can sign",
-      why: "Today whoever opens your mailbox can sign for you. With a passkey (fingerprint, face or screen lock) it takes both. Adding one takes about a minute.",
+      why: "At present, anyone with access to your mailbox can sign for you. With a passkey (fingerprint, face or screen lock), both are required. Adding one takes about a minute.",
       add: "Add a passkey",
     },
     draftDigest: "Digest of the draft that was read",

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which a signer finds what waits for the signature. */
-export const toSignWords = catalogue({
+/** Messages for the page that lists the decisions awaiting the viewer's signature. */
+export const pendingSignatureMessages = defineMessages({
   vi: {
     title: (count: number) => `${count} quyết định chờ ông/bà ký`,
     none: "Không có quyết định nào chờ ông/bà ký",
@@ -15,7 +15,7 @@ export const toSignWords = catalogue({
     mail: "Thư có đường dẫn",
     missed: { bounced: "Bị trả lại", waiting: "Chưa gửi được" },
     ask: "Gửi lại đường dẫn ký cho tôi",
-    said: {
+    notices: {
       sent: {
         title: "Đường dẫn ký đang tới hộp thư của ông/bà",
         next: "Xin mở thư mới nhất; đường dẫn trong thư trước hết tác dụng. Trong một giờ chỉ gửi một thư. Nếu không thấy, xin xem cả mục thư rác.",
@@ -32,30 +32,30 @@ export const toSignWords = catalogue({
   },
   en: {
     title: (count) =>
-      `${count} ${count === 1 ? "decision waits" : "decisions wait"} for your signature`,
-    none: "Nothing waits for your signature",
-    noneLead: "You get a mail when a decision is ready to be signed, and find it here.",
+      `${count} ${count === 1 ? "decision awaits" : "decisions await"} your signature`,
+    none: "Nothing awaits your signature",
+    noneLead: "When a decision is ready to sign, you receive an email and it appears here.",
     lead: (email) =>
-      `You read and sign by the link in the mail to ${email}, not on this page, so that nobody else at this device can sign for you.`,
+      `You read and sign using the link emailed to ${email}, not on this page, so that no one else using this device can sign for you.`,
     concerned: "Concerned",
     since: "Sent for signature on",
     due: "Sign before",
     late: "overdue",
-    mail: "Mail with the link",
-    missed: { bounced: "It came back", waiting: "It has not left yet" },
-    ask: "Mail me the link again",
-    said: {
+    mail: "Email with the link",
+    missed: { bounced: "Bounced", waiting: "Not sent yet" },
+    ask: "Email me the link again",
+    notices: {
       sent: {
         title: "The link is on its way to your mailbox",
-        next: "Please open the newest mail; the link in the earlier one stops working. There is one mail an hour at most. If you do not see it, look among the spam.",
+        next: "Please open the newest email; the link in the previous one stops working. At most one email is sent per hour. If you do not see it, check your spam folder.",
       },
       nobody: {
         title: "No link was sent, because you cannot sign this decision",
-        next: "Its list has yourself, a unit of yours, or somebody whom you have reviewed. The appraisal desk finds somebody else; there is nothing left for you to do.",
+        next: "Its list includes you, one of your units or a nominee you reviewed. The appraisal desk will find another signer; there is nothing left for you to do.",
       },
       gone: {
-        title: "This decision no longer waits",
-        next: "It was signed or cancelled. What still waits is below.",
+        title: "This decision no longer awaits signature",
+        next: "It was signed or cancelled. Any remaining decisions are listed below.",
       },
     },
   },

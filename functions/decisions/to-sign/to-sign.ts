@@ -2,13 +2,13 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { askingSigner, signingSeat } from "../ask-signer.ts";
-import { ToSignPage, toSignSaid } from "./to-sign.page.tsx";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { buildSignatureRequestEmails, signingSeat } from "../ask-signer.ts";
+import { PendingSignaturesPage, resendLinkOutcomes } from "./to-sign.page.tsx";
 
 const dependencies = [
   providers.clock,
@@ -20,62 +20,63 @@ const dependencies = [
   providers.registry,
 ];
 
-type Signing = DepsFrom<typeof dependencies>;
+type PendingSignaturesDeps = DepsFrom<typeof dependencies>;
 
-/** More are found when some of these are signed. */
-const mostShown = 20;
+/** Further decisions appear once some of these have been published. */
+const maxDecisionsShown = 20;
 
 /**
- * What waits for the signature of whoever is signed in. It is signed by the mailed link alone, for a session says
- * less of who somebody is; on POST that link is mailed again, to nobody else.
+ * Lists the decisions awaiting the signed-in chairman's signature. Signing requires the emailed
+ * link, because a session is weaker proof of identity. POST resends that link to the viewer only.
  */
-export const toSign =
-  (world: Signing) =>
-  async ({ frame, viewer, method, query, form }: SignedInVisit): Promise<Reply> => {
+export const showPendingSignatures =
+  (deps: PendingSignaturesDeps) =>
+  async ({ pageContext, viewer, method, query, form }: SignedInRequest): Promise<Reply> => {
     const { role, organisationId } = signingSeat;
-    if (!seatOf(viewer, [role], organisationId)) throw new Forbidden("sign");
-    const now = world.clock.now();
-    const [all, inVain] = await Promise.all([
-      world.decisions.unfinished(mostShown),
-      world.mailRecords.inVain(now),
+    if (!findViewerSeat(viewer, [role], organisationId))
+      throw new Forbidden("Only a holder of the signing seat may list pending signatures");
+    const now = deps.clock.now();
+    const [unfinished, undelivered] = await Promise.all([
+      deps.decisions.listUnfinished(maxDecisionsShown),
+      deps.mailRecords.listUndelivered(now),
     ]);
-    const waiting = all.filter(({ state }) => state === "waiting");
+    const waiting = unfinished.filter(({ state }) => state === "waiting");
     if (method === "POST") {
       const decision = waiting.find(({ id }) => id === form.get("decision"));
-      return seeOther(`/sign?said=${await mailAgain(world, decision, viewer.person)}`);
+      return seeOther(`/sign?said=${await resendSigningLink(deps, decision, viewer.person)}`);
     }
-    return show(
-      ToSignPage({
-        frame,
+    return htmlReply(
+      PendingSignaturesPage({
+        pageContext,
         email: viewer.person.email,
         now,
         waiting: waiting.map((decision) => ({
           decision,
-          missed: unreachedBy(inVain.get(decision.id) ?? [], now).find(
+          missed: findUnreachedRecipients(undelivered.get(decision.id) ?? [], now).find(
             ({ personId }) => personId === viewer.person.id,
           )?.mail,
         })),
-        said: toSignSaid.find((one) => one === query.get("said")),
+        notice: resendLinkOutcomes.find((outcome) => outcome === query.get("said")),
       }),
     );
   };
 
-/** Once an hour, whoever presses the button how often. */
-const mailAgain = async (
-  world: Signing,
+/** The email id includes the hour, which limits resends to one per hour. */
+const resendSigningLink = async (
+  deps: PendingSignaturesDeps,
   decision: Decision | undefined,
   { id }: Person,
-): Promise<(typeof toSignSaid)[number]> => {
+): Promise<(typeof resendLinkOutcomes)[number]> => {
   if (!decision) return "gone";
-  const hour = world.clock.now().slice(0, 13).replace("T", "-");
-  const mails = await askingSigner(world)(decision, false, `own-${hour}`);
-  const own = mails.filter(({ to, link }) => to.personId === id && link !== undefined);
-  await world.mailer.send(...own);
-  return own.length > 0 ? "sent" : "nobody";
+  const hour = deps.clock.now().slice(0, 13).replace("T", "-");
+  const mails = await buildSignatureRequestEmails(deps)(decision, false, `own-${hour}`);
+  const viewerMails = mails.filter(({ to, link }) => to.personId === id && link !== undefined);
+  await deps.mailer.send(...viewerMails);
+  return viewerMails.length > 0 ? "sent" : "nobody";
 };
 
 export const handler = page({
   name: "to-sign",
   for: "signed-in",
-  run: inject(dependencies, toSign),
+  run: inject(dependencies, showPendingSignatures),
 });

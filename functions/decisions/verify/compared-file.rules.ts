@@ -1,61 +1,69 @@
 import type { Decision, IssuedFile } from "../../../schemas/decision.ts";
 import {
-  decisionNumber,
+  formatDecisionNumber,
   verifyPath,
   yearOf,
 } from "../../../schemas/rules/decision-number.rules.ts";
-import type { Related } from "./published-facts.rules.ts";
-
-/** What is known of a visitor's file: its SHA-256, and that of as many bytes as the issued file has. */
-export type SeenFile = { readonly sha256: string; readonly start: string | undefined };
-
-/** Another decision whose file this is. */
-type OtherDecision = Pick<Related, "number" | "path">;
+import type { RelatedDecision } from "./published-facts.rules.ts";
 
 /**
- * What a visitor's file is. `appended`: the issued file with something added after its signature;
- * `other`: that of another decision, `before` when this one amends that one; `different`: not ours,
- * changed, or saved anew; `linked`: none was brought, somebody else's address speaks of one.
+ * SHA-256 digests of a visitor's file. `start` covers only as many leading bytes as the issued file
+ * has, to detect appended data.
  */
-export type Compared =
+export type FileDigests = { readonly sha256: string; readonly start: string | undefined };
+
+/** The decision that a visitor's file turned out to belong to. */
+type DecisionLink = Pick<RelatedDecision, "number" | "path">;
+
+/**
+ * The result of comparing a visitor's file with an issued decision. `appended`: the issued file
+ * plus data after its signature. `other`: the file of another decision. `before`: the file of the
+ * decision that this one amends. `different`: unknown, modified or re-saved. `linked`: the digest
+ * came from an external link, so nothing was compared.
+ */
+export type FileComparison =
   | { readonly outcome: "same" | "appended" | "different" | "linked" }
-  | { readonly outcome: "before" | "other"; readonly decision: OtherDecision };
+  | { readonly outcome: "before" | "other"; readonly decision: DecisionLink };
 
-const digest = /^[0-9a-f]{64}$/;
+const sha256Pattern = /^[0-9a-f]{64}$/;
 
 /**
- * Whether our own page led here. A forged paper may bear an address with the digest of the genuine
- * file, so digests count only where a file was chosen on a page of ours. Browsers say so, unasked.
+ * Checks `Sec-Fetch-Site` for a same-origin request. A forged document could link to a URL with the
+ * genuine file's digest, so digests are trusted only if the file was chosen on this site.
  */
-export const fromOurPage = (headers: Readonly<Record<string, string | undefined>>): boolean =>
-  headers["sec-fetch-site"] === "same-origin";
+export const isSameOriginRequest = (
+  headers: Readonly<Record<string, string | undefined>>,
+): boolean => headers["sec-fetch-site"] === "same-origin";
 
-/** The digests that an address brings; undefined when it brings none that can be read. */
-export const seenFileIn = (query: URLSearchParams): SeenFile | undefined => {
+/** Parses file digests from a query string. Returns undefined if `file` is missing or malformed. */
+export const parseFileDigests = (query: URLSearchParams): FileDigests | undefined => {
   const sha256 = query.get("file") ?? "";
   const start = query.get("start") ?? undefined;
-  if (!digest.test(sha256)) return undefined;
-  return { sha256, start: start !== undefined && digest.test(start) ? start : undefined };
+  if (!sha256Pattern.test(sha256)) return undefined;
+  return { sha256, start: start !== undefined && sha256Pattern.test(start) ? start : undefined };
 };
 
-/** Compares a file with the one that was issued, byte for byte, by what their digests say. */
-export const compareFile = (
-  seen: SeenFile,
+/** Classifies a visitor's file by comparing its digests with that of the issued file. */
+export const compareFileDigests = (
+  digests: FileDigests,
   issued: Pick<IssuedFile, "sha256"> | undefined,
-  other: OtherDecision | undefined,
-  amends: Pick<Related, "path"> | undefined,
-): Compared => {
-  if (seen.sha256 === issued?.sha256) return { outcome: "same" };
-  if (seen.start !== undefined && seen.start === issued?.sha256) return { outcome: "appended" };
+  other: DecisionLink | undefined,
+  amends: Pick<RelatedDecision, "path"> | undefined,
+): FileComparison => {
+  if (digests.sha256 === issued?.sha256) return { outcome: "same" };
+  if (digests.start !== undefined && digests.start === issued?.sha256)
+    return { outcome: "appended" };
   if (!other) return { outcome: "different" };
   return { outcome: other.path === amends?.path ? "before" : "other", decision: other };
 };
 
-/** How a decision is named where another is looked at; undefined before it has a number. */
-export const otherDecision = (decision: Decision | undefined): OtherDecision | undefined =>
+/**
+ * Returns a decision's formatted number and verification path; undefined if it has no number yet.
+ */
+export const toDecisionLink = (decision: Decision | undefined): DecisionLink | undefined =>
   decision?.number === undefined || decision.date === undefined
     ? undefined
     : {
-        number: decisionNumber(decision.number),
+        number: formatDecisionNumber(decision.number),
         path: verifyPath(decision.number, yearOf(decision.date)),
       };

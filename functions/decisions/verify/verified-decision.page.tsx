@@ -3,99 +3,113 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { longDate, shortDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { amendmentWords } from "../../nominations/follow/nomination.messages.ts";
-import type { Compared } from "./compared-file.rules.ts";
-import type { Published, PublishedFacts } from "./published-facts.rules.ts";
-import { CompareForm, scriptFor } from "./verify-form.page.tsx";
-import { verifyWords } from "./verify.messages.ts";
+import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { amendmentMessages } from "../../nominations/follow/nomination.messages.ts";
+import type { FileComparison } from "./compared-file.rules.ts";
+import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
+import { CompareForm, compareScriptProps } from "./verify-form.page.tsx";
+import { verifyMessages } from "./verify.messages.ts";
 
-type Props = Published & {
-  readonly frame: Frame;
-  /** How many are honoured, in words. */
+type Props = DecisionVerification & {
+  readonly pageContext: PageContext;
+  /** Localised count of the awardees. */
   readonly count: string;
-  /** What the visitor's file is, when one was compared. */
-  readonly compared: Compared | undefined;
+  /** The comparison result, if the visitor supplied a file. */
+  readonly compared: FileComparison | undefined;
 };
 
-/** Whether a paper is real: what was issued under its number, by whom, for whom. */
+/** Renders the public verification page of a decision: authenticity, signer, awardees and file. */
 export const VerifiedDecisionPage = (props: Props) => {
-  const { frame, number, facts, file, compared } = props;
-  const { language } = frame;
-  const words = verifyWords[language];
+  const { pageContext, number, facts, file, compared } = props;
+  const { language } = pageContext;
+  const messages = verifyMessages[language];
   return (
-    <Layout frame={frame} title={words.title(number)} {...scriptFor(compared?.outcome)}>
-      {compared && <ComparedNotice frame={frame} compared={compared} />}
-      <PageHead title={words.title(number)} lead={facts?.subject} />
-      <Standing {...props} />
-      {frame.mock && (
-        <Notice kind="warning" title={words.mockTitle}>
-          <p>{words.mock}</p>
+    <Layout
+      pageContext={pageContext}
+      title={messages.title(number)}
+      {...compareScriptProps(compared?.outcome)}
+    >
+      {compared && <ComparisonNotice pageContext={pageContext} compared={compared} />}
+      <PageHead title={messages.title(number)} lead={facts?.subject} />
+      <VerificationNotice {...props} />
+      {pageContext.mock && (
+        <Notice kind="warning" title={messages.mockTitle}>
+          <p>{messages.mock}</p>
         </Notice>
       )}
-      {facts && <Facts {...props} facts={facts} />}
+      {facts && <DecisionFactsSection {...props} facts={facts} />}
       {file && (
         <section aria-labelledby="issued-file">
-          <h2 id="issued-file">{words.fileTitle}</h2>
+          <h2 id="issued-file">{messages.fileTitle}</h2>
           <p>
-            <ButtonLink href={`${pathOf(frame)}/decision.pdf`}>{words.file}</ButtonLink>
+            <ButtonLink href={`${pagePathname(pageContext)}/decision.pdf`}>
+              {messages.file}
+            </ButtonLink>
           </p>
           <details>
-            <summary>{words.digest}</summary>
+            <summary>{messages.digest}</summary>
             <p>
               <code>{file.sha256}</code>
             </p>
-            <p class="hint">{words.digestHint}</p>
+            <p class="hint">{messages.digestHint}</p>
           </details>
         </section>
       )}
-      {file && <CompareForm frame={frame} action={pathOf(frame)} size={file.bytes.length} />}
+      {file && (
+        <CompareForm
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          size={file.bytes.length}
+        />
+      )}
       <p>
-        <a href="/verify">{words.again}</a>
+        <a href="/verify">{messages.again}</a>
       </p>
     </Layout>
   );
 };
 
-type Shown = Pick<Props, "frame"> & { readonly facts: PublishedFacts };
-type Listed = Shown & Pick<Props, "count" | "units">;
+type FactsProps = Pick<Props, "pageContext"> & { readonly facts: PublishedFacts };
+type AwardeesProps = FactsProps & Pick<Props, "count" | "units">;
 
-/** What the signed file says, as it reads today. */
-const Facts = ({ frame, facts, count, units }: Listed) => {
-  const { language } = frame;
-  const words = verifyWords[language];
+/** Renders the facts of the signed file, with amendments applied. */
+const DecisionFactsSection = ({ pageContext, facts, count, units }: AwardeesProps) => {
+  const { language } = pageContext;
+  const messages = verifyMessages[language];
   return (
     <>
       <SummaryList
         rows={[
-          { label: words.numberRow, value: facts.number },
-          { label: words.date, value: longDate(facts.date, language) },
-          { label: words.signer, value: facts.signer },
+          { label: messages.numberRow, value: facts.number },
+          { label: messages.date, value: formatLongDate(facts.date, language) },
+          { label: messages.signer, value: facts.signer },
           {
-            label: words.state,
+            label: messages.state,
             value:
-              facts.state === "published" ? words.standings[facts.standing] : words.states.issued,
+              facts.state === "published"
+                ? messages.standings[facts.standing]
+                : messages.states.issued,
           },
         ]}
       />
-      <Amends frame={frame} facts={facts} />
-      <h2>{facts.amends ? words.concerned(count) : words.awardees(count)}</h2>
-      {facts.amendedBy.length > 0 && <p class="hint">{words.asNow}</p>}
-      <Awardees frame={frame} facts={facts} count={count} units={units} />
+      <AmendedDecisionLink pageContext={pageContext} facts={facts} />
+      <h2>{facts.amends ? messages.concerned(count) : messages.awardees(count)}</h2>
+      {facts.amendedBy.length > 0 && <p class="hint">{messages.asNow}</p>}
+      <AwardeeTable pageContext={pageContext} facts={facts} count={count} units={units} />
     </>
   );
 };
 
-/** The decision that this one amends, with the way there. */
-const Amends = ({ frame: { language }, facts: { amends } }: Shown) => {
-  const words = verifyWords[language];
+/** Renders a link to the decision that this one amends, if any. */
+const AmendedDecisionLink = ({ pageContext: { language }, facts: { amends } }: FactsProps) => {
+  const messages = verifyMessages[language];
   return (
     amends && (
       <p>
-        {words.amends[amends.act]}{" "}
+        {messages.amends[amends.act]}{" "}
         <a href={amends.path}>
-          {amendmentWords[language].related(amends.number, shortDate(amends.date))}
+          {amendmentMessages[language].related(amends.number, formatShortDate(amends.date))}
         </a>
         .
       </p>
@@ -103,54 +117,57 @@ const Amends = ({ frame: { language }, facts: { amends } }: Shown) => {
   );
 };
 
-/** What was amended or taken back since, by which decisions, first of all. */
-const Changed = ({ frame: { language }, facts }: Shown) => {
-  const words = verifyWords[language];
+/** Renders the notice that lists later amendments and revocations. */
+const AmendmentsNotice = ({ pageContext: { language }, facts }: FactsProps) => {
+  const messages = verifyMessages[language];
   return (
     <Notice
       kind={facts.standing === "amended" ? "warning" : "problem"}
-      title={words.changedTitles[facts.standing]}
+      title={messages.changedTitles[facts.standing]}
     >
-      <p>{words.realBody(shortDate(facts.date), facts.signer)}</p>
+      <p>{messages.realBody(formatShortDate(facts.date), facts.signer)}</p>
       {facts.amendedBy.map(({ act, number, date, path }) => (
         <p>
-          {amendmentWords[language].amendedBy[act]}{" "}
-          <a href={path}>{amendmentWords[language].related(number, shortDate(date))}</a>.
+          {amendmentMessages[language].amendedBy[act]}{" "}
+          <a href={path}>{amendmentMessages[language].related(number, formatShortDate(date))}</a>.
         </p>
       ))}
     </Notice>
   );
 };
 
-const Standing = ({ frame, facts, proof }: Props) => {
-  const words = verifyWords[frame.language];
+const VerificationNotice = ({ pageContext, facts, proof }: Props) => {
+  const messages = verifyMessages[pageContext.language];
   if (proof !== "confirmed" || !facts) {
-    const { title, next } = words.proofs[proof];
+    const { title, next } = messages.proofs[proof];
     return (
       <Notice kind={proof === "awaited" ? "info" : "problem"} title={title}>
         <p>{next}</p>
       </Notice>
     );
   }
-  if (facts.amendedBy.length > 0) return <Changed frame={frame} facts={facts} />;
+  if (facts.amendedBy.length > 0)
+    return <AmendmentsNotice pageContext={pageContext} facts={facts} />;
   return (
-    <Notice kind="done" title={words.real}>
-      <p>{words.realBody(shortDate(facts.date), facts.signer)}</p>
+    <Notice kind="done" title={messages.real}>
+      <p>{messages.realBody(formatShortDate(facts.date), facts.signer)}</p>
     </Notice>
   );
 };
 
-const Awardees = ({ frame, facts, count, units }: Listed) => {
-  const words = verifyWords[frame.language];
+const AwardeeTable = ({ pageContext, facts, count, units }: AwardeesProps) => {
+  const messages = verifyMessages[pageContext.language];
   const { awardees } = facts;
   const columns = [
-    { key: "name", title: words.name },
-    ...(awardees.some(({ kind }) => kind) ? [{ key: "kind", title: words.kind } as const] : []),
-    ...(awardees.some(({ place }) => place) ? [{ key: "place", title: words.place } as const] : []),
+    { key: "name", title: messages.name },
+    ...(awardees.some(({ kind }) => kind) ? [{ key: "kind", title: messages.kind } as const] : []),
+    ...(awardees.some(({ place }) => place)
+      ? [{ key: "place", title: messages.place } as const]
+      : []),
   ] as const;
   return (
     <DataTable
-      caption={facts.amends ? words.concerned(count) : words.awardees(count)}
+      caption={facts.amends ? messages.concerned(count) : messages.awardees(count)}
       captionHidden
       columns={columns}
       rows={awardees.map(({ name, kind = "", place = "", revokedBy }, index) => ({
@@ -158,13 +175,13 @@ const Awardees = ({ frame, facts, count, units }: Listed) => {
           revokedBy === undefined ? (
             <>
               {`${index + 1}. `}
-              <OfUnit name={name} unit={units[index]} />
+              <AwardeeName name={name} unit={units[index]} />
             </>
           ) : (
             <>
               {`${index + 1}. `}
               <s>{name}</s>
-              {` – ${words.revokedLine(revokedBy)}`}
+              {` – ${messages.revokedLine(revokedBy)}`}
             </>
           ),
         kind,
@@ -174,37 +191,45 @@ const Awardees = ({ frame, facts, count, units }: Listed) => {
   );
 };
 
-/** A unit leads to all that it was awarded. */
-const OfUnit = ({ name, unit }: { readonly name: string; readonly unit: string | undefined }) =>
-  unit === undefined ? <>{name}</> : <a href={`/units/${unit}/awards`}>{name}</a>;
+/** Renders an awardee's name, linked to the award record if it is a unit. */
+const AwardeeName = ({
+  name,
+  unit,
+}: {
+  readonly name: string;
+  readonly unit: string | undefined;
+}) => (unit === undefined ? <>{name}</> : <a href={`/units/${unit}/awards`}>{name}</a>);
 
-type ComparedNoticeProps = { readonly frame: Frame; readonly compared: Compared };
+type ComparisonNoticeProps = {
+  readonly pageContext: PageContext;
+  readonly compared: FileComparison;
+};
 
-const kinds = {
+const noticeKinds = {
   same: "done",
   appended: "problem",
   different: "problem",
   linked: "warning",
 } as const;
 
-/** What a visitor's file is, said first on the page. */
-const ComparedNotice = ({ frame, compared }: ComparedNoticeProps) => {
-  const words = verifyWords[frame.language];
+/** Renders the result of the file comparison at the top of the page. */
+const ComparisonNotice = ({ pageContext, compared }: ComparisonNoticeProps) => {
+  const messages = verifyMessages[pageContext.language];
   if (compared.outcome === "before" || compared.outcome === "other") {
-    const { title, next } = words.compared[compared.outcome];
+    const { title, next } = messages.compared[compared.outcome];
     const { number, path } = compared.decision;
     return (
       <Notice kind="warning" title={title}>
         <p>{next(number)}</p>
         <p>
-          <a href={path}>{words.seeOther(number)}</a>
+          <a href={path}>{messages.seeOther(number)}</a>
         </p>
       </Notice>
     );
   }
-  const { title, next } = words.compared[compared.outcome];
+  const { title, next } = messages.compared[compared.outcome];
   return (
-    <Notice kind={kinds[compared.outcome]} title={title}>
+    <Notice kind={noticeKinds[compared.outcome]} title={title}>
       <p>{next}</p>
     </Notice>
   );

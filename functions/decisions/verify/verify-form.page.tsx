@@ -1,6 +1,6 @@
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import {
-  described,
+  fieldAriaAttributes,
   ErrorSummary,
   Field,
   type FieldError,
@@ -9,145 +9,154 @@ import {
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import { verifyWords } from "./verify.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
+import { verifyMessages } from "./verify.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly typed: { readonly number: string; readonly year: string };
+  readonly pageContext: PageContext;
+  readonly formInput: { readonly number: string; readonly year: string };
   readonly errors: readonly FieldError[];
-  /** A file was compared and is no decision's; or none was, and yet the address speaks of one. */
+  /**
+   * `unknown`: the file matches no decision. `linked`: the digest came from an external link, so
+   * nothing was compared.
+   */
   readonly compared: "unknown" | "linked" | undefined;
 };
 
-/** Asks for number and year of a decision, and keeps what was typed when it could not be read. */
-export const VerifyFormPage = ({ frame, typed, errors, compared }: Props) => {
-  const { language } = frame;
-  const words = verifyWords[language];
+/**
+ * Renders the lookup form for a decision's number and year, keeping the input after a validation
+ * error.
+ */
+export const VerifyFormPage = ({ pageContext, formInput, errors, compared }: Props) => {
+  const { language } = pageContext;
+  const messages = verifyMessages[language];
   return (
-    <Layout frame={frame} title={words.formTitle} {...scriptFor(compared)}>
+    <Layout pageContext={pageContext} title={messages.formTitle} {...compareScriptProps(compared)}>
       <ErrorSummary language={language} errors={errors} />
       {compared && (
         <Notice
           kind={compared === "linked" ? "warning" : "problem"}
-          title={words.compared[compared].title}
+          title={messages.compared[compared].title}
         >
-          <p>{words.compared[compared].next}</p>
+          <p>{messages.compared[compared].next}</p>
         </Notice>
       )}
-      <PageHead title={words.formTitle} lead={words.formLead} />
+      <PageHead title={messages.formTitle} lead={messages.formLead} />
       <form method="get" action="/verify">
         <TextField
           language={language}
           errors={errors}
           name="number"
-          label={words.number}
-          hint={words.numberHint}
-          value={typed.number}
+          label={messages.number}
+          hint={messages.numberHint}
+          value={formInput.number}
           width="medium"
         />
         <TextField
           language={language}
           errors={errors}
           name="year"
-          label={words.year}
-          hint={words.yearHint}
-          value={typed.year}
+          label={messages.year}
+          hint={messages.yearHint}
+          value={formInput.year}
           width="short"
           inputmode="numeric"
           maxlength={4}
         />
-        <Button>{words.act}</Button>
+        <Button>{messages.act}</Button>
       </form>
-      <CompareForm frame={frame} action="/verify" />
+      <CompareForm pageContext={pageContext} action="/verify" />
     </Layout>
   );
 };
 
 type UnknownDecisionPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly number: number;
   readonly year: number;
 };
 
-/** For whoever looks up a decision that was never issued: what to check, and what it may mean. */
-export const UnknownDecisionPage = ({ frame, number, year }: UnknownDecisionPageProps) => {
-  const words = verifyWords[frame.language];
-  const title = words.notFound(decisionNumber(number));
+/** Renders the page for a decision number that was never issued, with hints on what to check. */
+export const UnknownDecisionPage = ({ pageContext, number, year }: UnknownDecisionPageProps) => {
+  const messages = verifyMessages[pageContext.language];
+  const title = messages.notFound(formatDecisionNumber(number));
   return (
-    <Layout frame={frame} title={title}>
-      <PageHead title={title} lead={words.notFoundLead(year)} />
-      <h2>{words.checkTitle}</h2>
+    <Layout pageContext={pageContext} title={title}>
+      <PageHead title={title} lead={messages.notFoundLead(year)} />
+      <h2>{messages.checkTitle}</h2>
       <ul>
-        {words.checks.map((check) => (
+        {messages.checks.map((check) => (
           <li>{check}</li>
         ))}
       </ul>
       <p>
-        {words.doubt} <HelpLine language={frame.language} line={frame.helpLine} />
+        {messages.doubt} <HelpLine language={pageContext.language} line={pageContext.helpLine} />
       </p>
       <div class="acts">
-        <ButtonLink href="/verify">{words.again}</ButtonLink>
+        <ButtonLink href="/verify">{messages.again}</ButtonLink>
       </div>
     </Layout>
   );
 };
 
 type FileProblemPageProps = {
-  readonly frame: Frame;
-  /** Where the file was sent to, and may be sent again. */
-  readonly there: string;
+  readonly pageContext: PageContext;
+  /** The path that the file was posted to, used for another attempt. */
+  readonly action: string;
   readonly message: string;
 };
 
-/** No file came, or one that is too large to have been issued; another may be sent. */
-export const FileProblemPage = ({ frame, there, message }: FileProblemPageProps) => {
-  const { language } = frame;
-  const words = verifyWords[language];
+/** Renders the upload form again after a missing or oversized file. */
+export const FileProblemPage = ({ pageContext, action, message }: FileProblemPageProps) => {
+  const { language } = pageContext;
+  const messages = verifyMessages[language];
   const errors = [{ field: "file", message }];
   return (
-    <Layout frame={frame} title={words.compareAct} script="compare">
+    <Layout pageContext={pageContext} title={messages.compareAct} script="compare">
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.compareAct} />
-      <CompareForm frame={frame} action={there} errors={errors} />
+      <PageHead title={messages.compareAct} />
+      <CompareForm pageContext={pageContext} action={action} errors={errors} />
       <p>
-        <a href="/verify">{words.again}</a>
+        <a href="/verify">{messages.again}</a>
       </p>
     </Layout>
   );
 };
 
 type CompareFormProps = {
-  readonly frame: Frame;
-  /** Where the answer is shown. */
+  readonly pageContext: PageContext;
+  /** The path that shows the result. */
   readonly action: string;
-  /** Bytes of the issued file, where one is looked at. */
+  /** Size in bytes of the issued file, if a specific decision is shown. */
   readonly size?: number | undefined;
   readonly errors?: readonly FieldError[];
 };
 
-/** Takes a visitor's file and tells what it is; its page loads the script `compare`. */
+/**
+ * Renders the form that compares a visitor's file with the issued one. The page must load the
+ * `compare` script.
+ */
 export const CompareForm = ({
-  frame: { language },
+  pageContext: { language },
   action,
   size,
   errors = [],
 }: CompareFormProps) => {
-  const words = verifyWords[language];
-  const field = { language, errors, name: "file", label: words.compareFile };
+  const messages = verifyMessages[language];
+  const field = { language, errors, name: "file", label: messages.compareFile };
   return (
     <section aria-labelledby="compare">
-      <h2 id="compare">{words.compareTitle}</h2>
-      <p>{words.compareLead}</p>
+      <h2 id="compare">{messages.compareTitle}</h2>
+      <p>{messages.compareLead}</p>
       <form
         method="post"
         enctype="multipart/form-data"
         action={action}
         data-compare
         data-size={size}
-        data-comparing={words.comparing}
-        data-failed={words.compareFailed}
+        data-comparing={messages.comparing}
+        data-failed={messages.compareFailed}
       >
         <Field {...field}>
           <input
@@ -155,18 +164,18 @@ export const CompareForm = ({
             id={field.name}
             name={field.name}
             accept=".pdf,application/pdf"
-            {...described(field)}
+            {...fieldAriaAttributes(field)}
           />
         </Field>
-        <Button kind="secondary">{words.compareAct}</Button>
+        <Button kind="secondary">{messages.compareAct}</Button>
       </form>
     </section>
   );
 };
 
 /**
- * The script of its page. A browser that chose a file and was told of somebody else's address does
- * not say where it comes from: there the form itself sends the file.
+ * Returns the `Layout` props that load the `compare` script. After a `linked` outcome the script is
+ * omitted: the browser may not send `Sec-Fetch-Site`, so the form must upload the file instead.
  */
-export const scriptFor = (outcome: string | undefined): { readonly script?: "compare" } =>
+export const compareScriptProps = (outcome: string | undefined): { readonly script?: "compare" } =>
   outcome === "linked" ? {} : { script: "compare" };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages on which anybody checks a decision. */
-export const verifyWords = catalogue({
+/** Messages for the public decision verification pages. */
+export const verifyMessages = defineMessages({
   vi: {
     formTitle: "Kiểm tra một quyết định",
     formLead: "Ai cũng kiểm tra được, không cần đăng nhập. Số và ngày in ở đầu quyết định.",
@@ -127,15 +127,14 @@ export const verifyWords = catalogue({
   },
   en: {
     formTitle: "Check a decision",
-    formLead:
-      "Anybody can, without signing in. Number and date are printed at the head of the decision.",
+    formLead: "No sign-in is needed. The number and date are printed at the top of the decision.",
     number: "Decision number",
     numberHint: "For example 178, or the whole line 178/QĐ-LMHTXVN, ngày 08/5/2019.",
     year: "Year",
     yearHint: "The year in the date of the decision, for example 2019.",
     act: "Check the decision",
     numberWrong: "The number could not be read. Type it like 178 or 178/QĐ-LMHTXVN.",
-    yearWrong: "The year is not right. Type four figures, for example 2019.",
+    yearWrong: "The year is not valid. Enter four digits, for example 2019.",
     title: (number: string) => `Decision ${number}`,
     real: "This decision is real",
     realBody: (date: string, signer: string) => `Issued on ${date}, signed by ${signer}.`,
@@ -143,11 +142,11 @@ export const verifyWords = catalogue({
       confirmed: { title: "", next: "" },
       awaited: {
         title: "The decision has its number and is being issued",
-        next: "What it says and its file will be here in a few minutes. Load the page again.",
+        next: "Its content and file will appear here in a few minutes. Please reload the page.",
       },
       altered: {
         title: "This decision cannot be confirmed",
-        next: "Its archived file is gone or does not fit the Alliance's digital signature, so this page shows nothing of it. Please tell the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+        next: "Its archived file is missing or does not match the Alliance's digital signature, so no details are shown. Please tell the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
       },
       unread: {
         title: "The signed file is real, but its list cannot be compared by the system",
@@ -173,10 +172,10 @@ export const verifyWords = catalogue({
     file: "Open the decision (PDF)",
     digest: "SHA-256 of the file",
     digestHint:
-      "Compute the SHA-256 of the file you have. If it equals this one, your file is the issued one to the last letter.",
+      "Compute the SHA-256 of your file. If it equals this value, your file is identical to the issued one.",
     compareTitle: "Do you have the file?",
     compareLead:
-      "Choose or drop the PDF here to learn whether it is the issued one, byte for byte. Your browser works it out and the file stays with you; where it cannot, the file is sent, compared and forgotten.",
+      "Choose or drop the PDF here to check whether it is identical to the issued one. Your browser does the check, so the file stays on your device. If your browser cannot, the file is uploaded, compared and discarded.",
     compareFile: "PDF of the decision",
     compareAct: "Compare with the issued file",
     comparing: "Comparing…",
@@ -195,7 +194,7 @@ export const verifyWords = catalogue({
       },
       different: {
         title: "Not the issued file",
-        next: "Its content differs: it was changed, saved or scanned anew, or is a forgery that borrows this QR code. Compare it with the archived file below.",
+        next: "Its content differs: it was edited, re-saved or scanned, or it is a forgery that reuses this QR code. Compare it with the archived file below.",
       },
       before: {
         title: "This file is the decision before it was amended",
@@ -208,11 +207,11 @@ export const verifyWords = catalogue({
       },
       linked: {
         title: "No file was compared",
-        next: "The address speaks of a file, but only one that you choose on this page is compared. An address or QR code of somebody else proves nothing: choose the PDF you have below. If you did so and still read this (an old browser), choose and send it once more: this time the file is sent here to be compared, and is not kept.",
+        next: "This link refers to a file, but only a file that you choose on this page is compared. A link or QR code from someone else proves nothing, so choose your PDF below. If you did that and still see this message (in an old browser), choose and send it again: this time the file is uploaded for comparison and is not stored.",
       },
       unknown: {
-        title: "This file is no issued decision",
-        next: "No decision has this file. If you hold a paper, check it by number and year.",
+        title: "This file is not an issued decision",
+        next: "No decision matches this file. If you have a paper copy, check it by number and year.",
       },
     },
     seeOther: (number: string) => `See decision ${number}`,
@@ -233,7 +232,7 @@ export const verifyWords = catalogue({
       change: "This decision changes",
       revoke: "This decision revokes awards of",
     },
-    asNow: "The list below reads as it does today, after the decisions that amended it.",
+    asNow: "The list below includes all later amendments.",
     revokedLine: (number: string) => `revoked by decision ${number}`,
     concerned: (count: string) => `Concerned: ${count}`,
     notFound: (number: string) => `There is no decision ${number}`,
@@ -241,7 +240,7 @@ export const verifyWords = catalogue({
       `The Vietnam Cooperative Alliance issued no decision on commendation under this number in ${year} with this system.`,
     checkTitle: "Please check",
     checks: [
-      "The number stands before the slash, in the top left corner of the decision.",
+      "The number comes before the slash, in the top left corner of the decision.",
       "The year is the one in the date of the decision, not the year of the awards.",
       "The code must be QĐ-LMHTXVN. Decisions of other bodies, or issued before this system was used, are not here.",
     ],

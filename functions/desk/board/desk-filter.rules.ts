@@ -2,13 +2,13 @@ import { isStage, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry.ts";
-import { bareName, plainText } from "../../../schemas/values/plain-text.ts";
+import { normaliseUnitName, normaliseForSearch } from "../../../schemas/values/plain-text.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { seatKey } from "../desk.rules.ts";
 
-/** How the desk narrows its list; an empty text does not narrow. */
+/** Filters of the desk's list. An empty string means no filter. */
 export type DeskFilter = {
-  /** Part of a nominee's name, or the name of whoever has it, with marks or without. */
+  /** Part of a nominee's name, or a holder's name. Diacritics are ignored. */
   readonly name: string;
   readonly season: string;
   readonly stage: StageName | "returned" | "";
@@ -17,8 +17,8 @@ export type DeskFilter = {
   readonly frozenOnly: boolean;
 };
 
-/** Reads a filter from a query; what it does not know does not narrow. */
-export const readDeskFilter = (query: URLSearchParams): DeskFilter => {
+/** Parses the desk's filters from a query string, ignoring unknown values. */
+export const parseDeskFilter = (query: URLSearchParams): DeskFilter => {
   const stage = query.get("stage") ?? "";
   return {
     season: query.get("season") ?? "",
@@ -30,7 +30,7 @@ export const readDeskFilter = (query: URLSearchParams): DeskFilter => {
   };
 };
 
-/** Whether anything is narrowed. */
+/** Returns whether any desk filter is set. */
 export const isFiltered = (filter: DeskFilter): boolean =>
   filter.season !== "" ||
   filter.stage !== "" ||
@@ -39,41 +39,49 @@ export const isFiltered = (filter: DeskFilter): boolean =>
   filter.overdueOnly ||
   filter.frozenOnly;
 
-/** Whether a due date has passed, whatever stands in the way. */
+/** Ignores freezes, unlike `isOverdue`. */
 const isPastDue = ({ due }: Pick<ListedNomination, "due">, now: Instant): boolean =>
   due !== undefined && due < now;
 
-/** Whether somebody lets a nomination wait past its due date; nobody does while it is frozen. */
+/** Returns whether a nomination is past its due date. A frozen nomination is never overdue. */
 export const isOverdue = (
   nomination: Pick<ListedNomination, "due" | "state" | "frozen">,
   now: Instant,
 ): boolean => isPastDue(nomination, now) && !isFrozen(nomination);
 
-/** The seats of those who are called so: whole words, for half the country is called “an”. */
-export const seatsNamed = (
+/**
+ * Returns the keys of the seats whose holder matches the name filter. Only whole words match,
+ * because short syllables such as “an” occur in very many names.
+ */
+export const seatKeysByHolderName = (
   { name }: Pick<DeskFilter, "name">,
   holders: readonly { readonly person: Pick<Person, "name">; readonly role: Seat }[],
 ): ReadonlySet<string> => {
-  const called = ` ${plainText(name)} `;
-  const named = holders.filter(({ person }) => ` ${plainText(person.name)} `.includes(called));
+  const needle = ` ${normaliseForSearch(name)} `;
+  const named = holders.filter(({ person }) =>
+    ` ${normaliseForSearch(person.name)} `.includes(needle),
+  );
   return new Set(named.map(({ role }) => seatKey(role)));
 };
 
-/** Whether a nomination belongs on a narrowed list; `named` are seats of those whose name was typed. */
-export const fitsDeskFilter = (
+/**
+ * Returns whether a nomination matches the desk's filters. `named` holds the keys of the seats
+ * whose holder matches the name filter.
+ */
+export const matchesDeskFilter = (
   nomination: ListedNomination,
   { name, season, stage, province, overdueOnly, frozenOnly }: DeskFilter,
   now: Instant,
   named: ReadonlySet<string> = new Set(),
 ): boolean => {
   const { holder } = nomination;
-  const standsIn =
+  const currentStage =
     nomination.state === "returned" ? "returned" : nomination.route[nomination.current]?.name;
   return (
     (season === "" || nomination.seasonId === season) &&
-    (stage === "" || standsIn === stage) &&
-    plainText(nomination.province).includes(plainText(province)) &&
-    (bareName(nomination.nominee.name).includes(bareName(name)) ||
+    (stage === "" || currentStage === stage) &&
+    normaliseForSearch(nomination.province).includes(normaliseForSearch(province)) &&
+    (normaliseUnitName(nomination.nominee.name).includes(normaliseUnitName(name)) ||
       (holder !== undefined && named.has(seatKey(holder)))) &&
     (!overdueOnly || isOverdue(nomination, now)) &&
     (!frozenOnly || isFrozen(nomination))

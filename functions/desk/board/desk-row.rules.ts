@@ -1,49 +1,49 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Stall, StallKind } from "../../../schemas/stage.ts";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import { deskWords } from "./desk.messages.ts";
-import { stallWords } from "./stalls.messages.ts";
+import { deskMessages } from "./desk.messages.ts";
+import { stallMessages } from "./stalls.messages.ts";
 
-/** Where a nomination stands, in words. */
+/** Returns the localised title of a row's current stage, noting if the nomination was returned. */
 export const stageTitle = ({ nomination }: DeskRow, language: Language): string => {
   const stage = nomination.route[nomination.current];
-  const title = stage ? stageOf(stage.name).title[language] : "";
-  return nomination.state === "returned" ? deskWords[language].returnedFrom(title) : title;
+  const title = stage ? getStageRule(stage.name).title[language] : "";
+  return nomination.state === "returned" ? deskMessages[language].returnedFrom(title) : title;
 };
 
-/** What the row tells by itself, even before the sweep has seen it. */
-const isToldBeside: ReadonlySet<StallKind> = new Set([
+/** Stall kinds that a row detects from its own data, so the sweep's finding would repeat them. */
+const kindsShownByRow: ReadonlySet<StallKind> = new Set([
   "no-cluster",
   "recused",
   "unreached",
   "vacant",
 ]);
 
-/** Why the sweep found that a nomination does not move. */
-export const reasonOf = ({ kind, names, why }: Stall, language: Language): string => {
-  const words = stallWords[language];
-  return why === undefined ? words.kinds[kind](names.join(", ")) : words.undecided[why];
+/** Returns the localised reason why a nomination has stalled. */
+export const formatStallReason = ({ kind, names, why }: Stall, language: Language): string => {
+  const messages = stallMessages[language];
+  return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
 };
 
-/** Since when that holds. */
-export const sinceWhen = ({ since }: Stall, language: Language): string =>
-  stallWords[language].since(shortDate(dayOf(since)));
+/** Returns the localised "since <date>" text of a stall. */
+export const formatStallSince = ({ since }: Stall, language: Language): string =>
+  stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
-/** Why a nomination will not move by itself. */
-export const troublesOf = (row: DeskRow, language: Language): readonly string[] => {
-  const { nomination, holder, unreached, nobodyMayReview, stall } = row;
-  const words = deskWords[language];
+/** Returns localised descriptions of the problems that block a row's nomination. */
+export const describeRowProblems = (row: DeskRow, language: Language): readonly string[] => {
+  const { nomination, holder, unreached, allRecused, stall } = row;
+  const messages = deskMessages[language];
   return [
     ...unreached.map(({ name, mail }) =>
-      (mail === "bounced" ? words.bounced : words.notSent)(name),
+      (mail === "bounced" ? messages.bounced : messages.notSent)(name),
     ),
-    ...(lacksCluster(nomination) ? [words.noCluster] : []),
-    ...(nobodyMayReview && holder.people.length > 0 ? [words.recused] : []),
-    ...(stall && !isToldBeside.has(stall.kind)
-      ? [`${reasonOf(stall, language)} ${sinceWhen(stall, language)}`]
+    ...(lacksCluster(nomination) ? [messages.noCluster] : []),
+    ...(allRecused && holder.people.length > 0 ? [messages.recused] : []),
+    ...(stall && !kindsShownByRow.has(stall.kind)
+      ? [`${formatStallReason(stall, language)} ${formatStallSince(stall, language)}`]
       : []),
   ];
 };

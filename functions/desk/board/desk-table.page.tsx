@@ -1,34 +1,34 @@
 import type { Child } from "hono/jsx";
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { SessionHead } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { kitWords } from "../../platform/messages/kit.messages.ts";
-import { formIdOf, mayReassign } from "../../nominations/follow/desk-acts.rules.ts";
-import { freezeOf, isFrozen } from "../../nominations/freeze.rules.ts";
-import { freezeWords } from "../../nominations/freeze.messages.ts";
-import { waitsForDraft } from "../../nominations/waiting/waiting.rules.ts";
-import { mayRemind, type DeskRow } from "../desk.rules.ts";
-import { stageTitle, troublesOf } from "./desk-row.rules.ts";
-import { deskWords } from "./desk.messages.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { uiMessages } from "../../platform/messages/kit.messages.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
+import { activeFreeze, isFrozen } from "../../nominations/freeze.rules.ts";
+import { freezeMessages } from "../../nominations/freeze.messages.ts";
+import { needsDecisionDraft } from "../../nominations/waiting/waiting.rules.ts";
+import { canRemindHolder, type DeskRow } from "../desk.rules.ts";
+import { stageTitle, describeRowProblems } from "./desk-row.rules.ts";
+import { deskMessages } from "./desk.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly rows: readonly DeskRow[];
-  readonly sessions: readonly SessionHead[];
+  readonly sessions: readonly SessionSummary[];
   readonly caption: string;
   readonly empty: string;
 };
 
-/** Open nominations: who has each, since when, until when, and what the desk can do. */
-export const DeskTable = ({ frame, rows, sessions, caption, empty }: Props) => {
-  const { language } = frame;
-  const { columns } = deskWords[language];
+/** Renders the table of open nominations with holder, dates and the desk's actions. */
+export const DeskTable = ({ pageContext, rows, sessions, caption, empty }: Props) => {
+  const { language } = pageContext;
+  const { columns } = deskMessages[language];
   return (
     <DataTable
       caption={caption}
@@ -41,100 +41,109 @@ export const DeskTable = ({ frame, rows, sessions, caption, empty }: Props) => {
         { key: "act", title: columns.act },
       ]}
       rows={rows.map((row) => ({
-        nominee: <Nominee row={row} language={language} />,
+        nominee: <NomineeCell row={row} language={language} />,
         stage: stageTitle(row, language),
-        holder: <Holder row={row} language={language} />,
-        since: <span class="date">{shortDate(dayOf(row.nomination.since))}</span>,
-        due: <Due row={row} language={language} />,
-        act: <Acts row={row} frame={frame} sessions={sessions} />,
+        holder: <HolderCell row={row} language={language} />,
+        since: <span class="date">{formatShortDate(toLocalDate(row.nomination.since))}</span>,
+        due: <DueCell row={row} language={language} />,
+        act: <RowActions row={row} pageContext={pageContext} sessions={sessions} />,
       }))}
       empty={empty}
     />
   );
 };
 
-type Cell = { readonly row: DeskRow; readonly language: Language };
+type CellProps = { readonly row: DeskRow; readonly language: Language };
 
-/** Who is nominated, for what, and where from. */
-export const Nominee = ({ row: { nomination }, language }: Cell) => (
+/** Renders a row's nominee with award and province. */
+export const NomineeCell = ({ row: { nomination }, language }: CellProps) => (
   <div>
     <a href={`/nominations/${nomination.id}`}>{nomination.nominee.name}</a>
     <span class="facts">
-      {awardOf(nomination.award).name[language]}, {nomination.province}
+      {getAward(nomination.award).name[language]}, {nomination.province}
     </span>
-    {isFrozen(nomination) && <StateTag shape="pause" text={freezeWords[language].mark} />}
+    {isFrozen(nomination) && <StateTag shape="pause" text={freezeMessages[language].mark} />}
   </div>
 );
 
-const Holder = ({ row, language }: Cell) => {
+const HolderCell = ({ row, language }: CellProps) => {
   const { holder } = row;
-  const words = deskWords[language];
+  const messages = deskMessages[language];
   return (
     <div>
       {holder.organisation}
       <span class="facts">
-        {holder.people.length === 0 ? words.nobody : holder.people.join(", ")}
+        {holder.people.length === 0 ? messages.nobody : holder.people.join(", ")}
       </span>
-      {troublesOf(row.overdue ? { ...row, stall: undefined } : row, language).map((text) => (
-        <StateTag shape="alert" text={text} />
-      ))}
+      {describeRowProblems(row.overdue ? { ...row, stall: undefined } : row, language).map(
+        (text) => (
+          <StateTag shape="alert" text={text} />
+        ),
+      )}
     </div>
   );
 };
 
-const Due = ({ row: { nomination, overdue, daysLeft }, language }: Cell) => (
+const DueCell = ({ row: { nomination, overdue, daysLeft }, language }: CellProps) => (
   <div>
-    {nomination.due !== undefined && <span class="date">{shortDate(dayOf(nomination.due))}</span>}
-    {overdue && <StateTag shape="alert" text={deskWords[language].late} />}
+    {nomination.due !== undefined && (
+      <span class="date">{formatShortDate(toLocalDate(nomination.due))}</span>
+    )}
+    {overdue && <StateTag shape="alert" text={deskMessages[language].late} />}
     {daysLeft !== undefined && !isFrozen(nomination) && (
-      <span class="facts">{kitWords[language].daysLeft(daysLeft)}</span>
+      <span class="facts">{uiMessages[language].daysLeft(daysLeft)}</span>
     )}
   </div>
 );
 
-type ActsProps = Pick<Props, "frame" | "sessions"> & {
+type RowActionsProps = Pick<Props, "pageContext" | "sessions"> & {
   readonly row: DeskRow;
-  /** What helps more, and comes first; then nothing is offered that holds it up. */
+  /** A more specific action, shown first. When present, the freeze link is omitted. */
   readonly children?: Child;
 };
 
-/** What the desk can do about any open nomination. */
-export const Acts = ({ row: { nomination }, frame, sessions, children }: ActsProps) => {
-  const words = deskWords[frame.language];
-  const remind = mayRemind(nomination, sessions);
-  const reassign = mayReassign(nomination);
-  const freeze = freezeOf(nomination) ? "lift" : "freeze";
-  const about = <span class="hidden"> {words.aboutNominee(nomination.nominee.name)}</span>;
+/** Renders the desk's actions for one open nomination. */
+export const RowActions = ({
+  row: { nomination },
+  pageContext,
+  sessions,
+  children,
+}: RowActionsProps) => {
+  const messages = deskMessages[pageContext.language];
+  const canRemind = canRemindHolder(nomination, sessions);
+  const canReassign = canReassignStage(nomination);
+  const freezeAction = activeFreeze(nomination) ? "lift" : "freeze";
+  const hiddenLabel = <span class="hidden"> {messages.aboutNominee(nomination.nominee.name)}</span>;
   return (
     <div class="row-acts">
       {children}
-      {waitsForDraft(nomination) && (
+      {needsDecisionDraft(nomination) && (
         <ButtonLink href={`/decisions?season=${nomination.seasonId}`} kind="secondary">
-          {words.draft}
-          {about}
+          {messages.draft}
+          {hiddenLabel}
         </ButtonLink>
       )}
-      {remind && (
+      {canRemind && (
         <form method="post" action={`/desk/nominations/${nomination.id}/remind`}>
-          <HiddenNonce frame={frame} />
-          <input type="hidden" name="form" value={formIdOf(nomination)} />
-          <input type="hidden" name="to" value={frame.path} />
+          <CsrfField pageContext={pageContext} />
+          <input type="hidden" name="form" value={nominationFormId(nomination)} />
+          <input type="hidden" name="to" value={pageContext.path} />
           <Button kind="secondary">
-            {words.remind}
-            {about}
+            {messages.remind}
+            {hiddenLabel}
           </Button>
         </form>
       )}
-      {reassign && (
+      {canReassign && (
         <a href={`/desk/nominations/${nomination.id}/reassign`}>
-          {words.reassign}
-          {about}
+          {messages.reassign}
+          {hiddenLabel}
         </a>
       )}
       {children === undefined && (
         <a href={`/desk/nominations/${nomination.id}/freeze`}>
-          {freezeWords[frame.language].links[freeze]}
-          {about}
+          {freezeMessages[pageContext.language].links[freezeAction]}
+          {hiddenLabel}
         </a>
       )}
     </div>

@@ -1,19 +1,22 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Sheet } from "../../../schemas/papers/workbook.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import { freezeWords } from "../../nominations/freeze.messages.ts";
+import { freezeMessages } from "../../nominations/freeze.messages.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import { stageTitle, troublesOf } from "./desk-row.rules.ts";
-import { deskWords } from "./desk.messages.ts";
+import { stageTitle, describeRowProblems } from "./desk-row.rules.ts";
+import { deskMessages } from "./desk.messages.ts";
 
-/** The desk's list as one table. */
-export const deskTable = (rows: readonly DeskRow[], language: Language): Omit<Sheet, "notes"> => {
-  const words = deskWords[language];
-  const { columns } = words;
+/** Builds the desk's list as a sheet for spreadsheet or CSV export. */
+export const buildDeskSheet = (
+  rows: readonly DeskRow[],
+  language: Language,
+): Omit<Sheet, "notes"> => {
+  const messages = deskMessages[language];
+  const { columns } = messages;
   return {
-    name: words.title,
+    name: messages.title,
     columns: [
       columns.nominee,
       columns.award,
@@ -32,15 +35,18 @@ export const deskTable = (rows: readonly DeskRow[], language: Language): Omit<Sh
       const frozen = isFrozen(nomination);
       return [
         nominee.name,
-        awardOf(award).name[language],
+        getAward(award).name[language],
         province,
         stageTitle(row, language),
         holder.organisation,
-        holder.people.join(", ") || words.nobody,
-        { day: dayOf(since) },
-        due === undefined ? null : { day: dayOf(due) },
+        holder.people.join(", ") || messages.nobody,
+        { day: toLocalDate(since) },
+        due === undefined ? null : { day: toLocalDate(due) },
         frozen ? null : (daysLeft ?? null),
-        [...(frozen ? [freezeWords[language].mark] : []), ...troublesOf(row, language)].join("; "),
+        [
+          ...(frozen ? [freezeMessages[language].mark] : []),
+          ...describeRowProblems(row, language),
+        ].join("; "),
       ];
     }),
   };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the appraisal desk: the list of open nominations. */
-export const deskWords = catalogue({
+/** Messages for the appraisal desk's list of open nominations. */
+export const deskMessages = defineMessages({
   vi: {
     title: "Hồ sơ đang xét",
     lead: "Trước hết là hồ sơ đang vướng: ở chỗ ai, vì sao. Sau đó là mọi hồ sơ, hạn gần nhất ở trên.",
@@ -15,11 +15,11 @@ export const deskWords = catalogue({
     csv: "Tải tệp CSV cho phần mềm khác",
     fileName: (day: string) => `ho-so-dang-xet-${day}`,
     asOf: (at: string) => `Theo hệ thống lúc ${at}.`,
-    cut: (most: number) =>
-      `Bảng chỉ có ${most} hồ sơ đầu tiên. Hãy lọc bớt để thấy những hồ sơ khác.`,
+    truncated: (limit: number) =>
+      `Bảng chỉ có ${limit} hồ sơ đầu tiên. Hãy lọc bớt để thấy những hồ sơ khác.`,
     none: "Không có hồ sơ nào đang xét.",
-    noneFits: "Không có hồ sơ nào khớp với điều đang lọc.",
-    noneFitsYet: (named: boolean): string =>
+    noMatches: "Không có hồ sơ nào khớp với điều đang lọc.",
+    noMatchesYet: (named: boolean): string =>
       named
         ? "Chưa thấy hồ sơ nào khớp. Gõ đến hết tên của đối tượng thì tìm thấy ngay; nếu tìm theo người đang giữ thì xem tiếp."
         : "Chưa thấy hồ sơ nào khớp; xem tiếp để tìm trong phần sau của danh sách.",
@@ -78,7 +78,7 @@ export const deskWords = catalogue({
         cancelled: "đã hủy",
       },
     },
-    said: {
+    notices: {
       reminded: {
         title: "Đã nhắc",
         next: "Người đang giữ vừa được gửi thư, và nơi được hỏi về hồ sơ mà chưa trả lời cũng vậy. Nếu là việc thẩm định, đường dẫn trong thư trước hết dùng được; thư mới có đường dẫn mới.",
@@ -106,7 +106,7 @@ export const deskWords = catalogue({
   },
   en: {
     title: "Open nominations",
-    lead: "What has stalled, with whom and why; then all of them by due date.",
+    lead: "Stalled nominations with their holders and reasons, then all open nominations by due date.",
     all: "All, by due date",
     season: "The season at a glance, and what will be late",
     counts: (shown: number, late: number) =>
@@ -117,16 +117,17 @@ export const deskWords = catalogue({
     csv: "Download as CSV for other programs",
     fileName: (day) => `open-nominations-${day}`,
     asOf: (at) => `As of ${at}.`,
-    cut: (most) => `These are the first ${most} nominations. Narrow the list to see others.`,
-    none: "No nomination is open.",
-    noneFits: "No nomination fits the filter.",
-    noneFitsYet: (named) =>
+    truncated: (limit) =>
+      `These are the first ${limit} nominations. Narrow the list to see others.`,
+    none: "There are no open nominations.",
+    noMatches: "No nominations match the filter.",
+    noMatchesYet: (named) =>
       named
-        ? "None fits so far. A nominee is found at once when the name is typed to its end; to look for whoever has it, see more."
-        : "None fits so far; see more to search the rest of the list.",
+        ? "No matches so far. Enter the nominee’s name through to its last word for an immediate match; to search by holder, choose “See more”."
+        : "No matches so far. Choose “See more” to search the rest of the list.",
     filter: {
       label: "Filter nominations",
-      name: "Name of the nominee, or of whoever has it",
+      name: "Nominee or holder name",
       season: "Season",
       stage: "Stage",
       province: "Province",
@@ -152,14 +153,14 @@ export const deskWords = catalogue({
     nobody: "Nobody holds this role yet",
     late: "Overdue",
     bounced: (name: string) => `Mail to ${name} came back`,
-    notSent: (name: string) => `Mail to ${name} has not left yet and is sent again`,
-    recused: "May not review the own matter: please reassign",
-    noCluster: "In no cluster yet: please put it into one",
+    notSent: (name: string) => `Mail to ${name} has not been sent yet and will be retried`,
+    recused: "Conflict of interest: please reassign",
+    noCluster: "Not in a cluster yet: please assign one",
     remind: "Remind",
     draft: "Draw up the decision",
     reassign: "Reassign",
     aboutNominee: (name: string) => `– ${name}`,
-    objections: "Objections wait for an answer",
+    objections: "Objections awaiting an answer",
     objected: (day: string, count: number) =>
       count === 1 ? `since ${day}` : `since ${day}, ${count} of them`,
     waiting: {
@@ -172,7 +173,7 @@ export const deskWords = catalogue({
       decision: (award: string, people: number, state: string) =>
         `${award}, ${people} ${people === 1 ? "nominee" : "nominees"}: ${state}`,
       states: {
-        waiting: "waits for the signature",
+        waiting: "awaiting signature",
         approved: "signed, being issued",
         numbered: "numbered, being issued",
         issued: "issued, being published",
@@ -180,14 +181,14 @@ export const deskWords = catalogue({
         cancelled: "cancelled",
       },
     },
-    said: {
+    notices: {
       reminded: {
         title: "Reminded",
-        next: "Whoever has it was mailed, and so was whoever was asked about it and has not answered. For a review, the link in the mail before works no more; the new mail has a new one.",
+        next: "The holder was emailed, as was anyone who was consulted and has not answered. For a review, the new email has a new link and the previous link no longer works.",
       },
       reassigned: {
         title: "Reassigned",
-        next: "The new holder was mailed a link; the old links work no more.",
+        next: "The new holder was emailed a link. The old links no longer work.",
       },
       changed: {
         title: "Nothing was done this time",
@@ -197,12 +198,12 @@ export const deskWords = catalogue({
         title: `Done for ${done}`,
         next:
           left === 0
-            ? "Whoever has something to do was mailed."
-            : `${left} ${left === 1 ? "stays as it is" : "stay as they are"}: it does not fit, something has just changed, or whoever has it was reminded today.`,
+            ? "Everyone who needs to act was emailed."
+            : `${left} ${left === 1 ? "was" : "were"} skipped: the action does not apply, the nomination has just changed, or its holder was already reminded today.`,
       }),
       none: {
-        title: "None was chosen",
-        next: "Tick nominations in the list and press again.",
+        title: "Nothing was selected",
+        next: "Tick nominations in the list and try again.",
       },
     },
   },

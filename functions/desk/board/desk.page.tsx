@@ -4,13 +4,13 @@ import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Objection } from "../../../schemas/objection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import type { SessionHead } from "../../../schemas/session.ts";
-import { nameOfDecision } from "../../decisions/decision-names.rules.ts";
-import { oneDecisionWords } from "../../decisions/follow/decision.messages.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
+import { decisionLabel } from "../../decisions/decision-names.rules.ts";
+import { decisionDetailMessages } from "../../decisions/follow/decision.messages.ts";
 import { Button } from "../../platform/components/button.tsx";
 import {
   CheckboxField,
-  HiddenNonce,
+  CsrfField,
   SelectField,
   TextField,
 } from "../../platform/components/field.tsx";
@@ -18,123 +18,140 @@ import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { RemindedToday } from "../../nominations/reminded.page.tsx";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { AlreadyRemindedNotice } from "../../nominations/reminded.page.tsx";
 import type { DeskRow } from "../desk.rules.ts";
-import { Stalled } from "./stalled.page.tsx";
+import { StalledSection } from "./stalled.page.tsx";
 import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
 import { DeskTable } from "./desk-table.page.tsx";
-import { deskWords } from "./desk.messages.ts";
+import { deskMessages } from "./desk.messages.ts";
 
-/** What the desk has just done, told on the list. */
-export const deskSaid = ["reminded", "reassigned", "changed", "several", "none"] as const;
-export type DeskSaid = (typeof deskSaid)[number];
+/** Notices shown on the desk's list after an action, passed in the `said` query parameter. */
+export const deskNotices = ["reminded", "reassigned", "changed", "several", "none"] as const;
+/** A notice shown on the desk's list after an action. */
+export type DeskNotice = (typeof deskNotices)[number];
 
 type Props = {
-  readonly frame: Frame;
-  /** What does not move, where that is asked for. */
-  readonly stalled: Pick<Parameters<typeof Stalled>[0], "all" | "more" | "rows"> | undefined;
+  readonly pageContext: PageContext;
+  /** The stalled section; undefined when it is not shown. */
+  readonly stalled: Pick<Parameters<typeof StalledSection>[0], "all" | "more" | "rows"> | undefined;
   readonly rows: readonly DeskRow[];
   readonly filter: DeskFilter;
   readonly seasons: readonly Season[];
-  readonly sessions: readonly SessionHead[];
+  readonly sessions: readonly SessionSummary[];
   readonly decisions: readonly Decision[];
-  /** Those that nobody has answered, the oldest first. */
+  /** Unanswered objections, oldest first. */
   readonly objections: readonly Objection[];
-  /** Whom no mail has reached, by the session or decision that it was about. */
+  /** Names of the recipients whom emails have not reached, by session or decision id. */
   readonly unreached: ReadonlyMap<string, readonly string[]>;
-  /** Addresses of the next part of the list, and of its start when this is not it. */
+  /** URLs of the next page and, on later pages, of the first page. */
   readonly more: string | undefined;
   readonly first: string | undefined;
-  /** Where the same list lies as a spreadsheet. */
-  readonly sheet: string;
-  readonly said: DeskSaid | undefined;
-  /** By which mails of today those were reminded whom the desk has just wanted to remind. */
+  /** URL of the same list as a spreadsheet. */
+  readonly sheetHref: string;
+  readonly notice: DeskNotice | undefined;
+  /** Reminders already sent today, when the desk has just tried to send another. */
   readonly remindedBefore: readonly MailRecord[] | undefined;
-  /** How many of those that were chosen together were helped, and how many stayed as they are. */
-  readonly helped: { readonly done: number; readonly left: number };
+  /** Result of a bulk action: how many nominations were processed and how many were skipped. */
+  readonly bulkResult: { readonly done: number; readonly left: number };
 };
 
-/** What is stalled, with whom, and the button that helps. */
+/**
+ * Renders the desk's board: stalled nominations, sessions and decisions in progress, and all open
+ * nominations.
+ */
 export const DeskPage = (props: Props) => {
-  const { frame, rows, filter, sessions, decisions, more, first, said } = props;
-  const { language } = frame;
-  const words = deskWords[language];
-  const late = rows.filter(({ overdue }) => overdue).length;
+  const { pageContext, rows, filter, sessions, decisions, more, first, notice } = props;
+  const { language } = pageContext;
+  const messages = deskMessages[language];
+  const overdueCount = rows.filter(({ overdue }) => overdue).length;
   const empty = !isFiltered(filter)
-    ? words.none
+    ? messages.none
     : more === undefined
-      ? words.noneFits
-      : words.noneFitsYet(filter.name.trim() !== "");
+      ? messages.noMatches
+      : messages.noMatchesYet(filter.name.trim() !== "");
   return (
-    <Layout frame={frame} title={words.title} width="board">
-      {said !== undefined && <Said {...props} said={said} />}
-      {props.remindedBefore && <RemindedToday language={language} mails={props.remindedBefore} />}
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title} width="board">
+      {notice !== undefined && <ActionNotice {...props} notice={notice} />}
+      {props.remindedBefore && (
+        <AlreadyRemindedNotice language={language} mails={props.remindedBefore} />
+      )}
+      <PageHead title={messages.title} lead={messages.lead} />
       <p>
-        <a href="/desk/season">{words.season}</a>
+        <a href="/desk/season">{messages.season}</a>
       </p>
-      <ObjectionsWaiting language={language} objections={props.objections} />
+      <OpenObjections language={language} objections={props.objections} />
       {props.stalled && (
         <>
-          <Stalled frame={frame} sessions={sessions} {...props.stalled} />
-          <DeskWaiting
-            frame={frame}
+          <StalledSection pageContext={pageContext} sessions={sessions} {...props.stalled} />
+          <InProgressSection
+            pageContext={pageContext}
             sessions={sessions}
             decisions={decisions}
             unreached={props.unreached}
           />
-          <h2>{words.all}</h2>
+          <h2>{messages.all}</h2>
         </>
       )}
-      <Filter {...props} />
+      <FilterForm {...props} />
       <DeskTable
-        frame={frame}
+        pageContext={pageContext}
         rows={rows}
         sessions={sessions}
-        caption={words.counts(rows.length, late)}
+        caption={messages.counts(rows.length, overdueCount)}
         empty={empty}
       />
       <div class="acts">
-        {more !== undefined && <a href={more}>{words.more}</a>}
-        {first !== undefined && <a href={first}>{words.first}</a>}
-        {rows.length > 0 && <a href={props.sheet}>{words.download}</a>}
+        {more !== undefined && <a href={more}>{messages.more}</a>}
+        {first !== undefined && <a href={first}>{messages.first}</a>}
+        {rows.length > 0 && <a href={props.sheetHref}>{messages.download}</a>}
         {rows.length > 0 && (
-          <a href={`${props.sheet}${props.sheet.includes("?") ? "&" : "?"}as=csv`}>{words.csv}</a>
+          <a href={`${props.sheetHref}${props.sheetHref.includes("?") ? "&" : "?"}as=csv`}>
+            {messages.csv}
+          </a>
         )}
       </div>
     </Layout>
   );
 };
 
-const Said = ({ frame, said, helped }: Props & { readonly said: DeskSaid }) => {
-  const words = deskWords[frame.language].said;
-  if (said === "several") {
-    const { title, next } = words.several(helped.done, helped.left);
+const ActionNotice = ({
+  pageContext,
+  notice,
+  bulkResult,
+}: Props & { readonly notice: DeskNotice }) => {
+  const messages = deskMessages[pageContext.language].notices;
+  if (notice === "several") {
+    const { title, next } = messages.several(bulkResult.done, bulkResult.left);
     return (
-      <Notice kind={helped.done === 0 ? "warning" : "done"} title={title}>
+      <Notice kind={bulkResult.done === 0 ? "warning" : "done"} title={title}>
         {next}
       </Notice>
     );
   }
-  const kind = said === "changed" || said === "none" ? "warning" : "done";
+  const kind = notice === "changed" || notice === "none" ? "warning" : "done";
   return (
-    <Notice kind={kind} title={words[said].title}>
-      <p>{words[said].next}</p>
+    <Notice kind={kind} title={messages[notice].title}>
+      <p>{messages[notice].next}</p>
     </Notice>
   );
 };
 
-const Filter = ({ frame: { language }, filter, seasons }: Props) => {
-  const words = deskWords[language].filter;
-  const all = { value: "", label: words.all };
+const FilterForm = ({ pageContext: { language }, filter, seasons }: Props) => {
+  const messages = deskMessages[language].filter;
+  const all = { value: "", label: messages.all };
   return (
-    <FilterRow language={language} action="/desk" label={words.label} filtered={isFiltered(filter)}>
+    <FilterRow
+      language={language}
+      action="/desk"
+      label={messages.label}
+      filtered={isFiltered(filter)}
+    >
       <TextField
         language={language}
         name="name"
-        label={words.name}
+        label={messages.name}
         type="search"
         value={filter.name}
         maxlength={80}
@@ -142,14 +159,14 @@ const Filter = ({ frame: { language }, filter, seasons }: Props) => {
       <SelectField
         language={language}
         name="season"
-        label={words.season}
+        label={messages.season}
         value={filter.season}
         options={[all, ...seasons.map(({ id, name }) => ({ value: id, label: name }))]}
       />
       <SelectField
         language={language}
         name="stage"
-        label={words.stage}
+        label={messages.stage}
         value={filter.stage}
         options={[
           all,
@@ -157,13 +174,13 @@ const Filter = ({ frame: { language }, filter, seasons }: Props) => {
             value,
             label: title[language],
           })),
-          { value: "returned", label: words.returned },
+          { value: "returned", label: messages.returned },
         ]}
       />
       <TextField
         language={language}
         name="province"
-        label={words.province}
+        label={messages.province}
         type="search"
         value={filter.province}
         maxlength={80}
@@ -171,13 +188,13 @@ const Filter = ({ frame: { language }, filter, seasons }: Props) => {
       <CheckboxField
         language={language}
         name="overdue"
-        label={words.overdue}
+        label={messages.overdue}
         checked={filter.overdueOnly}
       />
       <CheckboxField
         language={language}
         name="frozen"
-        label={words.frozen}
+        label={messages.frozen}
         checked={filter.frozenOnly}
       />
     </FilterRow>
@@ -186,17 +203,17 @@ const Filter = ({ frame: { language }, filter, seasons }: Props) => {
 
 type ObjectionsProps = { readonly language: Language; readonly objections: readonly Objection[] };
 
-/** Nominees who rest until the desk has answered somebody; nothing without any. */
-const ObjectionsWaiting = ({ language, objections }: ObjectionsProps) => {
-  const words = deskWords[language];
+/** Renders the nominees with unanswered objections, or nothing if there are none. */
+const OpenObjections = ({ language, objections }: ObjectionsProps) => {
+  const messages = deskMessages[language];
   const nominees = Map.groupBy(objections, ({ nominationId }) => nominationId);
   return nominees.size === 0 ? null : (
-    <Notice kind="warning" title={words.objections}>
+    <Notice kind="warning" title={messages.objections}>
       <ul>
-        {[...nominees].map(([id, [first, ...more]]) => (
+        {[...nominees].map(([id, [first, ...others]]) => (
           <li>
             <a href={`/desk/nominations/${id}/objections`}>{first?.nominee}</a>{" "}
-            {first && words.objected(shortDate(dayOf(first.at)), more.length + 1)}
+            {first && messages.objected(formatShortDate(toLocalDate(first.at)), others.length + 1)}
           </li>
         ))}
       </ul>
@@ -204,51 +221,53 @@ const ObjectionsWaiting = ({ language, objections }: ObjectionsProps) => {
   );
 };
 
-type DeskWaitingProps = Pick<Props, "frame" | "sessions" | "decisions" | "unreached">;
+type InProgressProps = Pick<Props, "pageContext" | "sessions" | "decisions" | "unreached">;
 
-/** Sessions and decisions under way, in brief; nothing when there are none. */
-const DeskWaiting = ({ frame, sessions, decisions, unreached }: DeskWaitingProps) => {
-  const { language } = frame;
-  const words = deskWords[language].waiting;
-  const isStuck = ({ id }: { readonly id: string }) => (unreached.get(id) ?? []).length > 0;
-  const NotReached = ({ id }: { readonly id: string }) =>
-    isStuck({ id }) ? (
-      <StateTag shape="alert" text={words.unreached((unreached.get(id) ?? []).join(", "))} />
+/** Renders a summary of the sessions and decisions in progress, or nothing if there are none. */
+const InProgressSection = ({ pageContext, sessions, decisions, unreached }: InProgressProps) => {
+  const { language } = pageContext;
+  const messages = deskMessages[language].waiting;
+  const hasUnreached = ({ id }: { readonly id: string }) => (unreached.get(id) ?? []).length > 0;
+  const UnreachedTag = ({ id }: { readonly id: string }) =>
+    hasUnreached({ id }) ? (
+      <StateTag shape="alert" text={messages.unreached((unreached.get(id) ?? []).join(", "))} />
     ) : null;
   if (sessions.length + decisions.length === 0) return null;
   return (
     <section class="waiting" aria-labelledby="waiting">
-      <h2 id="waiting">{words.title}</h2>
+      <h2 id="waiting">{messages.title}</h2>
       {sessions.length > 0 && (
-        <details open={sessions.some(isStuck)}>
-          <summary>{words.sessions(sessions.length)}</summary>
+        <details open={sessions.some(hasUnreached)}>
+          <summary>{messages.sessions(sessions.length)}</summary>
           <ul>
             {sessions.map(({ id, title, closesAt }) => (
               <li>
                 <a href={`/sessions/${id}`}>
-                  {words.session(title, dateAndTime(closesAt, language))}
+                  {messages.session(title, formatDateTime(closesAt, language))}
                 </a>{" "}
-                <NotReached id={id} />
+                <UnreachedTag id={id} />
               </li>
             ))}
           </ul>
         </details>
       )}
       {decisions.length > 0 && (
-        <details open={decisions.some(isStuck)}>
-          <summary>{words.decisions(decisions.length)}</summary>
+        <details open={decisions.some(hasUnreached)}>
+          <summary>{messages.decisions(decisions.length)}</summary>
           <ul>
             {decisions.map((decision) => (
               <li>
                 <a href={`/decisions/${decision.id}`}>
-                  {words.decision(
-                    nameOfDecision(decision, language),
+                  {messages.decision(
+                    decisionLabel(decision, language),
                     decision.awardees.length,
-                    words.states[decision.state],
+                    messages.states[decision.state],
                   )}
                 </a>
-                <NotReached id={decision.id} />
-                {decision.state === "waiting" && <Remind frame={frame} decision={decision} />}
+                <UnreachedTag id={decision.id} />
+                {decision.state === "waiting" && (
+                  <RemindSignerButton pageContext={pageContext} decision={decision} />
+                )}
               </li>
             ))}
           </ul>
@@ -258,11 +277,17 @@ const DeskWaiting = ({ frame, sessions, decisions, unreached }: DeskWaitingProps
   );
 };
 
-/** Asks the signer again; the page of the decision then says so. */
-const Remind = ({ frame, decision }: { readonly frame: Frame; readonly decision: Decision }) => (
+/** Renders the button that reminds the signer. The result is shown on the decision's page. */
+const RemindSignerButton = ({
+  pageContext,
+  decision,
+}: {
+  readonly pageContext: PageContext;
+  readonly decision: Decision;
+}) => (
   <form method="post" action={`/decisions/${decision.id}/remind`}>
-    <HiddenNonce frame={frame} />
+    <CsrfField pageContext={pageContext} />
     <input type="hidden" name="form" value={String(decision.version)} />
-    <Button kind="secondary">{oneDecisionWords[frame.language].remind}</Button>
+    <Button kind="secondary">{decisionDetailMessages[pageContext.language].remind}</Button>
   </form>
 );

@@ -1,60 +1,63 @@
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { csvOf } from "../../platform/pure/csv.ts";
-import { dateAndTime, dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { formatCsv } from "../../platform/pure/csv.ts";
+import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { csv, spreadsheet, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { rowsOf } from "../desk-rows.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { csvReply, xlsxReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import { readDeskFilter } from "./desk-filter.rules.ts";
-import { deskTable } from "./desk-workbook.rules.ts";
-import { deskWords } from "./desk.messages.ts";
-import { openOnes } from "./list-desk.ts";
-import { withStalls } from "./stalled-rows.ts";
+import { parseDeskFilter } from "./desk-filter.rules.ts";
+import { buildDeskSheet } from "./desk-workbook.rules.ts";
+import { deskMessages } from "./desk.messages.ts";
+import { loadOpenNominations } from "./list-desk.ts";
+import { attachStalls } from "./stalled-rows.ts";
 
-/** Rows of one file: read within the time of a page, and more than anybody goes through. */
-const mostRows = 2_000;
+/** Row limit of an export, so that it finishes within the request timeout. */
+const maxExportRows = 2_000;
 
-/** Rows that are read at once. */
-const partOfFile = 300;
+/** Rows read per query. */
+const batchSize = 300;
 
-/** What the board shows, narrowed in the same way, as a spreadsheet or as CSV, with all its parts. */
+/**
+ * Exports all pages of the desk's list, with the same filters as the board, as a spreadsheet or
+ * CSV.
+ */
 export const downloadDesk =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       "clock" | "mailRecords" | "makeWorkbook" | "nominations" | "registry" | "stalls"
     >,
-    most = mostRows,
+    limit = maxExportRows,
   ) =>
-  async ({ frame: { language }, viewer, query }: SignedInVisit): Promise<Reply> => {
-    if (!deskSeat(viewer)) throw new Forbidden("desk");
-    const words = deskWords[language];
-    const now = world.clock.now();
-    const filter = readDeskFilter(query);
+  async ({ pageContext: { language }, viewer, query }: SignedInRequest): Promise<Reply> => {
+    if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may export open nominations");
+    const messages = deskMessages[language];
+    const now = deps.clock.now();
+    const filter = parseDeskFilter(query);
     const rows: DeskRow[] = [];
     let cursor: string | undefined;
     do {
-      const [part, inVain] = await Promise.all([
-        openOnes(world)(filter, cursor, partOfFile),
-        world.mailRecords.inVain(now),
-        // The rows ask for them again.
-        world.registry.offices(dayOf(now)),
+      const [batch, undelivered] = await Promise.all([
+        loadOpenNominations(deps)(filter, cursor, batchSize),
+        deps.mailRecords.listUndelivered(now),
+        // Prefetch: building the rows reads these from the request cache.
+        deps.registry.listNonOfficerSeats(toLocalDate(now)),
       ]);
-      const asked = rowsOf(world, part.items, inVain, now);
-      rows.push(...(await withStalls(world)(part.items, asked)));
-      cursor = part.next;
-    } while (cursor !== undefined && rows.length < most);
-    const cut = cursor !== undefined || rows.length > most;
-    const table = deskTable(rows.slice(0, most), language);
-    const notes = cut ? [words.cut(most)] : [];
-    const name = words.fileName(dayOf(now));
-    if (query.get("as") === "csv") return csv(csvOf(table, notes), `${name}.csv`);
-    const sheet = { ...table, notes: [words.asOf(dateAndTime(now, language)), ...notes] };
-    return spreadsheet(await world.makeWorkbook({ sheets: [sheet] }), `${name}.xlsx`);
+      const pendingRows = buildDeskRows(deps, batch.items, undelivered, now);
+      rows.push(...(await attachStalls(deps)(batch.items, pendingRows)));
+      cursor = batch.next;
+    } while (cursor !== undefined && rows.length < limit);
+    const isTruncated = cursor !== undefined || rows.length > limit;
+    const table = buildDeskSheet(rows.slice(0, limit), language);
+    const notes = isTruncated ? [messages.truncated(limit)] : [];
+    const name = messages.fileName(toLocalDate(now));
+    if (query.get("as") === "csv") return csvReply(formatCsv(table, notes), `${name}.csv`);
+    const sheet = { ...table, notes: [messages.asOf(formatDateTime(now, language)), ...notes] };
+    return xlsxReply(await deps.makeWorkbook({ sheets: [sheet] }), `${name}.xlsx`);
   };
 
 export const handler = page({
@@ -69,6 +72,6 @@ export const handler = page({
       providers.registry,
       providers.stalls,
     ],
-    (world) => downloadDesk(world),
+    (deps) => downloadDesk(deps),
   ),
 });

@@ -1,42 +1,51 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import type { World } from "../../ports/deps.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import { rowsOf } from "../desk-rows.ts";
-import { fitsDeskFilter, isFiltered, seatsNamed, type DeskFilter } from "./desk-filter.rules.ts";
+import { buildDeskRows } from "../desk-rows.ts";
+import {
+  matchesDeskFilter,
+  isFiltered,
+  seatKeysByHolderName,
+  type DeskFilter,
+} from "./desk-filter.rules.ts";
 
-/** Open nominations by due date, the overdue first, with who has them and whether mails arrived. */
+/**
+ * Loads one page of desk rows: open nominations by due date, with their holders and undelivered
+ * emails.
+ */
 export const listDesk =
-  (world: Pick<World, "clock" | "mailRecords" | "nominations" | "registry">) =>
+  (deps: Pick<Deps, "clock" | "mailRecords" | "nominations" | "registry">) =>
   async (filter: DeskFilter, cursor?: string): Promise<Page<DeskRow>> => {
-    const now = world.clock.now();
-    const [found, inVain] = await Promise.all([
-      openOnes(world)(filter, cursor),
-      world.mailRecords.inVain(now),
-      // The rows ask for them again.
-      world.registry.offices(dayOf(now)),
+    const now = deps.clock.now();
+    const [found, undelivered] = await Promise.all([
+      loadOpenNominations(deps)(filter, cursor),
+      deps.mailRecords.listUndelivered(now),
+      // Prefetch: building the rows reads these from the request cache.
+      deps.registry.listNonOfficerSeats(toLocalDate(now)),
     ]);
-    const rows = await rowsOf(world, found.items, inVain, now);
+    const rows = await buildDeskRows(deps, found.items, undelivered, now);
     return { items: rows, ...(found.next !== undefined && { next: found.next }) };
   };
 
-/** The same, as they lie in the store. */
-export const openOnes =
-  ({ clock, nominations, registry }: Pick<World, "clock" | "nominations" | "registry">) =>
-  async (filter: DeskFilter, cursor?: string, most?: number): Promise<Page<ListedNomination>> => {
+/** Loads one page of the open nominations that match the desk's filters, ordered by due date. */
+export const loadOpenNominations =
+  ({ clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">) =>
+  async (filter: DeskFilter, cursor?: string, limit?: number): Promise<Page<ListedNomination>> => {
     const now = clock.now();
-    const wanted = {
-      called: filter.name.trim(),
+    const criteria = {
+      nomineeName: filter.name.trim(),
       frozen: filter.frozenOnly,
-      most,
+      limit,
       dueBefore: filter.overdueOnly ? now : undefined,
     };
-    if (!isFiltered(filter)) return nominations.open(cursor, { most });
-    const holders = wanted.called === "" ? [] : await registry.holdersOfOffice(dayOf(now));
-    const named = seatsNamed(filter, holders);
-    return nominations.open(cursor, {
-      ...wanted,
-      fits: (nomination) => fitsDeskFilter(nomination, filter, now, named),
+    if (!isFiltered(filter)) return nominations.listOpen(cursor, { limit });
+    const holders =
+      criteria.nomineeName === "" ? [] : await registry.listNonOfficerHolders(toLocalDate(now));
+    const named = seatKeysByHolderName(filter, holders);
+    return nominations.listOpen(cursor, {
+      ...criteria,
+      matches: (nomination) => matchesDeskFilter(nomination, filter, now, named),
     });
   };

@@ -2,26 +2,29 @@ import type { Decision } from "../../../schemas/decision.ts";
 import * as providers from "../../adapters/providers.ts";
 import { signingSeat } from "../../decisions/ask-signer.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { unreachedIn } from "../../votes/unreached.rules.ts";
-import { remindedToday } from "../../nominations/reminded-today.ts";
-import { rowsOf } from "../desk-rows.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { listUnreachedNames } from "../../votes/unreached.rules.ts";
+import { loadRemindersFromQuery } from "../../nominations/reminded-today.ts";
+import { buildDeskRows } from "../desk-rows.ts";
 import { seatKey } from "../desk.rules.ts";
-import { stalledRows, withStalls } from "./stalled-rows.ts";
-import { isFiltered, readDeskFilter } from "./desk-filter.rules.ts";
-import { DeskPage, type DeskSaid, deskSaid } from "./desk.page.tsx";
-import { openOnes } from "./list-desk.ts";
+import { loadStalledRows, attachStalls } from "./stalled-rows.ts";
+import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
+import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
+import { loadOpenNominations } from "./list-desk.ts";
 
-/** Sessions and decisions beside the list, those that end soonest; each has a page with all of them. */
-const mostUnderWay = 25;
+/**
+ * Limit on the sessions and on the decisions shown, those ending soonest first. Each kind has its
+ * own full list.
+ */
+const maxInProgress = 25;
 
-/** Stalled nominations that stand before the list of all. */
-const mostStalled = 20;
+/** Limit on the stalled nominations shown above the main list. */
+const maxStalled = 20;
 
 const dependencies = [
   providers.clock,
@@ -33,89 +36,105 @@ const dependencies = [
   providers.stalls,
 ];
 
-/** The board of what is open: what does not move and why, who has what, until when, and whether mails arrived. */
+/**
+ * Shows the desk's board: stalled nominations and all open ones, with holders, due dates and
+ * undelivered emails.
+ */
 export const showDesk =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
-    if (!deskSeat(viewer)) throw new Forbidden("desk");
-    const filter = readDeskFilter(query);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
+    if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may open the board");
+    const filter = parseDeskFilter(query);
     const cursor = query.get("after") ?? undefined;
-    const now = world.clock.now();
-    const part = query.get("stalled") ?? undefined;
-    // Whoever looks for something else has seen them.
-    const isAsked = part !== undefined || (cursor === undefined && !isFiltered(filter));
-    const [worst, list, seasons, open, unsigned, office, inVain, objections, before] =
-      await Promise.all([
-        isAsked ? world.stalls.worst(mostStalled, part) : undefined,
-        openOnes(world)(filter, cursor),
-        world.registry.seasons(),
-        world.sessions.unfinished(mostUnderWay),
-        isAsked ? world.decisions.unfinished(mostUnderWay) : [],
-        world.registry.offices(dayOf(now)),
-        world.mailRecords.inVain(now),
-        isAsked ? world.nominations.openObjections() : [],
-        remindedToday(world)(query),
-      ]);
-    const signers = office
+    const now = deps.clock.now();
+    const stalledCursor = query.get("stalled") ?? undefined;
+    // Skip the overview when the user is filtering or paging through the main list.
+    const showsOverview =
+      stalledCursor !== undefined || (cursor === undefined && !isFiltered(filter));
+    const [
+      worstStalls,
+      list,
+      seasons,
+      openSessions,
+      openDecisions,
+      officeSeats,
+      undelivered,
+      objections,
+      earlierReminders,
+    ] = await Promise.all([
+      showsOverview ? deps.stalls.listBySeverity(maxStalled, stalledCursor) : undefined,
+      loadOpenNominations(deps)(filter, cursor),
+      deps.registry.listSeasons(),
+      deps.sessions.listUnfinished(maxInProgress),
+      showsOverview ? deps.decisions.listUnfinished(maxInProgress) : [],
+      deps.registry.listNonOfficerSeats(toLocalDate(now)),
+      deps.mailRecords.listUndelivered(now),
+      showsOverview ? deps.nominations.listOpenObjections() : [],
+      loadRemindersFromQuery(deps)(query),
+    ]);
+    const signers = officeSeats
       .filter((seat) => seatKey(seat) === seatKey(signingSeat))
       .map(({ personId }) => personId);
-    const mailsAbout = (id: string) => inVain.get(id) ?? [];
+    const mailsAbout = (id: string) => undelivered.get(id) ?? [];
     const [stalled, rows] = await Promise.all([
-      worst && stalledRows(world)(worst.items),
-      withStalls(world)(list.items, rowsOf(world, list.items, inVain, now)),
+      worstStalls && loadStalledRows(deps)(worstStalls.items),
+      attachStalls(deps)(list.items, buildDeskRows(deps, list.items, undelivered, now)),
     ]);
-    const stuckSigners = ({ id }: Decision) =>
-      unreachedBy(mailsAbout(id), now)
+    const unreachedSigners = ({ id }: Decision) =>
+      findUnreachedRecipients(mailsAbout(id), now)
         .filter(({ personId }) => signers.includes(personId))
         .map(({ name }) => name);
     const unreached = new Map([
-      ...open.map((one) => [one.id, unreachedIn(one, mailsAbout(one.id), now)] as const),
-      ...unsigned.map((one) => [one.id, stuckSigners(one)] as const),
+      ...openSessions.map(
+        (item) => [item.id, listUnreachedNames(item, mailsAbout(item.id), now)] as const,
+      ),
+      ...openDecisions.map((item) => [item.id, unreachedSigners(item)] as const),
     ]);
-    return show(
+    return htmlReply(
       DeskPage({
-        frame,
+        pageContext,
         stalled: stalled && {
           rows: stalled,
           all: query.get("all") === "yes",
           more:
-            worst?.next === undefined
+            worstStalls?.next === undefined
               ? undefined
-              : `/desk?${new URLSearchParams({ stalled: worst.next }).toString()}#stalled`,
+              : `/desk?${new URLSearchParams({ stalled: worstStalls.next }).toString()}#stalled`,
         },
         rows,
         filter,
         seasons,
-        sessions: open,
-        decisions: unsigned,
+        sessions: openSessions,
+        decisions: openDecisions,
         objections,
         unreached,
-        more: list.next === undefined ? undefined : deskAddress(query, list.next),
-        sheet: deskAddress(query, undefined).replace("/desk", "/desk/sheet.xlsx"),
-        first: cursor === undefined ? undefined : deskAddress(query, undefined),
-        said: saidOf(query.get("said")),
-        remindedBefore: before,
-        helped: { done: countIn(query.get("done")), left: countIn(query.get("left")) },
+        more: list.next === undefined ? undefined : deskUrl(query, list.next),
+        sheetHref: deskUrl(query, undefined).replace("/desk", "/desk/sheet.xlsx"),
+        first: cursor === undefined ? undefined : deskUrl(query, undefined),
+        notice: parseNotice(query.get("said")),
+        remindedBefore: earlierReminders,
+        bulkResult: { done: parseCount(query.get("done")), left: parseCount(query.get("left")) },
       }),
     );
   };
 
-const deskAddress = (query: URLSearchParams, after: string | undefined): string => {
+const deskUrl = (query: URLSearchParams, after: string | undefined): string => {
   const next = new URLSearchParams(query);
   next.delete("after");
-  for (const told of ["said", "mail", "done", "left", "stalled", "all"]) next.delete(told);
+  for (const param of ["said", "mail", "done", "left", "stalled", "all"]) next.delete(param);
   if (after !== undefined) next.set("after", after);
   const text = next.toString();
   return text === "" ? "/desk" : `/desk?${text}`;
 };
 
-const saidOf = (said: string | null): DeskSaid | undefined => deskSaid.find((one) => one === said);
+const parseNotice = (value: string | null): DeskNotice | undefined =>
+  deskNotices.find((item) => item === value);
 
-const countIn = (text: string | null): number => (/^\d{1,3}$/.test(text ?? "") ? Number(text) : 0);
+const parseCount = (text: string | null): number =>
+  /^\d{1,3}$/.test(text ?? "") ? Number(text) : 0;
 
 export const handler = page({
   name: "show-desk",
   for: "signed-in",
-  // What is looked for by name takes longest.
   run: inject(dependencies, showDesk),
 });

@@ -1,42 +1,47 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Stall } from "../../../schemas/stage.ts";
-import type { World } from "../../ports/deps.ts";
-import { rowsOf } from "../desk-rows.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import { seenAs, type StalledRow } from "../stall.rules.ts";
+import { stallFingerprint, type StalledRow } from "../stall.rules.ts";
 
-/** Rows of the list, each with why it does not move. */
-export const withStalls =
-  ({ stalls }: Pick<World, "stalls">) =>
+/** Adds each nomination's recorded stall to its desk row, unless the stall is out of date. */
+export const attachStalls =
+  ({ stalls }: Pick<Deps, "stalls">) =>
   async (
     nominations: readonly ListedNomination[],
-    asked: Promise<readonly DeskRow[]>,
+    pendingRows: Promise<readonly DeskRow[]>,
   ): Promise<DeskRow[]> => {
-    const [found, rows] = await Promise.all([stalls.of(nominations.map(({ id }) => id)), asked]);
+    const [found, rows] = await Promise.all([
+      stalls.findMany(nominations.map(({ id }) => id)),
+      pendingRows,
+    ]);
     return rows.map((row) => {
-      const own = found.find(({ nominationId }) => nominationId === row.nomination.id);
-      return { ...row, stall: own && isAsSeen(own, row.nomination) ? own : undefined };
+      const stall = found.find(({ nominationId }) => nominationId === row.nomination.id);
+      return { ...row, stall: stall && isStallCurrent(stall, row.nomination) ? stall : undefined };
     });
   };
 
-/** Whether nothing was done about a nomination since it was seen not to move. */
-const isAsSeen = ({ kind, seen }: Stall, nomination: ListedNomination): boolean =>
-  nomination.state !== "closed" && seenAs(kind, nomination) === seen;
+/** Returns whether the nomination is unchanged since the stall was recorded. */
+const isStallCurrent = ({ kind, seen }: Stall, nomination: ListedNomination): boolean =>
+  nomination.state !== "closed" && stallFingerprint(kind, nomination) === seen;
 
-/** Nominations that did not move when they were looked at, without those of which something was done since. */
-export const stalledRows =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
+/** Builds desk rows for recorded stalls, omitting nominations that have changed since. */
+export const loadStalledRows =
+  (deps: Pick<Deps, "clock" | "nominations" | "registry">) =>
   async (stalls: readonly Stall[]): Promise<readonly StalledRow[]> => {
-    const found = await world.nominations.findMany(stalls.map(({ nominationId }) => nominationId));
-    const byId = new Map(found.map((one) => [one.id, one]));
-    const stand = stalls.filter((stall) => {
+    const found = await deps.nominations.findMany(stalls.map(({ nominationId }) => nominationId));
+    const byId = new Map(found.map((nomination) => [nomination.id, nomination]));
+    const currentStalls = stalls.filter((stall) => {
       const nomination = byId.get(stall.nominationId);
-      return nomination && isAsSeen(stall, nomination);
+      return nomination && isStallCurrent(stall, nomination);
     });
-    const standing = stand.flatMap(({ nominationId }) => byId.get(nominationId) ?? []);
-    const rows = await rowsOf(world, standing, new Map(), world.clock.now());
-    return stand.flatMap((stall, at) => {
-      const row = rows[at];
+    const stalledNominations = currentStalls.flatMap(
+      ({ nominationId }) => byId.get(nominationId) ?? [],
+    );
+    const rows = await buildDeskRows(deps, stalledNominations, new Map(), deps.clock.now());
+    return currentStalls.flatMap((stall, index) => {
+      const row = rows[index];
       return row ? [{ ...row, stall }] : [];
     });
   };

@@ -1,50 +1,53 @@
-import type { SessionHead } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
-import { formIdOf } from "../../nominations/follow/desk-acts.rules.ts";
-import { reasonOf, sinceWhen } from "./desk-row.rules.ts";
-import { Acts, Nominee } from "./desk-table.page.tsx";
-import { deskWords } from "./desk.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
+import { formatStallReason, formatStallSince } from "./desk-row.rules.ts";
+import { RowActions, NomineeCell } from "./desk-table.page.tsx";
+import { deskMessages } from "./desk.messages.ts";
 import type { StalledRow } from "../stall.rules.ts";
-import { stallWords } from "./stalls.messages.ts";
+import { stallMessages } from "./stalls.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly rows: readonly StalledRow[];
-  readonly sessions: readonly SessionHead[];
-  /** All are chosen to begin with. */
+  readonly sessions: readonly SessionSummary[];
+  /** Whether all rows are selected initially. */
   readonly all: boolean;
-  /** Address of the next part. */
+  /** URL of the next page. */
   readonly more: string | undefined;
 };
 
-/** The form that takes what is chosen in the table, in which every row has forms of its own. */
-const severalForm = "several";
+/**
+ * Id of the bulk action form. Checkboxes refer to it by id, because rows contain their own forms
+ * and forms cannot nest.
+ */
+const bulkFormId = "several";
 
-/** What does not move, why, with whom and since when; the worst first, with what helps. */
-export const Stalled = ({ frame, rows, sessions, all, more }: Props) => {
-  const { language } = frame;
-  const words = stallWords[language];
+/** Renders the stalled nominations, most severe first, with reason, holder and suggested action. */
+export const StalledSection = ({ pageContext, rows, sessions, all, more }: Props) => {
+  const { language } = pageContext;
+  const messages = stallMessages[language];
   return (
     <section aria-labelledby="stalled">
-      <h2 id="stalled">{words.title}</h2>
-      {rows.length > 0 && <p>{words.lead}</p>}
+      <h2 id="stalled">{messages.title}</h2>
+      {rows.length > 0 && <p>{messages.lead}</p>}
       <DataTable
-        caption={words.caption}
+        caption={messages.caption}
         captionHidden
         columns={[
-          { key: "nominee", title: deskWords[language].columns.nominee },
-          { key: "why", title: words.columns.why },
-          { key: "holder", title: words.columns.holder },
-          { key: "act", title: words.columns.act },
+          { key: "nominee", title: deskMessages[language].columns.nominee },
+          { key: "why", title: messages.columns.why },
+          { key: "holder", title: messages.columns.holder },
+          { key: "act", title: messages.columns.act },
         ]}
         rows={rows.map((row) => ({
-          nominee: <Choice row={row} frame={frame} chosen={all} />,
-          why: <Why row={row} frame={frame} />,
+          nominee: <SelectCell row={row} pageContext={pageContext} chosen={all} />,
+          why: <StallReason row={row} pageContext={pageContext} />,
           holder: (
             <div>
               {row.holder.organisation}
@@ -52,106 +55,110 @@ export const Stalled = ({ frame, rows, sessions, all, more }: Props) => {
             </div>
           ),
           act: (
-            <Acts row={row} frame={frame} sessions={sessions}>
-              <Help row={row} frame={frame} />
-            </Acts>
+            <RowActions row={row} pageContext={pageContext} sessions={sessions}>
+              <StallAction row={row} pageContext={pageContext} />
+            </RowActions>
           ),
         }))}
-        empty={words.none}
+        empty={messages.none}
       />
       {rows.length > 0 && (
-        <form class="acts" id={severalForm} method="get" action="/desk/several">
-          <Button kind="secondary">{words.several}</Button>
-          {!all && <a href="/desk?all=yes#stalled">{words.all}</a>}
-          {more !== undefined && <a href={more}>{words.more}</a>}
+        <form class="acts" id={bulkFormId} method="get" action="/desk/several">
+          <Button kind="secondary">{messages.several}</Button>
+          {!all && <a href="/desk?all=yes#stalled">{messages.all}</a>}
+          {more !== undefined && <a href={more}>{messages.more}</a>}
         </form>
       )}
     </section>
   );
 };
 
-type CellProps = { readonly row: StalledRow; readonly frame: Frame };
+type CellProps = { readonly row: StalledRow; readonly pageContext: PageContext };
 
-const Choice = ({ row, frame, chosen }: CellProps & { readonly chosen: boolean }) => {
+const SelectCell = ({ row, pageContext, chosen }: CellProps & { readonly chosen: boolean }) => {
   const { id, nominee } = row.nomination;
   return (
     <div class="choice pick">
       <input
         type="checkbox"
-        form={severalForm}
+        form={bulkFormId}
         id={`pick-${id}`}
         name="n"
         value={id}
         checked={chosen}
       />
       <label for={`pick-${id}`}>
-        <span class="hidden">{stallWords[frame.language].choose(nominee.name)}</span>
+        <span class="hidden">{stallMessages[pageContext.language].choose(nominee.name)}</span>
       </label>
-      <Nominee row={row} language={frame.language} />
+      <NomineeCell row={row} language={pageContext.language} />
     </div>
   );
 };
 
-/** The reason, in words, and since when it holds. */
-export const Why = ({ row: { stall }, frame: { language } }: CellProps) => (
+/** Renders why and since when a nomination has stalled. */
+export const StallReason = ({ row: { stall }, pageContext: { language } }: CellProps) => (
   <div>
-    <StateTag shape="alert" text={reasonOf(stall, language)} />
-    <span class="facts">{sinceWhen(stall, language)}</span>
+    <StateTag shape="alert" text={formatStallReason(stall, language)} />
+    <span class="facts">{formatStallSince(stall, language)}</span>
   </div>
 );
 
-/** What helps here beside reminding and reassigning. */
-const Help = ({ row: { stall, nomination }, frame }: CellProps) => {
-  const { helps } = stallWords[frame.language];
-  const about = (
-    <span class="hidden"> {deskWords[frame.language].aboutNominee(nomination.nominee.name)}</span>
+/** Renders the action specific to this kind of stall, in addition to remind and reassign. */
+const StallAction = ({ row: { stall, nomination }, pageContext }: CellProps) => {
+  const { actions } = stallMessages[pageContext.language];
+  const hiddenLabel = (
+    <span class="hidden">
+      {" "}
+      {deskMessages[pageContext.language].aboutNominee(nomination.nominee.name)}
+    </span>
   );
   const link = (href: string, text: string) => (
     <ButtonLink href={href} kind="secondary">
       {text}
-      {about}
+      {hiddenLabel}
     </ButtonLink>
   );
   const { kind, personId, sessionId } = stall;
   const { holder } = nomination;
-  const keepsSeats = seatOf(frame.viewer, ["administrator"]) !== undefined;
-  const mayCorrect = (holder?.role === "officer" && sessionId === undefined) || keepsSeats;
+  const isAdministrator = findViewerSeat(pageContext.viewer, ["administrator"]) !== undefined;
+  const canCorrectAddress =
+    (holder?.role === "officer" && sessionId === undefined) || isAdministrator;
   if (kind === "adrift") {
     return (
       <form method="post" action="/desk/several">
-        <HiddenNonce frame={frame} />
-        <input type="hidden" name="n" value={`${nomination.id} ${formIdOf(nomination)}`} />
+        <CsrfField pageContext={pageContext} />
+        <input type="hidden" name="n" value={`${nomination.id} ${nominationFormId(nomination)}`} />
         <Button kind="secondary" name="act" value="run">
-          {helps.run}
-          {about}
+          {actions.run}
+          {hiddenLabel}
         </Button>
       </form>
     );
   }
-  if (kind === "no-cluster") return link("/registry#clusters", helps.cluster);
-  // The leader of a cluster opens its sessions, and is reminded of that.
+  if (kind === "no-cluster") return link("/registry#clusters", actions.cluster);
+  // Council votes only: a cluster's leader opens its sessions and gets a reminder instead.
   if (kind === "undecided" && holder?.role === "desk")
-    return link(`/sessions/new?season=${nomination.seasonId}&body=council`, helps.vote);
+    return link(`/sessions/new?season=${nomination.seasonId}&body=council`, actions.vote);
   if (kind === "vacant" && holder) {
     const { organisationId, role } = holder;
-    return keepsSeats ? (
-      link(`/registry/organisations/${organisationId}/people?role=${role}`, helps.appoint)
+    return isAdministrator ? (
+      link(`/registry/organisations/${organisationId}/people?role=${role}`, actions.appoint)
     ) : (
-      <span class="facts">{helps.appointBy}</span>
+      <span class="facts">{actions.appointBy}</span>
     );
   }
   if (personId !== undefined)
     return (
       <>
-        {sessionId !== undefined && link(`/sessions/${sessionId}`, helps.session)}
-        {mayCorrect ? (
-          link(`/registry/people/${personId}`, helps.address)
+        {sessionId !== undefined && link(`/sessions/${sessionId}`, actions.session)}
+        {canCorrectAddress ? (
+          link(`/registry/people/${personId}`, actions.address)
         ) : (
-          <span class="facts">{helps.addressBy}</span>
+          <span class="facts">{actions.addressBy}</span>
         )}
       </>
     );
   return nomination.decisionId === undefined
     ? null
-    : link(`/decisions/${nomination.decisionId}`, helps.decision);
+    : link(`/decisions/${nomination.decisionId}`, actions.decision);
 };

@@ -1,11 +1,11 @@
-import type { StallKind, UndecidedWhy } from "../../../schemas/stage.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import type { StallKind, UndecidedReason } from "../../../schemas/stage.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Says why, of those whom it is about. */
-type Why = (names: string) => string;
+/** Formats a stall reason, given the names of the people concerned. */
+type StallReasonMessage = (names: string) => string;
 
-/** Words of the nominations that do not move. */
-export const stallWords = catalogue({
+/** Messages for stalled nominations. */
+export const stallMessages = defineMessages({
   vi: {
     title: "Hồ sơ đang vướng",
     lead: "Việc nặng nhất đứng đầu, kèm nút giúp được. Hệ thống xem lại mỗi giờ.",
@@ -26,14 +26,14 @@ export const stallWords = catalogue({
       begun: () => "Đã bắt đầu làm rồi dừng lại",
       asked: (names) =>
         names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`,
-    } satisfies Record<StallKind, Why>,
+    } satisfies Record<StallKind, StallReasonMessage>,
     undecided: {
       "no-quorum": "Phiên bỏ phiếu không đủ người, nên chưa quyết định gì",
       "nobody-may-vote": "Phiên bỏ phiếu chưa quyết định gì: không thành viên nào được bỏ phiếu",
       "ballots-damaged": "Phiên bỏ phiếu chưa quyết định gì: hòm phiếu đã bị can thiệp",
       "chair-silent": "Phiên bỏ phiếu bằng phiếu, và chủ tọa chưa quyết định",
-    } satisfies Record<UndecidedWhy, string>,
-    helps: {
+    } satisfies Record<UndecidedReason, string>,
+    actions: {
       run: "Chạy tiếp",
       cluster: "Xếp cụm",
       appoint: "Ghi người phụ trách",
@@ -50,24 +50,24 @@ export const stallWords = catalogue({
   },
   en: {
     title: "Stalled nominations",
-    lead: "The worst first, each with the button that helps. The system looks again every hour.",
+    lead: "Most severe first, each with a suggested action. The system checks again every hour.",
     caption: "Why, with whom, and since when",
     none: "No nomination has stalled.",
-    more: "See more that have stalled",
+    more: "See more stalled nominations",
     columns: { why: "Why", holder: "Now with", act: "What helps" },
     since: (day) => `since ${day}`,
     kinds: {
-      adrift: () => "The system cannot move it on by itself",
+      adrift: () => "The system cannot advance it automatically",
       "no-cluster": () => "Its alliance is in no cluster",
-      vacant: () => "Nobody holds the role that has it",
-      recused: () => "Whoever has it may not review the own matter",
+      vacant: () => "The responsible role is vacant",
+      recused: () => "The holder has a conflict of interest",
       unreached: (names) => `No mail has reached ${names}`,
       short: (names) => `Its vote will lack a quorum: no invitation has reached ${names}`,
       undecided: () => "Its vote decided nothing",
       overdue: () => "Overdue",
-      begun: () => "Begun, and left there",
+      begun: () => "Started but not finished",
       asked: (names) =>
-        names === "" ? "Waits for an answer of the unit" : `Waits for the opinion of ${names}`,
+        names === "" ? "Awaiting an answer from the unit" : `Awaiting the opinion of ${names}`,
     },
     undecided: {
       "no-quorum": "Its vote had no quorum and decided nothing",
@@ -75,19 +75,19 @@ export const stallWords = catalogue({
       "ballots-damaged": "Its vote decided nothing: somebody tampered with the ballots",
       "chair-silent": "Its vote was a tie, and the chair has not decided",
     },
-    helps: {
+    actions: {
       run: "Run it again",
-      cluster: "Put it into a cluster",
-      appoint: "Name somebody",
-      appointBy: "An administrator can name somebody.",
+      cluster: "Assign it to a cluster",
+      appoint: "Appoint someone",
+      appointBy: "An administrator can appoint someone.",
       address: "Correct the address",
       addressBy: "An administrator can correct the address.",
-      session: "Open the session to give it time",
+      session: "Open the session to extend it",
       vote: "Open another session",
       decision: "Open the decision",
     },
     choose: (name) => `Choose ${name}`,
     all: "Choose all",
-    several: "Help with those chosen",
+    several: "Act on selected",
   },
 });

@@ -11,149 +11,155 @@ import {
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { FreezeFacts } from "../../nominations/freeze-facts.page.tsx";
-import { freezeOf } from "../../nominations/freeze.rules.ts";
-import { freezeWords } from "../../nominations/freeze.messages.ts";
+import { activeFreeze } from "../../nominations/freeze.rules.ts";
+import { freezeMessages } from "../../nominations/freeze.messages.ts";
 import {
-  type FreezeActName,
+  type FreezeActionName,
   type FreezeError,
-  longestPaper,
-  type TypedFreeze,
+  maxDocumentRefChars,
+  type FreezeFormInput,
 } from "./freeze.rules.ts";
-import { freezeFormWords } from "./freeze.messages.ts";
+import { freezeFormMessages } from "./freeze.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
-  /** Who marked it, where it is frozen. */
+  /** Name of the person who froze the nomination, if it is frozen. */
   readonly markedBy: string;
-  readonly typed?: TypedFreeze;
+  readonly formInput?: FreezeFormInput;
   readonly errors?: readonly FreezeError[];
-  /** Nothing was done with what was typed, because it stands otherwise than when the form was shown. */
+  /** The submission was not applied, because the nomination changed after the form was shown. */
   readonly stale?: boolean;
 };
 
-/** Freezes a nomination, or lets a frozen one go on; after a stale form it says what stands now. */
+/**
+ * Renders the form that freezes a nomination or lifts its freeze. After a stale submission it also
+ * shows the current state.
+ */
 export const FreezeNominationPage = (props: Props) => {
-  const { frame, nomination, typed, stale = false } = props;
-  const { language } = frame;
-  const words = freezeFormWords[language];
-  const here = `/nominations/${nomination.id}`;
+  const { pageContext, nomination, formInput, stale = false } = props;
+  const { language } = pageContext;
+  const messages = freezeFormMessages[language];
+  const nominationPath = `/nominations/${nomination.id}`;
   const over = nomination.nominee.name;
   if (nomination.state === "closed" || nomination.state === "draft") {
-    const { title, next } = words.stale[nomination.state];
+    const { title, next } = messages.stale[nomination.state];
     return (
-      <Layout frame={frame} title={title}>
-        <PageHead title={title} over={over} lead={next} />
-        {typed && <Typed language={language} typed={typed} />}
-        <ButtonLink href={here}>{words.back}</ButtonLink>
+      <Layout pageContext={pageContext} title={title}>
+        <PageHead title={title} caption={over} lead={next} />
+        {formInput && <UnsavedInput language={language} formInput={formInput} />}
+        <ButtonLink href={nominationPath}>{messages.back}</ButtonLink>
       </Layout>
     );
   }
-  const frozen = freezeOf(nomination);
+  const frozen = activeFreeze(nomination);
   const act = frozen ? "lift" : "freeze";
-  const { title, lead } = words.pages[act];
+  const { title, lead } = messages.pages[act];
   const errors = fieldErrors(props);
-  const said = words.stale[frozen ? "frozen" : "free"];
+  const staleNotice = messages.stale[frozen ? "frozen" : "free"];
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <ErrorSummary language={language} errors={errors} />
       {stale && (
-        <Notice kind="warning" title={said.title}>
-          <p>{said.next}</p>
+        <Notice kind="warning" title={staleNotice.title}>
+          <p>{staleNotice.next}</p>
         </Notice>
       )}
-      {stale && typed && <Typed language={language} typed={typed} />}
-      <PageHead title={title} over={over} lead={lead} />
+      {stale && formInput && <UnsavedInput language={language} formInput={formInput} />}
+      <PageHead title={title} caption={over} lead={lead} />
       {frozen && <FreezeFacts language={language} frozen={frozen} by={props.markedBy} />}
-      <Form {...props} act={act} errors={errors} />
+      <FreezeForm {...props} act={act} errors={errors} />
     </Layout>
   );
 };
 
 type FormProps = Omit<Props, "errors"> & {
-  readonly act: FreezeActName;
+  readonly act: FreezeActionName;
   readonly errors: readonly FieldError[];
 };
 
-const Form = ({ frame, nomination, act, errors, typed, stale }: FormProps) => {
-  const { language } = frame;
-  const words = freezeFormWords[language];
-  const marks = freezeWords[language];
-  const value = stale === true ? undefined : typed;
+const FreezeForm = ({ pageContext, nomination, act, errors, formInput, stale }: FormProps) => {
+  const { language } = pageContext;
+  const messages = freezeFormMessages[language];
+  const labels = freezeMessages[language];
+  const value = stale === true ? undefined : formInput;
   return (
     <ConfirmStep
-      frame={frame}
-      action={pathOf(frame)}
-      act={words.pages[act].act}
+      pageContext={pageContext}
+      action={pagePathname(pageContext)}
+      submitLabel={messages.pages[act].act}
       values={{ act, shown: String(nomination.eventCount) }}
-      back={{ href: `/nominations/${nomination.id}`, label: words.back }}
+      back={{ href: `/nominations/${nomination.id}`, label: messages.back }}
     >
       {act === "freeze" ? (
         <>
           <RadioGroup
             language={language}
             name="kind"
-            label={marks.kind}
+            label={labels.kind}
             value={value?.kind}
             errors={errors}
-            options={FreezeKind.options.map((kind) => ({ value: kind, label: marks.kinds[kind] }))}
+            options={FreezeKind.options.map((kind) => ({ value: kind, label: labels.kinds[kind] }))}
           />
           <TextField
             language={language}
             name="paper"
-            label={marks.paper}
-            hint={words.paperHint}
+            label={labels.paper}
+            hint={messages.paperHint}
             value={value?.paper}
             errors={errors}
-            maxlength={longestPaper}
+            maxlength={maxDocumentRefChars}
           />
         </>
       ) : (
         <RadioGroup
           language={language}
           name="outcome"
-          label={marks.outcome}
+          label={labels.outcome}
           value={value?.outcome}
           errors={errors}
-          options={FreezeOutcome.options.map((one) => ({ value: one, label: marks.outcomes[one] }))}
+          options={FreezeOutcome.options.map((outcome) => ({
+            value: outcome,
+            label: labels.outcomes[outcome],
+          }))}
         />
       )}
       <TextArea
         language={language}
         name="note"
-        label={marks.note[act]}
-        hint={words.noteHint[act]}
+        label={labels.note[act]}
+        hint={messages.noteHint[act]}
         value={value?.note}
         errors={errors}
         rows={4}
       />
-      <p>{words.secret}</p>
-      <p>{words.pages[act].then}</p>
+      <p>{messages.secret}</p>
+      <p>{messages.pages[act].then}</p>
     </ConfirmStep>
   );
 };
 
-const Typed = ({
+const UnsavedInput = ({
   language,
-  typed,
+  formInput,
 }: {
-  readonly language: Frame["language"];
-  readonly typed: TypedFreeze;
+  readonly language: PageContext["language"];
+  readonly formInput: FreezeFormInput;
 }) => {
-  const words = freezeFormWords[language];
+  const messages = freezeFormMessages[language];
   return (
     <section aria-labelledby="typed">
-      <h2 id="typed">{words.typed}</h2>
-      {typed.paper !== "" && <p>{typed.paper}</p>}
-      <p class="as-typed">{typed.note}</p>
+      <h2 id="typed">{messages.formInput}</h2>
+      {formInput.paper !== "" && <p>{formInput.paper}</p>}
+      <p class="as-typed">{formInput.note}</p>
     </section>
   );
 };
 
-const fieldErrors = ({ frame, errors = [] }: Props): FieldError[] => {
-  const words: Readonly<Record<string, Partial<Record<FreezeError["problem"], string>>>> =
-    freezeFormWords[frame.language].errors;
-  return errors.map(({ field, problem }) => ({ field, message: words[field]?.[problem] ?? "" }));
+const fieldErrors = ({ pageContext, errors = [] }: Props): FieldError[] => {
+  const messages: Readonly<Record<string, Partial<Record<FreezeError["problem"], string>>>> =
+    freezeFormMessages[pageContext.language].errors;
+  return errors.map(({ field, problem }) => ({ field, message: messages[field]?.[problem] ?? "" }));
 };

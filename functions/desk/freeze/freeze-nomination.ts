@@ -1,31 +1,35 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, InvalidInput } from "../../platform/pure/errors.ts";
-import { freezeSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { findReadable } from "../../nominations/find-nomination.ts";
+import { findFreezeSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadReadableNomination } from "../../nominations/find-nomination.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import { toDesk, toHolders, toOfficers } from "../../nominations/tell-people.ts";
-import { tellHolders } from "../../nominations/tell-today.ts";
-import type { World } from "../../ports/deps.ts";
+import {
+  buildMailsForDesk,
+  buildMailsForHolders,
+  buildMailsForOfficers,
+} from "../../nominations/tell-people.ts";
+import { sendDigestToHolders } from "../../nominations/tell-today.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
 import {
-  frozenInDraft,
-  frozenToHolder,
-  frozenToOwner,
-  unfrozenToHolder,
-  unfrozenToOwner,
+  frozenInDraftEmail,
+  frozenHolderEmail,
+  frozenOwnerEmail,
+  unfrozenHolderEmail,
+  unfrozenOwnerEmail,
 } from "./freeze.mails.ts";
-import { type FreezeActName, readFreeze, typedFreeze } from "./freeze.rules.ts";
-import { markFreeze } from "./mark-freeze.ts";
+import { type FreezeActionName, validateFreezeForm, readFreezeFormInput } from "./freeze.rules.ts";
+import { saveFreezeAction } from "./mark-freeze.ts";
 
-type PageFacts = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
+type FreezePageProps = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
 
 const dependencies = [
   providers.clock,
@@ -38,108 +42,129 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Freezes a nomination or lets it go on: its form on GET, the act on POST, once for each showing. */
+/**
+ * Shows the freeze form on GET; freezes the nomination or lifts its freeze on POST. A duplicate
+ * submission has no further effect.
+ */
 export const freezeNomination =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const seat = freezeSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const nomination = await findReadable(world)(viewer, params["id"]);
-    const underWay = nomination.state === "in-stage" || nomination.state === "returned";
-    if (method === "GET") return shown(world, { frame, nomination }, underWay ? 200 : 409);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findFreezeSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may freeze a nomination or lift a freeze");
+    const nomination = await loadReadableNomination(deps)(viewer, params["id"]);
+    const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
+    if (method === "GET")
+      return showFreezePage(deps, { pageContext, nomination }, isInProgress ? 200 : 409);
 
-    const act = actOf(form);
-    const eventsShown = shownOf(form);
-    const typed = typedFreeze(form);
-    const read = readFreeze(act, typed, dayOf(world.clock.now()));
-    if (read.outcome === "incomplete") {
-      // What is wrong with a form for something that stands otherwise now matters no more.
+    const act = parseAction(form);
+    const eventsShown = parseShownEventCount(form);
+    const formInput = readFreezeFormInput(form);
+    const parsed = validateFreezeForm(act, formInput, toLocalDate(deps.clock.now()));
+    if (parsed.outcome === "incomplete") {
+      // If the freeze state has changed, report that instead of the validation errors.
       const stale = (act === "lift") !== (nomination.frozen !== undefined);
-      return stale || !underWay
-        ? shown(world, { frame, nomination, typed, stale: true }, 409)
-        : shown(world, { frame, nomination, typed, errors: read.errors }, 422);
+      return stale || !isInProgress
+        ? showFreezePage(deps, { pageContext, nomination, formInput, stale: true }, 409)
+        : showFreezePage(deps, { pageContext, nomination, formInput, errors: parsed.errors }, 422);
     }
-    const done = await markFreeze(world)({
+    const result = await saveFreezeAction(deps)({
       nominationId: nomination.id,
       seat,
       shown: eventsShown,
-      wanted: read.wanted,
-      tell: (marked, stage) => toldOfFreeze(world)(act, marked, stage, String(eventsShown)),
+      action: parsed.action,
+      buildEmails: (updated, stage) =>
+        buildFreezeEmails(deps)(act, updated, stage, String(eventsShown)),
     });
-    if (done.outcome === "stale" || done.outcome === "not-under-way") {
-      return shown(world, { frame, nomination: done.nomination, typed, stale: true }, 409);
+    if (result.outcome === "stale" || result.outcome === "not-under-way") {
+      return showFreezePage(
+        deps,
+        { pageContext, nomination: result.nomination, formInput, stale: true },
+        409,
+      );
     }
-    if (act === "lift" && done.stage?.kind === "review")
-      await tellHolders(world)(done.stage.holder);
-    return seeOther(saidAt(nomination, act));
+    if (act === "lift" && result.stage?.kind === "review")
+      await sendDigestToHolders(deps)(result.stage.holder);
+    return seeOther(noticeUrl(nomination, act));
   };
 
-const saidAt = ({ id }: Nomination, act: FreezeActName): string =>
+const noticeUrl = ({ id }: Nomination, act: FreezeActionName): string =>
   `/nominations/${id}?said=${act === "freeze" ? "frozen" : "unfrozen"}`;
 
-const shown = async (
-  world: Pick<World, "registry">,
-  facts: PageFacts,
+const showFreezePage = async (
+  deps: Pick<Deps, "registry">,
+  facts: FreezePageProps,
   status: number,
 ): Promise<Reply> => {
   const { frozen } = facts.nomination;
-  const by = frozen && (await world.registry.person(frozen.by));
-  return show(FreezeNominationPage({ ...facts, markedBy: by?.name ?? frozen?.by ?? "" }), status);
+  const frozenBy = frozen && (await deps.registry.findPerson(frozen.by));
+  return htmlReply(
+    FreezeNominationPage({ ...facts, markedBy: frozenBy?.name ?? frozen?.by ?? "" }),
+    status,
+  );
 };
 
-const actOf = (form: URLSearchParams): FreezeActName => {
-  const [act, ...more] = form.getAll("act");
-  if ((act !== "freeze" && act !== "lift") || more.length > 0) throw new InvalidInput("act");
+const parseAction = (form: URLSearchParams): FreezeActionName => {
+  const [act, ...extra] = form.getAll("act");
+  if ((act !== "freeze" && act !== "lift") || extra.length > 0)
+    throw new InvalidInput('Form field "act" must be a single value, "freeze" or "lift"');
   return act;
 };
 
-/** How many events the nomination had when the form was shown. */
-const shownOf = (form: URLSearchParams): number => {
-  const [shown = "", ...more] = form.getAll("shown");
-  if (!/^\d{1,6}$/.test(shown) || more.length > 0) throw new InvalidInput("shown");
-  return Number(shown);
+/** Parses the number of events that the nomination had when the form was shown. */
+const parseShownEventCount = (form: URLSearchParams): number => {
+  const [value = "", ...extra] = form.getAll("shown");
+  if (!/^\d{1,6}$/.test(value) || extra.length > 0)
+    throw new InvalidInput('Form field "shown" must be a single event count');
+  return Number(value);
 };
 
 /**
- * Officers and holder learn that a nomination rests or goes on, never why; the desk learns of a draft that cannot be
- * signed. `occasion` names the mark.
+ * Builds the emails about a freeze or its lifting. Officers and the holder are never told the
+ * reason. The desk is notified if the freeze blocks a draft decision. `occasion` makes the email
+ * ids unique per action.
  */
-const toldOfFreeze =
-  (world: Pick<World, "clock" | "decisions" | "nominations" | "publicUrl" | "registry">) =>
+const buildFreezeEmails =
+  (deps: Pick<Deps, "clock" | "decisions" | "nominations" | "publicUrl" | "registry">) =>
   async (
-    act: FreezeActName,
+    act: FreezeActionName,
     nomination: Nomination,
     stage: StageRecord | undefined,
     occasion: string,
   ): Promise<Mail[]> => {
-    const wait = stage ?? plannedWait(nomination);
-    // It rests on where an objection waits for its answer.
-    if (!wait || (act === "lift" && isFrozen(nomination))) return [];
-    const toOwner = act === "freeze" ? frozenToOwner : unfrozenToOwner;
-    const toHolder = act === "freeze" ? frozenToHolder : unfrozenToHolder;
+    const currentStage = stage ?? plannedStage(nomination);
+    // An unanswered objection keeps the nomination frozen after the desk's freeze is lifted.
+    if (!currentStage || (act === "lift" && isFrozen(nomination))) return [];
+    const toOwner = act === "freeze" ? frozenOwnerEmail : unfrozenOwnerEmail;
+    const toHolder = act === "freeze" ? frozenHolderEmail : unfrozenHolderEmail;
     const { holder, decisionId } = nomination;
     const decision =
       act === "freeze" && decisionId !== undefined
-        ? await world.decisions.find(decisionId)
+        ? await deps.decisions.find(decisionId)
         : undefined;
     const inDraft =
       decision?.state === "waiting" &&
       decision.awardees.some(({ nominationId }) => nominationId === nomination.id);
     return [
-      ...(await toOfficers(world)(nomination, (facts) => toOwner(facts, wait, occasion))),
+      ...(await buildMailsForOfficers(deps)(nomination, (facts) =>
+        toOwner(facts, currentStage, occasion),
+      )),
       ...(holder && holder.role !== "officer"
-        ? await toHolders(world)(holder, nomination, (facts) => toHolder(facts, wait, occasion))
+        ? await buildMailsForHolders(deps)(holder, nomination, (facts) =>
+            toHolder(facts, currentStage, occasion),
+          )
         : []),
       ...(inDraft
-        ? await toDesk(world)(nomination, (facts) => frozenInDraft(facts, decision.id, occasion))
+        ? await buildMailsForDesk(deps)(nomination, (facts) =>
+            frozenInDraftEmail(facts, decision.id, occasion),
+          )
         : []),
     ];
   };
 
-/** What a nomination waits for while its workflow has not opened the stage yet. */
-const plannedWait = ({ route, current }: Nomination) => {
+/** Returns the route's current stage, for when the workflow has not created its record yet. */
+const plannedStage = ({ route, current }: Nomination) => {
   const stage = route[current]?.name;
-  return stage && { stage, kind: stageOf(stage).kind };
+  return stage && { stage, kind: getStageRule(stage).kind };
 };
 
 export const handler = page({

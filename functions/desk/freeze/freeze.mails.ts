@@ -1,112 +1,147 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import type { Block } from "../../platform/mails/letter.ts";
+import type { MailBlock } from "../../platform/mails/letter.ts";
 import {
-  dueDay,
-  factsOf,
-  mailOf,
+  formatDueDate,
+  nominationFactsBlock,
+  buildNominationMail,
   paragraph,
-  withoutDue,
-  type NominationMailFacts,
+  withoutDueDate,
+  type NominationMailContext,
 } from "../../nominations/nomination.mails.ts";
 
-type Asking = Pick<StageRecord, "stage" | "kind">;
+type StageInfo = Pick<StageRecord, "stage" | "kind">;
 
-const pageOf = ({ nomination, publicUrl }: NominationMailFacts) =>
+const nominationUrl = ({ nomination, publicUrl }: NominationMailContext) =>
   `${publicUrl}/nominations/${nomination.id}`;
-const button = (facts: NominationMailFacts, label: string): Block => ({
+const nominationButton = (facts: NominationMailContext, label: string): MailBlock => ({
   kind: "button",
   label,
-  url: pageOf(facts),
+  url: nominationUrl(facts),
 });
 
-/** Tells the officers that their nomination rests: what happened, what is kept, what comes next. */
-export const frozenToOwner = (
-  facts: NominationMailFacts,
-  { stage }: Asking,
+/** Builds the email that notifies an officer that their nomination is frozen. */
+export const frozenOwnerEmail = (
+  facts: NominationMailContext,
+  { stage }: StageInfo,
   occasion: string,
 ): Mail =>
-  mailOf(facts, "frozen", occasion, words.frozen.subject(facts.nomination.nominee.name), [
-    ...words.frozen.owner.map(paragraph),
-    ...(facts.nomination.state === "returned" ? [paragraph(words.frozen.ownerReturned)] : []),
-    factsOf(withoutDue(facts), stage),
-    button(facts, words.frozen.button),
-  ]);
+  buildNominationMail(
+    facts,
+    "frozen",
+    occasion,
+    messages.frozen.subject(facts.nomination.nominee.name),
+    [
+      ...messages.frozen.owner.map(paragraph),
+      ...(facts.nomination.state === "returned" ? [paragraph(messages.frozen.ownerReturned)] : []),
+      nominationFactsBlock(withoutDueDate(facts), stage),
+      nominationButton(facts, messages.frozen.button),
+    ],
+  );
 
-/** Tells whoever holds a nomination that it rests, and what may be done with it meanwhile. */
-export const frozenToHolder = (
-  facts: NominationMailFacts,
-  { stage, kind }: Asking,
+/**
+ * Builds the email that notifies the holder that a nomination is frozen, and what they can still
+ * do.
+ */
+export const frozenHolderEmail = (
+  facts: NominationMailContext,
+  { stage, kind }: StageInfo,
   occasion: string,
 ): Mail =>
-  mailOf(facts, "frozen", occasion, words.frozen.subject(facts.nomination.nominee.name), [
-    paragraph(words.frozen.holder),
-    ...holding(words.frozen.holding, kind),
-    factsOf(withoutDue(facts), stage),
-  ]);
+  buildNominationMail(
+    facts,
+    "frozen",
+    occasion,
+    messages.frozen.subject(facts.nomination.nominee.name),
+    [
+      paragraph(messages.frozen.holder),
+      ...stageParagraph(messages.frozen.byStageKind, kind),
+      nominationFactsBlock(withoutDueDate(facts), stage),
+    ],
+  );
 
-/** Tells the officers that their nomination goes on, and whether that is with them. */
-export const unfrozenToOwner = (
-  facts: NominationMailFacts,
-  { stage }: Asking,
+/**
+ * Builds the email that notifies an officer that a freeze was lifted, and whether they need to act.
+ */
+export const unfrozenOwnerEmail = (
+  facts: NominationMailContext,
+  { stage }: StageInfo,
   occasion: string,
 ): Mail => {
   const { nomination } = facts;
-  const due = dueDay(nomination);
-  return mailOf(facts, "unfrozen", occasion, words.unfrozen.subject(nomination.nominee.name), [
-    paragraph(
-      nomination.state === "returned"
-        ? words.unfrozen.ownerReturned(due)
-        : words.unfrozen.owner(stageOf(stage).title.vi),
-    ),
-    factsOf(facts),
-    button(facts, words.unfrozen.button),
-  ]);
+  const due = formatDueDate(nomination);
+  return buildNominationMail(
+    facts,
+    "unfrozen",
+    occasion,
+    messages.unfrozen.subject(nomination.nominee.name),
+    [
+      paragraph(
+        nomination.state === "returned"
+          ? messages.unfrozen.ownerReturned(due)
+          : messages.unfrozen.owner(getStageRule(stage).title.vi),
+      ),
+      nominationFactsBlock(facts),
+      nominationButton(facts, messages.unfrozen.button),
+    ],
+  );
 };
 
-/** Tells whoever holds a nomination that it goes on, and until when. */
-export const unfrozenToHolder = (
-  facts: NominationMailFacts,
-  { stage, kind }: Asking,
+/** Builds the email that notifies the holder that a freeze was lifted, with the new due date. */
+export const unfrozenHolderEmail = (
+  facts: NominationMailContext,
+  { stage, kind }: StageInfo,
   occasion: string,
 ): Mail =>
-  mailOf(facts, "unfrozen", occasion, words.unfrozen.subject(facts.nomination.nominee.name), [
-    paragraph(words.unfrozen.holder(dueDay(facts.nomination))),
-    ...holding(words.unfrozen.holding, kind),
-    factsOf(facts, stage),
-  ]);
+  buildNominationMail(
+    facts,
+    "unfrozen",
+    occasion,
+    messages.unfrozen.subject(facts.nomination.nominee.name),
+    [
+      paragraph(messages.unfrozen.holder(formatDueDate(facts.nomination))),
+      ...stageParagraph(messages.unfrozen.byStageKind, kind),
+      nominationFactsBlock(facts, stage),
+    ],
+  );
 
-/** Tells the desk that a draft which waits for its signature names somebody whose nomination rests. */
-export const frozenInDraft = (
-  facts: NominationMailFacts,
+/**
+ * Builds the email that notifies the desk that an unsigned draft decision lists a frozen
+ * nomination.
+ */
+export const frozenInDraftEmail = (
+  facts: NominationMailContext,
   decisionId: string,
   occasion: string,
 ): Mail =>
-  mailOf(
+  buildNominationMail(
     facts,
     "frozen",
     `draft-${occasion}`,
-    words.drafted.subject(facts.nomination.nominee.name),
+    messages.drafted.subject(facts.nomination.nominee.name),
     [
-      paragraph(words.drafted.tell),
-      factsOf(withoutDue(facts)),
-      paragraph(words.drafted.next),
+      paragraph(messages.drafted.body),
+      nominationFactsBlock(withoutDueDate(facts)),
+      paragraph(messages.drafted.next),
       {
         kind: "button",
-        label: words.drafted.button,
+        label: messages.drafted.button,
         url: `${facts.publicUrl}/decisions/${decisionId}`,
       },
     ],
   );
 
-/** A wait for the cooperative itself has mails of its own. */
-const holding = (
-  said: Readonly<Record<"review" | "vote" | "signature", string>>,
-  kind: Asking["kind"],
-): Block[] => (kind === "revision" ? [] : [paragraph(said[kind])]);
+/**
+ * Returns the paragraph for this kind of stage. A revision has none, because the officers get their
+ * own email.
+ */
+const stageParagraph = (
+  textByKind: Readonly<Record<"review" | "vote" | "signature", string>>,
+  kind: StageInfo["kind"],
+): MailBlock[] => (kind === "revision" ? [] : [paragraph(textByKind[kind])]);
 
-const words = {
+const messages = {
   frozen: {
     subject: (nominee: string) => `Tạm dừng xét hồ sơ: ${nominee}`,
     owner: [
@@ -116,7 +151,7 @@ const words = {
     ownerReturned: "Hồ sơ đang chờ bổ sung vẫn sửa và nộp lại được; hạn nộp không bị tính quá.",
     holder:
       "Ban Tổ chức cán bộ tạm dừng xét hồ sơ dưới đây, đang ở chỗ ông/bà. Hồ sơ không bị tính quá hạn và hệ thống không nhắc trong thời gian này.",
-    holding: {
+    byStageKind: {
       review:
         "Trong thời gian đó ông/bà chưa chọn được “Đồng ý”, nhưng vẫn chọn được “Trả lại” hoặc “Không đồng ý” trong danh sách chờ ý kiến.",
       vote: "Hồ sơ không được đưa vào danh sách bỏ phiếu. Nếu đang có trong một phiên đang mở, việc bỏ phiếu kín vẫn tiếp tục và hồ sơ này được giữ lại cho phiên sau.",
@@ -132,7 +167,7 @@ const words = {
     ownerReturned: (due: string) =>
       `Hồ sơ dưới đây được xét tiếp và đang chờ đơn vị của ông/bà bổ sung, hạn nộp lại ${due}.`,
     holder: (due: string) => `Hồ sơ dưới đây, đang ở chỗ ông/bà, được xét tiếp. Hạn mới: ${due}.`,
-    holding: {
+    byStageKind: {
       review:
         "Hồ sơ có trong danh sách chờ ý kiến của ông/bà, mở bằng đường dẫn trong thư gần nhất.",
       vote: "Hồ sơ chờ được đưa vào một phiên bỏ phiếu.",
@@ -142,7 +177,7 @@ const words = {
   },
   drafted: {
     subject: (nominee: string) => `Cần lập lại dự thảo quyết định: ${nominee} đang tạm dừng xét`,
-    tell: "Hồ sơ dưới đây vừa được tạm dừng xét và đang có tên trong một dự thảo chờ ký. Dự thảo này không ký được khi hồ sơ còn tạm dừng.",
+    body: "Hồ sơ dưới đây vừa được tạm dừng xét và đang có tên trong một dự thảo chờ ký. Dự thảo này không ký được khi hồ sơ còn tạm dừng.",
     next: "Xin mở dự thảo, hủy, rồi lập lại cho các hồ sơ còn lại. Hồ sơ tạm dừng được lập quyết định riêng khi được xét tiếp.",
     button: "Mở dự thảo",
   },

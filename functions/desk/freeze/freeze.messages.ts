@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the form by which the desk freezes a nomination, or lets it go on. */
-export const freezeFormWords = catalogue({
+/** Messages for the form on which the desk freezes a nomination or lifts its freeze. */
+export const freezeFormMessages = defineMessages({
   vi: {
     pages: {
       freeze: {
@@ -56,7 +56,7 @@ export const freezeFormWords = catalogue({
         next: "Chỉ tạm dừng được hồ sơ đã nộp. Khi hồ sơ được nộp, xin đánh dấu ở trang của hồ sơ.",
       },
     },
-    typed: "Điều ông/bà vừa ghi",
+    formInput: "Điều ông/bà vừa ghi",
     back: "Về hồ sơ",
   },
   en: {
@@ -64,56 +64,56 @@ export const freezeFormWords = catalogue({
       freeze: {
         title: "Put the nomination on hold",
         lead: "For a complaint, an inspection or an investigation that has no conclusion yet.",
-        then: "It stays in its stage and with its holder: it is not approved, not put on the list of a vote, not put into a decision. A session that is open goes on in secret, and leaves this nomination to a later one. Whoever nominates and whoever holds it are told by mail.",
+        then: "It stays in its current stage with its holder, but cannot be approved, listed for a vote or included in a decision. An open session continues in secret and leaves this nomination to a later one. The nominator and the holder are notified by email.",
         act: "Put on hold",
       },
       lift: {
-        title: "Let the nomination go on",
-        lead: "For when what had to be cleared up is concluded or over.",
-        then: "It goes on in the stage where it rests. Its holder has at least 5 more working days. Whoever nominates and whoever holds it are told by mail.",
-        act: "Let it go on",
+        title: "Lift the hold",
+        lead: "For when the matter has been concluded or dropped.",
+        then: "It resumes at its current stage. The holder has at least 5 more working days. The nominator and the holder are notified by email.",
+        act: "Lift the hold",
       },
     },
     paperHint:
       "Number, date and who issued it. For example: Công văn số 21/BC-LM ngày 05/8/2022; or: complaint of 12/9/2022.",
     noteHint: {
-      freeze: "For example: waits for the provincial inspectorate, expected in November.",
+      freeze: "For example: awaiting the provincial inspectorate, expected in November.",
       lift: "For example: the inspectorate found nothing wrong, notice of 03/11/2022.",
     },
     secret:
-      "Only the desk reads the kind, the paper and the note. Whoever nominates, reviews or votes learns only that the nomination is on hold, and since when.",
+      "Only the desk can see the kind, the document and the note. Nominators, reviewers and voters see only that the nomination is on hold, and since when.",
     errors: {
       kind: { missing: "Choose what has to be cleared up" },
       paper: {
-        missing: "Name the paper, for example: Công văn số 21/BC-LM ngày 05/8/2022",
-        long: "The paper is longer than 200 characters",
-        future: "The date of the paper is not yet there; please check, for example: 05/8/2022",
+        missing: "Enter the document, for example: Công văn số 21/BC-LM ngày 05/8/2022",
+        long: "The document reference is longer than 200 characters",
+        future: "The document’s date is in the future. Please check it, for example: 05/8/2022",
       },
       outcome: { missing: "Choose the outcome" },
       note: {
-        missing: "Write a sentence for whoever reads this later",
+        missing: "Enter a short note for later readers",
         long: "The note is longer than 2,000 characters",
       },
     },
     stale: {
       frozen: {
         title: "This nomination is on hold; nothing was done this time",
-        next: "It has changed since you opened the page. What stands now is below.",
+        next: "It has changed since you opened the page. Its current state is shown below.",
       },
       free: {
-        title: "This nomination goes on; nothing was done this time",
+        title: "This nomination is not on hold; nothing was done this time",
         next: "It has changed since you opened the page: it is no longer on hold.",
       },
       closed: {
         title: "This nomination has ended",
-        next: "There is nothing left to hold or let go on. An issued decision can be revoked by another.",
+        next: "It can no longer be put on hold or resumed. An issued decision can be revoked by another decision.",
       },
       draft: {
-        title: "This nomination was not submitted yet",
-        next: "Only a submitted one can be put on hold. Mark it on its page once it is submitted.",
+        title: "This nomination has not been submitted yet",
+        next: "Only a submitted nomination can be put on hold. You can do so from its page once it is submitted.",
       },
     },
-    typed: "What you had typed",
+    formInput: "What you had typed",
     back: "Back to the nomination",
   },
 });

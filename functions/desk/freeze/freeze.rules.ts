@@ -4,139 +4,159 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Instant, Line, type LocalDate, Prose } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { citationsIn, citedNumber } from "../../nominations/describe/citations.rules.ts";
-import { goingOn } from "../../nominations/freeze.rules.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import {
+  extractCitations,
+  formatCitationNumber,
+} from "../../nominations/describe/citations.rules.ts";
+import { resumeAfterHold } from "../../nominations/freeze.rules.ts";
 
-/** Longest line for a paper, and longest note, in characters. */
-export const longestPaper = 200;
-const longestNote = 2000;
+/** Maximum length of the reference to the document that justifies a freeze. */
+export const maxDocumentRefChars = 200;
+const maxNoteChars = 2000;
 
-/** Whether a nomination is to stay, or to go on. */
-export type FreezeActName = "freeze" | "lift";
+/** Whether to freeze a nomination or lift its freeze. */
+export type FreezeActionName = "freeze" | "lift";
 
-/** What the desk wants of a nomination. */
-export type FreezeAct =
+/** A validated request to freeze a nomination or lift its freeze. */
+export type FreezeAction =
   | { readonly act: "freeze"; readonly mark: Omit<Freeze, "at" | "by"> }
   | { readonly act: "lift"; readonly outcome: FreezeOutcome; readonly note: string };
 
-/** What is wrong with a form, by field. */
+/** A validation error of the freeze form. */
 export type FreezeError = {
   readonly field: "kind" | "paper" | "outcome" | "note";
   readonly problem: "missing" | "long" | "future";
 };
 
-/** What was typed, by field. */
-export type TypedFreeze = Readonly<Record<FreezeError["field"], string>>;
+/** Unvalidated input of the freeze form. */
+export type FreezeFormInput = Readonly<Record<FreezeError["field"], string>>;
 
-/** A complete act, or the fields that are wrong. */
-type ReadFreeze =
-  | { readonly outcome: "complete"; readonly wanted: FreezeAct }
+/** The validated action, or the validation errors. */
+type FreezeFormResult =
+  | { readonly outcome: "complete"; readonly action: FreezeAction }
   | { readonly outcome: "incomplete"; readonly errors: readonly FreezeError[] };
 
-/** What a form holds, in one normal form; nothing of it is lost when it is refused. */
-export const typedFreeze = (form: URLSearchParams): TypedFreeze => ({
-  kind: only(form, "kind"),
+/**
+ * Reads and normalises the freeze form's fields without validating them, so that the form can be
+ * refilled.
+ */
+export const readFreezeFormInput = (form: URLSearchParams): FreezeFormInput => ({
+  kind: singleValue(form, "kind"),
   paper: Line.parse(form.get("paper") ?? ""),
-  outcome: only(form, "outcome"),
+  outcome: singleValue(form, "outcome"),
   note: Prose.parse(form.get("note") ?? ""),
 });
 
-/** Reads a form for one of the two acts: only what it offers, a paper of today or before, a note. */
-export const readFreeze = (
-  act: FreezeActName,
-  { kind, paper, outcome, note }: TypedFreeze,
+/**
+ * Validates the freeze form. Freezing needs a kind and a document that is not dated in the future;
+ * lifting needs an outcome. Both need a note.
+ */
+export const validateFreezeForm = (
+  act: FreezeActionName,
+  { kind, paper, outcome, note }: FreezeFormInput,
   today: LocalDate,
-): ReadFreeze => {
-  const [aKind, anOutcome] = [FreezeKind.safeParse(kind), FreezeOutcome.safeParse(outcome)];
-  const cited = citedPaper(paper);
+): FreezeFormResult => {
+  const [parsedKind, parsedOutcome] = [
+    FreezeKind.safeParse(kind),
+    FreezeOutcome.safeParse(outcome),
+  ];
+  const cited = parseDocumentRef(paper);
   const errors: FreezeError[] = [
     ...(act === "freeze"
       ? [
-          ...(aKind.success ? [] : [{ field: "kind", problem: "missing" } as const]),
-          ...wrongText("paper", paper, longestPaper),
+          ...(parsedKind.success ? [] : [{ field: "kind", problem: "missing" } as const]),
+          ...validateText("paper", paper, maxDocumentRefChars),
           ...((cited.date ?? today) > today
             ? [{ field: "paper", problem: "future" } as const]
             : []),
         ]
-      : anOutcome.success
+      : parsedOutcome.success
         ? []
         : [{ field: "outcome", problem: "missing" } as const]),
-    ...wrongText("note", note, longestNote),
+    ...validateText("note", note, maxNoteChars),
   ];
   if (errors.length > 0) return { outcome: "incomplete", errors };
-  if (act === "freeze" && aKind.success) {
+  if (act === "freeze" && parsedKind.success) {
     return {
       outcome: "complete",
-      wanted: { act, mark: { kind: aKind.data, paper, ...cited, note } },
+      action: { act, mark: { kind: parsedKind.data, paper, ...cited, note } },
     };
   }
-  return act === "lift" && anOutcome.success
-    ? { outcome: "complete", wanted: { act, outcome: anOutcome.data, note } }
+  return act === "lift" && parsedOutcome.success
+    ? { outcome: "complete", action: { act, outcome: parsedOutcome.data, note } }
     : { outcome: "incomplete", errors };
 };
 
-const wrongText = (field: "paper" | "note", text: string, most: number): FreezeError[] => {
+const validateText = (field: "paper" | "note", text: string, maxChars: number): FreezeError[] => {
   if (text === "") return [{ field, problem: "missing" }];
-  return text.length > most ? [{ field, problem: "long" }] : [];
+  return text.length > maxChars ? [{ field, problem: "long" }] : [];
 };
 
-/** A choice that came twice is none. */
-const only = (form: URLSearchParams, field: string): string => {
-  const [value = "", ...more] = form.getAll(field);
-  return more.length > 0 ? "" : value;
+/** Returns a field's value, or an empty string if it was sent more than once. */
+const singleValue = (form: URLSearchParams, field: string): string => {
+  const [value = "", ...others] = form.getAll(field);
+  return others.length > 0 ? "" : value;
 };
 
-/** Number and date of the one paper that a line cites; nothing of a line that cites none or several. */
-const citedPaper = (line: string): Pick<Freeze, "number" | "date"> => {
-  const [cited, ...more] = citationsIn(line);
-  if (cited === undefined || more.length > 0) return {};
-  const number = citedNumber(cited);
-  if (cutShort(line, number)) return {};
+/** Extracts the number and date of the cited document. Empty unless the line cites exactly one. */
+const parseDocumentRef = (line: string): Pick<Freeze, "number" | "date"> => {
+  const [cited, ...others] = extractCitations(line);
+  if (cited === undefined || others.length > 0) return {};
+  const number = formatCitationNumber(cited);
+  if (isTruncatedNumber(line, number)) return {};
   return { number, ...(cited.date !== undefined && { date: cited.date }) };
 };
 
-/** Inspectorates write `TTr`, which citations of regulations do not know: half a number is none. */
-const cutShort = (line: string, number: string): boolean => {
-  const tight = line
+/**
+ * Detects a truncated document number. Inspectorates use codes such as `TTr`, which the citation
+ * parser reads only in part.
+ */
+const isTruncatedNumber = (line: string, number: string): boolean => {
+  const compact = line
     .normalize("NFC")
     .replace(/\s*[-–—]\s*/gu, "-")
     .replace(/\s*\/\s*/gu, "/");
-  return /^\p{L}/u.test(tight.slice(tight.indexOf(number) + number.length));
+  return /^\p{L}/u.test(compact.slice(compact.indexOf(number) + number.length));
 };
-
-/** What was done about a nomination's mark since a form was shown: this very act, or something else. */
-type ActedSince = "nothing" | "the same" | "something else";
 
 /**
- * Tells a form that was sent twice from one that somebody else was faster than. `shown` is the number
- * of events that the nomination had when the form was shown.
+ * How a nomination's freeze changed since the form was shown: not at all, by this same action, or
+ * by another.
  */
-export const actedSince = (
+type FreezeChange = "nothing" | "the same" | "something else";
+
+/**
+ * Distinguishes a duplicate submission from a conflicting change to a nomination's freeze. `shown`
+ * is the nomination's event count when the form was shown.
+ */
+export const detectFreezeChange = (
   events: readonly NominationEvent[],
   shown: number,
-  wanted: FreezeAct,
+  action: FreezeAction,
   personId: string,
-): ActedSince => {
-  const since = events.filter(
+): FreezeChange => {
+  const laterEvents = events.filter(
     ({ number, kind }) => number > shown && (kind === "frozen" || kind === "unfrozen"),
   );
-  const [first, ...more] = since;
+  const [first, ...others] = laterEvents;
   if (!first) return "nothing";
-  return more.length === 0 && isThis(first, wanted, personId) ? "the same" : "something else";
+  return others.length === 0 && isSameAction(first, action, personId)
+    ? "the same"
+    : "something else";
 };
 
-const isThis = (
+const isSameAction = (
   { kind, facts, actor }: NominationEvent,
-  wanted: FreezeAct,
+  action: FreezeAction,
   personId: string,
 ): boolean => {
   if (actor.kind !== "person" || actor.personId !== personId) return false;
-  if (wanted.act === "lift") {
-    const { outcome, note } = wanted;
+  if (action.act === "lift") {
+    const { outcome, note } = action;
     return kind === "unfrozen" && facts["outcome"] === outcome && facts["note"] === note;
   }
-  const { mark } = wanted;
+  const { mark } = action;
   return (
     kind === "frozen" &&
     facts["freeze"] === mark.kind &&
@@ -145,47 +165,50 @@ const isThis = (
   );
 };
 
-/** A nomination after an act of the desk, with the event that tells of it. */
-type Marked = {
+/** A nomination after a freeze action, with the event to record. */
+type FreezeUpdate = {
   readonly after: Nomination;
   readonly event: NewEvent;
-  /** Where the wait for its holder got more time. */
+  /** The updated stage, if lifting the freeze extended its due date. */
   readonly stage?: StageRecord;
 };
 
-/** Marks a nomination, or lets it go on with time enough for whoever holds it. */
-export const marked = (
+/**
+ * Computes the result of freezing a nomination or lifting its freeze. Lifting ensures that the
+ * holder has enough time left.
+ */
+export const applyFreezeAction = (
   nomination: Nomination,
   stage: StageRecord | undefined,
-  wanted: FreezeAct,
+  action: FreezeAction,
   { seat, at }: { readonly seat: PersonRole; readonly at: Instant },
-): Marked => {
-  const event = { ...eventFor(nomination, stage, wanted), at, actor: actorIn(seat) };
-  if (wanted.act === "freeze") {
-    const frozen = { ...wanted.mark, at, by: seat.personId };
+): FreezeUpdate => {
+  const event = { ...buildFreezeEvent(nomination, stage, action), at, actor: actorFromSeat(seat) };
+  if (action.act === "freeze") {
+    const frozen = { ...action.mark, at, by: seat.personId };
     return { after: { ...nomination, frozen, updatedAt: at }, event };
   }
-  const { frozen: _frozen, ...free } = nomination;
-  return { ...goingOn(free, stage, at), event };
+  const { frozen: _frozen, ...unfrozen } = nomination;
+  return { ...resumeAfterHold(unfrozen, stage, at), event };
 };
 
-/** What the chain says of an act; the same act of the same person is told the same. */
-const eventFor = (
+/** Builds the audit event's kind and facts for a freeze action. */
+const buildFreezeEvent = (
   { frozen }: Pick<Nomination, "frozen">,
   stage: Pick<StageRecord, "stage"> | undefined,
-  wanted: FreezeAct,
+  action: FreezeAction,
 ): Pick<NewEvent, "kind" | "facts"> => {
-  const where: NewEvent["facts"] = stage ? { stage: stage.stage } : {};
-  if (wanted.act === "lift") {
-    const { outcome, note } = wanted;
+  const stageFact: NewEvent["facts"] = stage ? { stage: stage.stage } : {};
+  if (action.act === "lift") {
+    const { outcome, note } = action;
     const paper = frozen ? { paper: frozen.paper } : {};
-    return { kind: "unfrozen", facts: { ...where, ...paper, outcome, note } };
+    return { kind: "unfrozen", facts: { ...stageFact, ...paper, outcome, note } };
   }
-  const { kind, paper, number, date, note } = wanted.mark;
+  const { kind, paper, number, date, note } = action.mark;
   return {
     kind: "frozen",
     facts: {
-      ...where,
+      ...stageFact,
       freeze: kind,
       paper,
       note,

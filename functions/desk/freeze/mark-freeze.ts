@@ -3,62 +3,68 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { decisionOver } from "../../decisions/listed-nominations.ts";
+import { findActiveDecision } from "../../decisions/listed-nominations.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { World } from "../../ports/deps.ts";
-import { actedSince, type FreezeAct, marked } from "./freeze.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { detectFreezeChange, type FreezeAction, applyFreezeAction } from "./freeze.rules.ts";
 
-/** Which act, by whom, on a form that was shown when the nomination had so many events. */
-type WantedMark = {
+/**
+ * A freeze action and its actor. `shown` is the nomination's event count when the form was shown.
+ */
+type FreezeCommand = {
   readonly nominationId: Id;
   readonly seat: PersonRole;
   readonly shown: number;
-  readonly wanted: FreezeAct;
-  /** Whoever is to be told of it. */
-  readonly tell: (nomination: Nomination, stage: StageRecord | undefined) => Promise<Mail[]>;
+  readonly action: FreezeAction;
+  /** Builds the notification emails for the updated nomination. */
+  readonly buildEmails: (nomination: Nomination, stage: StageRecord | undefined) => Promise<Mail[]>;
 };
 
-/** `repeated`: sent before, and it stands. `stale`: somebody else acted since the form was shown. */
-type MarkedNow = {
+/**
+ * `repeated`: the same submission was already applied. `stale`: the freeze changed after the form
+ * was shown.
+ */
+type FreezeResult = {
   readonly outcome: "done" | "repeated" | "stale" | "not-under-way";
   readonly nomination: Nomination;
-  /** The wait that the nomination is in; nothing between two stages. */
+  /** The nomination's current stage; undefined between stages. */
   readonly stage: StageRecord | undefined;
 };
 
 /**
- * Freezes a nomination or lets it go on, once for each showing of the form. It stays with its holder
- * in its stage; other changes at the same moment do not stand in the way.
+ * Freezes a nomination or lifts its freeze, leaving stage and holder unchanged. Idempotent per form
+ * submission, and retried on a write conflict.
  */
-export const markFreeze =
-  (world: Pick<World, "clock" | "decisions" | "mailer" | "nominations">) =>
-  (mark: WantedMark): Promise<MarkedNow> =>
-    retryOnConflict(() => attempted(world, mark));
+export const saveFreezeAction =
+  (deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">) =>
+  (command: FreezeCommand): Promise<FreezeResult> =>
+    retryOnConflict(() => attemptFreezeAction(deps, command));
 
-const attempted = async (
-  world: Pick<World, "clock" | "decisions" | "mailer" | "nominations">,
-  { nominationId, seat, shown, wanted, tell }: WantedMark,
-): Promise<MarkedNow> => {
-  const { nominations, clock, mailer } = world;
+const attemptFreezeAction = async (
+  deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
+  { nominationId, seat, shown, action, buildEmails }: FreezeCommand,
+): Promise<FreezeResult> => {
+  const { nominations, clock, mailer } = deps;
   const nomination = await nominations.find(nominationId);
-  if (!nomination) throw new NotFound("nomination");
-  const found = await nominations.stage(nominationId, nomination.visit);
-  const events = await nominations.events(nominationId);
-  const since = actedSince(events, shown, wanted, seat.personId);
-  if (since === "the same") return { outcome: "repeated", nomination, stage: found };
+  if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
+  const currentStage = await nominations.findStage(nominationId, nomination.visit);
+  const events = await nominations.listEvents(nominationId);
+  const change = detectFreezeChange(events, shown, action, seat.personId);
+  if (change === "the same") return { outcome: "repeated", nomination, stage: currentStage };
   if (nomination.state === "closed" || nomination.state === "draft") {
-    return { outcome: "not-under-way", nomination, stage: found };
+    return { outcome: "not-under-way", nomination, stage: currentStage };
   }
-  const decision = await decisionOver(world)(nomination);
-  // A decision that has its number is issued, whoever comes later.
-  if (wanted.act === "freeze" && decision?.number !== undefined) {
-    return { outcome: "not-under-way", nomination, stage: found };
+  const decision = await findActiveDecision(deps)(nomination);
+  // Once its decision is numbered, it is too late to freeze a nomination.
+  if (action.act === "freeze" && decision?.number !== undefined) {
+    return { outcome: "not-under-way", nomination, stage: currentStage };
   }
-  const fits = (wanted.act === "freeze") === (nomination.frozen === undefined);
-  if (since !== "nothing" || !fits) return { outcome: "stale", nomination, stage: found };
-  const next = marked(nomination, found, wanted, { seat, at: clock.now() });
-  const mails = await tell(next.after, next.stage ?? found);
+  const matchesState = (action.act === "freeze") === (nomination.frozen === undefined);
+  if (change !== "nothing" || !matchesState)
+    return { outcome: "stale", nomination, stage: currentStage };
+  const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
+  const mails = await buildEmails(next.after, next.stage ?? currentStage);
   const saved = await nominations.save({
     before: nomination,
     after: next.after,
@@ -67,7 +73,7 @@ const attempted = async (
     ...(next.stage && { stage: next.stage }),
     mails,
   });
-  await mailer.sendWritten(...mails);
-  const stage = next.stage ? { ...next.stage, version: next.stage.version + 1 } : found;
+  await mailer.sendQueued(...mails);
+  const stage = next.stage ? { ...next.stage, version: next.stage.version + 1 } : currentStage;
   return { outcome: "done", nomination: saved, stage };
 };

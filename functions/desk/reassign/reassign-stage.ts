@@ -1,47 +1,54 @@
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { formIdOf, mayReassign } from "../../nominations/follow/desk-acts.rules.ts";
-import { backToDesk } from "../desk.rules.ts";
-import { giveReview, reviewingSeats } from "../give-review.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
+import { deskReturnUrl } from "../desk.rules.ts";
+import { reassignReview, loadReassignmentChoices } from "../give-review.ts";
 import { ReassignPage } from "./reassign.page.tsx";
-import { readReassignment } from "./reassign.rules.ts";
+import { parseReassignForm } from "./reassign.rules.ts";
 
-/** Gives a review to another seat: chosen on GET, done on POST, once for each showing of the form. */
+/**
+ * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has
+ * no further effect.
+ */
 export const reassignStage =
-  (world: Parameters<typeof giveReview>[0]) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const nomination = await world.nominations.find(params["id"] ?? "");
-    if (!nomination) throw new NotFound("nomination");
-    const stage = await world.nominations.stage(nomination.id, nomination.visit);
-    const current = method === "GET" || form.get("form") === formIdOf(nomination);
-    // Sent twice, or answered meanwhile: the list shows where it is now.
-    if (!current) return seeOther(backToDesk("/desk", "changed"));
-    if (!stage || stage.answer || !mayReassign(nomination)) throw new IllegalMove("no review");
+  (deps: Parameters<typeof reassignReview>[0]) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may reassign a review");
+    const nomination = await deps.nominations.find(params["id"] ?? "");
+    if (!nomination) throw new NotFound("The nomination named in the URL was not found");
+    const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
+    const isCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
+    // Duplicate submission, or answered in the meantime: the list shows the current state.
+    if (!isCurrent) return seeOther(deskReturnUrl("/desk", "changed"));
+    if (!stage || stage.answer || !canReassignStage(nomination))
+      throw new IllegalMove(`Nomination ${nomination.id} has no open review to reassign`);
 
-    const choices = await reviewingSeats(world)(nomination, stage.stage);
-    const body = await world.registry.organisation(stage.holder.organisationId);
-    const facts = { frame, nomination, holder: body?.name ?? "", choices };
-    if (method === "GET") return show(ReassignPage(facts));
-    const read = readReassignment(form, choices);
-    if (read.outcome === "incomplete") {
-      const typed = { to: form.get("to") ?? "", reason: form.get("reason") ?? "" };
-      return show(ReassignPage({ ...facts, typed, wrong: read.wrong }), 422);
+    const choices = await loadReassignmentChoices(deps)(nomination, stage.stage);
+    const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
+    const props = { pageContext, nomination, holder: holderOrganisation?.name ?? "", choices };
+    if (method === "GET") return htmlReply(ReassignPage(props));
+    const parsed = parseReassignForm(form, choices);
+    if (parsed.outcome === "incomplete") {
+      const formInput = { to: form.get("to") ?? "", reason: form.get("reason") ?? "" };
+      return htmlReply(
+        ReassignPage({ ...props, formInput, invalidFields: parsed.invalidFields }),
+        422,
+      );
     }
 
-    await giveReview(world)(nomination, stage, read, seat);
-    return seeOther(backToDesk("/desk", "reassigned"));
+    await reassignReview(deps)(nomination, stage, parsed, seat);
+    return seeOther(deskReturnUrl("/desk", "reassigned"));
   };
 
 export const handler = page({
   name: "reassign-stage",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(
     [
       providers.clock,

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of giving a review to another seat. */
-export const reassignWords = catalogue({
+/** Messages for the page that reassigns a review. */
+export const reassignMessages = defineMessages({
   vi: {
     title: "Giao cho nơi khác thẩm định",
     lead: (nominee: string, holder: string) => `${nominee}. Đang ở ${holder}.`,
@@ -12,7 +12,7 @@ export const reassignWords = catalogue({
   en: {
     title: "Give the review to somebody else",
     lead: (nominee: string, holder: string) => `${nominee}. Now with ${holder}.`,
-    then: "The new holder is mailed a link. Links sent to the present holder stop working at once. The reason goes into the nomination’s record.",
+    then: "The new holder is emailed a link. Links sent to the current holder stop working immediately. The reason is added to the nomination’s record.",
     act: "Reassign the review",
     back: "Back to the list",
   },

@@ -2,40 +2,55 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { formIdOf } from "../../nominations/follow/desk-acts.rules.ts";
-import { GiveTo } from "../give-to.page.tsx";
-import { giveToWords } from "../give-to.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
+import { ReassignFields } from "../give-to.page.tsx";
+import { reassignFieldMessages } from "../give-to.messages.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
-import { reassignWords } from "./reassign.messages.ts";
+import { reassignMessages } from "./reassign.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly holder: string;
   readonly choices: readonly SeatChoice[];
-  readonly typed?: { readonly to: string; readonly reason: string };
-  readonly wrong?: readonly ("to" | "reason")[];
+  readonly formInput?: { readonly to: string; readonly reason: string };
+  readonly invalidFields?: readonly ("to" | "reason")[];
 };
 
-/** Gives a review to another seat, with a reason. */
-export const ReassignPage = ({ frame, nomination, holder, choices, typed, wrong = [] }: Props) => {
-  const { language } = frame;
-  const words = reassignWords[language];
-  const errors = wrong.map((field) => ({ field, message: giveToWords[language].errors[field] }));
+/** Renders the form that reassigns a review to another seat. */
+export const ReassignPage = ({
+  pageContext,
+  nomination,
+  holder,
+  choices,
+  formInput,
+  invalidFields = [],
+}: Props) => {
+  const { language } = pageContext;
+  const messages = reassignMessages[language];
+  const errors = invalidFields.map((field) => ({
+    field,
+    message: reassignFieldMessages[language].errors[field],
+  }));
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.title} lead={words.lead(nomination.nominee.name, holder)} />
+      <PageHead title={messages.title} lead={messages.lead(nomination.nominee.name, holder)} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.act}
-        values={{ form: formIdOf(nomination) }}
-        back={{ href: "/desk", label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
+        values={{ form: nominationFormId(nomination) }}
+        back={{ href: "/desk", label: messages.back }}
       >
-        <GiveTo language={language} choices={choices} typed={typed} errors={errors} />
-        <p>{words.then}</p>
+        <ReassignFields
+          language={language}
+          choices={choices}
+          formInput={formInput}
+          errors={errors}
+        />
+        <p>{messages.then}</p>
       </ConfirmStep>
     </Layout>
   );

@@ -3,9 +3,9 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { Line, type Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { lateDue } from "../../../schemas/values/working-days.ts";
+import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 
-/** A seat that may take a review over, as a choice of the form. */
+/** A seat that can take over a review, as an option in the reassignment form. */
 export type SeatChoice = {
   readonly value: string;
   readonly seat: Seat;
@@ -13,39 +13,42 @@ export type SeatChoice = {
   readonly people: readonly string[];
 };
 
-/** What was chosen, or the fields that are wrong. */
-type ReadReassignment =
+/** The validated choice and reason, or the invalid fields. */
+type ReassignFormResult =
   | { readonly outcome: "complete"; readonly choice: SeatChoice; readonly reason: string }
-  | { readonly outcome: "incomplete"; readonly wrong: readonly ("to" | "reason")[] };
+  | { readonly outcome: "incomplete"; readonly invalidFields: readonly ("to" | "reason")[] };
 
-/** Longest reason for giving a review to somebody else, in characters. */
-export const longestGiveReason = 500;
+/** Maximum length of the reason for reassigning a review. */
+export const maxReassignReasonChars = 500;
 
-/** Reads a posted form: exactly one of the offered seats, and a reason. */
-export const readReassignment = (
+/** Validates the reassignment form: exactly one of the offered seats, and a reason. */
+export const parseReassignForm = (
   form: URLSearchParams,
   choices: readonly SeatChoice[],
-): ReadReassignment => {
+): ReassignFormResult => {
   const values = form.getAll("to");
   const choice = choices.find(({ value }) => values.length === 1 && value === values[0]);
   const reason = Line.parse(form.get("reason") ?? "");
-  const reasonFits = reason !== "" && reason.length <= longestGiveReason;
-  return choice && reasonFits
+  const isReasonValid = reason !== "" && reason.length <= maxReassignReasonChars;
+  return choice && isReasonValid
     ? { outcome: "complete", choice, reason }
     : {
         outcome: "incomplete",
-        wrong: [...(choice ? [] : ["to" as const]), ...(reasonFits ? [] : ["reason" as const])],
+        invalidFields: [
+          ...(choice ? [] : ["to" as const]),
+          ...(isReasonValid ? [] : ["reason" as const]),
+        ],
       };
 };
 
-/** A review in another seat, with the event that says so. */
-export const reassigned = (
+/** Computes the nomination, stage and event that result from reassigning a review to `seat`. */
+export const applyReassignment = (
   nomination: Nomination,
   stage: StageRecord,
   seat: Seat,
   { actor, at, reason }: { readonly actor: Actor; readonly at: Instant; readonly reason: string },
 ): { readonly after: Nomination; readonly stage: StageRecord; readonly event: NewEvent } => {
-  const due = lateDue(stage, at);
+  const due = extendedDueDate(stage, at);
   return {
     after: { ...nomination, holder: seat, due, updatedAt: at },
     stage: { ...stage, holder: seat, due },

@@ -1,29 +1,29 @@
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { formIdOf } from "../../nominations/follow/desk-acts.rules.ts";
-import { backToDesk } from "../desk.rules.ts";
-import { remind } from "../remind.ts";
+import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
+import { deskReturnUrl } from "../desk.rules.ts";
+import { sendReminders } from "../remind.ts";
 
-/** The page's button: asks a nomination's holder again, who is told so once a day. */
+/** Handles the desk's remind button: emails a nomination's holder, at most once a day. */
 export const remindHolder =
-  (world: Parameters<typeof remind>[0]) =>
-  async ({ viewer, params, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const nomination = await world.nominations.find(params["id"] ?? "");
-    if (!nomination) throw new NotFound("nomination");
-    const { count, earlier } = await remind(world)(
+  (deps: Parameters<typeof sendReminders>[0]) =>
+  async ({ viewer, params, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may send reminders");
+    const nomination = await deps.nominations.find(params["id"] ?? "");
+    if (!nomination) throw new NotFound("The nomination named in the URL was not found");
+    const { count, earlier } = await sendReminders(deps)(
       [nomination],
       seat,
-      form.get("form") === formIdOf(nomination),
+      form.get("form") === nominationFormId(nomination),
     );
-    const said = count > 0 ? "reminded" : earlier.length > 0 ? "before" : "changed";
+    const outcome = count > 0 ? "reminded" : earlier.length > 0 ? "before" : "changed";
     const ids = earlier.map(({ id }) => id);
-    return seeOther(backToDesk(form.get("to"), said, ids));
+    return seeOther(deskReturnUrl(form.get("to"), outcome, ids));
   };
 
 export const handler = page({

@@ -1,26 +1,26 @@
 import * as providers from "../../adapters/providers.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
-import { rowsOf } from "../desk-rows.ts";
-import { giveReview, reviewingSeats } from "../give-review.ts";
-import { healNomination } from "../heal-nomination.ts";
-import { readReassignment, type SeatChoice } from "../reassign/reassign.rules.ts";
-import { remind, votesOver } from "../remind.ts";
-import { SeveralPage } from "./several.page.tsx";
+import { buildDeskRows } from "../desk-rows.ts";
+import { reassignReview, loadReassignmentChoices } from "../give-review.ts";
+import { reconcileNomination } from "../heal-nomination.ts";
+import { parseReassignForm, type SeatChoice } from "../reassign/reassign.rules.ts";
+import { sendReminders, loadRelatedSessions } from "../remind.ts";
+import { BulkActionPage } from "./several.page.tsx";
 import {
-  type Chosen,
-  chosenAs,
-  fitsAct,
-  mostAtOnce,
-  seatsForAll,
-  type SeveralAct,
-  severalActIn,
+  type SelectedNomination,
+  selectionValue,
+  canApplyBulkAction,
+  maxBulkSelection,
+  commonSeatChoices,
+  type BulkAction,
+  parseBulkAction,
 } from "./several.rules.ts";
 
 const dependencies = [
@@ -36,100 +36,119 @@ const dependencies = [
   providers.stalls,
 ];
 
-type Helping = DepsFrom<typeof dependencies>;
+type BulkActionDeps = DepsFrom<typeof dependencies>;
 
-/** Several nominations that were ticked on the board: on GET what each would get, on POST one act for all, once. */
-export const helpSeveral =
-  (world: Helping) =>
-  async ({ frame, viewer, method, query, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const values = (method === "GET" ? query : form).getAll("n").slice(0, mostAtOnce);
+/**
+ * Handles bulk actions on nominations selected on the board. GET previews them; POST applies one
+ * action to all. A duplicate submission has no further effect.
+ */
+export const handleBulkAction =
+  (deps: BulkActionDeps) =>
+  async ({ pageContext, viewer, method, query, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may run bulk actions");
+    const values = (method === "GET" ? query : form).getAll("n").slice(0, maxBulkSelection);
     if (values.length === 0) return seeOther("/desk?said=none");
-    const chosen = await readChosen(world, values);
+    const chosen = await loadSelection(deps, values);
     if (chosen.length === 0) return seeOther("/desk?said=changed");
-    const voting = await votesOver(world)(chosen.map(({ nomination }) => nomination));
-    const act = severalActIn(form.get("act"));
-    const choices = act === "reassign" ? await placesFor(world, chosen) : undefined;
-    const typed = { act, to: form.get("to") ?? "", reason: form.get("reason") ?? "" };
-    const shown = { frame, chosen, sessions: voting, choices, typed };
-    if (method === "GET") return show(SeveralPage(shown));
-    if (!act) return show(SeveralPage({ ...shown, wrong: ["act"] }), 422);
-    // Who may take them all is found out when somebody wants to give them away.
-    if (choices && !form.has("to")) return show(SeveralPage(shown));
-    const read = choices && readReassignment(form, choices);
-    if (read?.outcome === "incomplete")
-      return show(SeveralPage({ ...shown, wrong: read.wrong }), 422);
+    const openSessions = await loadRelatedSessions(deps)(
+      chosen.map(({ nomination }) => nomination),
+    );
+    const act = parseBulkAction(form.get("act"));
+    const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
+    const formInput = { act, to: form.get("to") ?? "", reason: form.get("reason") ?? "" };
+    const props = { pageContext, chosen, sessions: openSessions, choices, formInput };
+    if (method === "GET") return htmlReply(BulkActionPage(props));
+    if (!act) return htmlReply(BulkActionPage({ ...props, invalidFields: ["act"] }), 422);
+    // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
+    if (choices && !form.has("to")) return htmlReply(BulkActionPage(props));
+    const reassignment = choices && parseReassignForm(form, choices);
+    if (reassignment?.outcome === "incomplete")
+      return htmlReply(
+        BulkActionPage({ ...props, invalidFields: reassignment.invalidFields }),
+        422,
+      );
 
-    // What has changed since the page was shown is left alone: sending it twice acts once.
-    const same = chosen.filter((one) => values.includes(chosenAs(one)));
-    const fit = same.filter((one) => fitsAct(act, one, voting));
+    // Skip nominations that changed after the page was shown, which makes a duplicate submission
+    // harmless.
+    const unchanged = chosen.filter((item) => values.includes(selectionValue(item)));
+    const eligible = unchanged.filter((item) => canApplyBulkAction(act, item, openSessions));
     const count =
       act === "remind"
         ? (
-            await remind(world)(
-              fit.map(({ nomination }) => nomination),
+            await sendReminders(deps)(
+              eligible.map(({ nomination }) => nomination),
               seat,
             )
           ).count
-        : (await fewAtOnce(fit, (one) => helped(world, one, { act, read, by: seat }), 6)).filter(
-            Boolean,
-          ).length;
+        : (
+            await mapInBatches(
+              eligible,
+              (item) => applyBulkAction(deps, item, { act, reassignment, by: seat }),
+              6,
+            )
+          ).filter(Boolean).length;
     return seeOther(`/desk?said=several&done=${count}&left=${values.length - count}`);
   };
 
-const readChosen = async (world: Helping, values: readonly string[]): Promise<Chosen[]> => {
+const loadSelection = async (
+  deps: BulkActionDeps,
+  values: readonly string[],
+): Promise<SelectedNomination[]> => {
   const ids = [...new Set(values.map((value) => value.split(" ")[0] ?? ""))];
-  const found = (await world.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
-  const [rows, stages, known] = await Promise.all([
-    rowsOf(world, found, new Map(), world.clock.now()),
-    world.nominations.stagesOf(found),
-    world.stalls.of(ids),
+  const found = (await deps.nominations.findMany(ids)).filter(({ state }) => state !== "closed");
+  const [rows, stages, recordedStalls] = await Promise.all([
+    buildDeskRows(deps, found, new Map(), deps.clock.now()),
+    deps.nominations.findCurrentStages(found),
+    deps.stalls.findMany(ids),
   ]);
   return rows.map((row) => ({
     ...row,
     stage: stages.find(({ nominationId }) => nominationId === row.nomination.id),
-    stall: known.find(({ nominationId }) => nominationId === row.nomination.id),
+    stall: recordedStalls.find(({ nominationId }) => nominationId === row.nomination.id),
   }));
 };
 
-const placesFor = async (
-  world: Helping,
-  chosen: readonly Chosen[],
+const loadCommonSeats = async (
+  deps: BulkActionDeps,
+  chosen: readonly SelectedNomination[],
 ): Promise<readonly SeatChoice[]> =>
-  seatsForAll(
-    await fewAtOnce(
-      chosen.filter((one) => fitsAct("reassign", one, [])),
+  commonSeatChoices(
+    await mapInBatches(
+      chosen.filter((item) => canApplyBulkAction("reassign", item, [])),
       async ({ nomination, stage }) =>
-        stage ? reviewingSeats(world)(nomination, stage.stage) : [],
+        stage ? loadReassignmentChoices(deps)(nomination, stage.stage) : [],
     ),
   );
 
-type Help = {
-  readonly act: Exclude<SeveralAct, "remind">;
-  readonly read: ReturnType<typeof readReassignment> | undefined;
+type BulkActionInput = {
+  readonly act: Exclude<BulkAction, "remind">;
+  readonly reassignment: ReturnType<typeof parseReassignForm> | undefined;
   readonly by: PersonRole;
 };
 
-/** Whether it was done; one that somebody else has just changed stays as it is. */
-const helped = async (
-  world: Helping,
-  { nomination, stage }: Chosen,
-  { act, read, by }: Help,
+/**
+ * Applies the action to one nomination and returns whether it succeeded. A nomination that changed
+ * concurrently is skipped.
+ */
+const applyBulkAction = async (
+  deps: BulkActionDeps,
+  { nomination, stage }: SelectedNomination,
+  { act, reassignment, by }: BulkActionInput,
 ): Promise<boolean> => {
   try {
     if (act === "run") {
-      await healNomination(world)({ nomination, stage, gaveUp: true });
-      await world.stalls.note([{ nominationId: nomination.id, stall: undefined }]);
+      await reconcileNomination(deps)({ nomination, stage, hasFailed: true });
+      await deps.stalls.saveMany([{ nominationId: nomination.id, stall: undefined }]);
       return true;
     }
-    if (!stage || read?.outcome !== "complete") return false;
-    await giveReview(world)(nomination, stage, read, by);
+    if (!stage || reassignment?.outcome !== "complete") return false;
+    await reassignReview(deps)(nomination, stage, reassignment, by);
     return true;
   } catch (error) {
     if (error instanceof StaleWrite) return false;
     if (act !== "run") throw error;
-    // A workflow that still cannot go on stays on the board.
+    // A workflow that still cannot be recovered stays on the board.
     reportFailure(error, {
       metric: "ResumeFailures",
       operation: "Restart workflow",
@@ -142,5 +161,5 @@ const helped = async (
 export const handler = page({
   name: "help-several",
   for: "signed-in",
-  run: inject(dependencies, helpSeveral),
+  run: inject(dependencies, handleBulkAction),
 });

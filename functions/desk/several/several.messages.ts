@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of helping several nominations at once. */
-export const severalWords = catalogue({
+/** Messages for the bulk action page. */
+export const bulkActionMessages = defineMessages({
   vi: {
     title: (count: number) => `Xử lý ${count} hồ sơ cùng lúc`,
     lead: "Xem mỗi nơi sẽ nhận gì, rồi chọn một việc. Chưa có gì được gửi.",
@@ -34,31 +34,32 @@ export const severalWords = catalogue({
   },
   en: {
     title: (count) => `Help ${count} ${count === 1 ? "nomination" : "nominations"} at once`,
-    lead: "See what everybody will get, then choose one act. Nothing has been sent yet.",
-    caption: "Those chosen, by who has them",
+    lead: "Review what each person will receive, then choose one action. Nothing has been sent yet.",
+    caption: "Selected nominations, by holder",
     columns: { holder: "Now with", nominees: "Nominations", gets: "If reminded" },
     gets: (count, people) =>
       count === 0
         ? "Cannot be reminded now"
         : people === ""
-          ? `The appraisal desk is told of ${count}`
-          : `${people}: reminded of ${count} by mail, with a link`,
+          ? `The appraisal desk is notified about ${count}`
+          : `${people}: an email reminder about ${count}, with a link`,
     act: "What to do",
     acts: {
       remind: (count) => `Remind of ${count}`,
-      reassign: (count) => `Give ${count} to somebody else to review`,
-      run: (count) => `Let ${count} go on from where the record stands`,
+      reassign: (count) => `Reassign ${count} to another reviewer`,
+      run: (count) => `Restart ${count} from the recorded state`,
     },
     hints: {
       remind:
-        "Each person gets one mail, with a new link to all that waits there. Whoever was asked and has not answered is reminded, too.",
-      reassign: "To whom and why is asked next. Links of the present holder then stop working.",
+        "Each person receives one email, with a new link to everything that awaits them. Anyone who was consulted and has not answered is reminded too.",
+      reassign:
+        "You choose the reviewer and give the reason next. The current holder’s links then stop working.",
       run: "Recorded answers stay; nobody has to do anything again.",
     },
-    noSeat: "Nobody may take all of them. Choose fewer.",
-    go: "Do what was chosen",
+    noSeat: "No reviewer can take all of them. Select fewer.",
+    go: "Apply",
     back: "Back to the list, do nothing",
-    idle: "There is nothing that can be done about all of these at once now.",
+    idle: "No bulk action is currently available for these nominations.",
     errors: { act: "Choose what to do" },
   },
 });

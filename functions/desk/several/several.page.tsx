@@ -1,59 +1,65 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import type { SessionHead } from "../../../schemas/session.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { GiveTo } from "../give-to.page.tsx";
-import { giveToWords } from "../give-to.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { ReassignFields } from "../give-to.page.tsx";
+import { reassignFieldMessages } from "../give-to.messages.ts";
 import type { SeatChoice } from "../reassign/reassign.rules.ts";
-import { chosenAs, type Chosen, fitsAct, type SeveralAct, severalActs } from "./several.rules.ts";
-import { severalWords } from "./several.messages.ts";
+import {
+  selectionValue,
+  type SelectedNomination,
+  canApplyBulkAction,
+  type BulkAction,
+  bulkActions,
+} from "./several.rules.ts";
+import { bulkActionMessages } from "./several.messages.ts";
 
-type Wrong = "act" | "reason" | "to";
+type InvalidField = "act" | "reason" | "to";
 
 type Props = {
-  readonly frame: Frame;
-  readonly chosen: readonly Chosen[];
-  readonly sessions: readonly SessionHead[];
-  /** Seats that all the reviews among them may go to, once that is asked for. */
+  readonly pageContext: PageContext;
+  readonly chosen: readonly SelectedNomination[];
+  readonly sessions: readonly SessionSummary[];
+  /** Seats that can take all the selected reviews; undefined until reassignment is chosen. */
   readonly choices: readonly SeatChoice[] | undefined;
-  readonly typed: {
-    readonly act: SeveralAct | undefined;
+  readonly formInput: {
+    readonly act: BulkAction | undefined;
     readonly to: string;
     readonly reason: string;
   };
-  readonly wrong?: readonly Wrong[];
+  readonly invalidFields?: readonly InvalidField[];
 };
 
-/** What everybody will get when several nominations are helped at once, and the choice of how. */
-export const SeveralPage = (props: Props) => {
-  const { frame, chosen, sessions, typed, wrong = [] } = props;
-  const { language } = frame;
-  const words = severalWords[language];
-  const messages = { ...words.errors, ...giveToWords[language].errors };
-  const errors = wrong.map((field) => ({ field, message: messages[field] }));
-  const options = severalActs.flatMap((act) => {
-    const count = chosen.filter((one) => fitsAct(act, one, sessions)).length;
+/** Renders the bulk action page: the selected nominations by holder, and the choice of action. */
+export const BulkActionPage = (props: Props) => {
+  const { pageContext, chosen, sessions, formInput, invalidFields = [] } = props;
+  const { language } = pageContext;
+  const messages = bulkActionMessages[language];
+  const errorMessages = { ...messages.errors, ...reassignFieldMessages[language].errors };
+  const errors = invalidFields.map((field) => ({ field, message: errorMessages[field] }));
+  const options = bulkActions.flatMap((act) => {
+    const count = chosen.filter((item) => canApplyBulkAction(act, item, sessions)).length;
     return count === 0
       ? []
       : [
           {
             value: act,
-            label: words.acts[act](count),
-            hint: words.hints[act],
+            label: messages.acts[act](count),
+            hint: messages.hints[act],
             ...(act === "reassign" &&
               props.choices && {
                 more:
                   props.choices.length === 0 ? (
-                    <p>{words.noSeat}</p>
+                    <p>{messages.noSeat}</p>
                   ) : (
-                    <GiveTo
+                    <ReassignFields
                       language={language}
-                      typed={typed}
+                      formInput={formInput}
                       errors={errors}
                       choices={props.choices}
                     />
@@ -62,30 +68,30 @@ export const SeveralPage = (props: Props) => {
           },
         ];
   });
-  const back = { href: "/desk", label: words.back };
+  const back = { href: "/desk", label: messages.back };
   return (
-    <Layout frame={frame} title={words.title(chosen.length)} width="board">
+    <Layout pageContext={pageContext} title={messages.title(chosen.length)} width="board">
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.title(chosen.length)} lead={words.lead} />
-      <Holders {...props} />
+      <PageHead title={messages.title(chosen.length)} lead={messages.lead} />
+      <HoldersTable {...props} />
       {options.length === 0 ? (
-        <Notice kind="info" title={words.idle}>
+        <Notice kind="info" title={messages.idle}>
           <a href={back.href}>{back.label}</a>
         </Notice>
       ) : (
         <ConfirmStep
-          frame={frame}
+          pageContext={pageContext}
           action="/desk/several"
-          act={words.go}
-          values={{ n: chosen.map(chosenAs) }}
+          submitLabel={messages.go}
+          values={{ n: chosen.map(selectionValue) }}
           back={back}
         >
           <RadioGroup
             language={language}
             name="act"
-            label={words.act}
+            label={messages.act}
             errors={errors}
-            value={typed.act ?? options[0]?.value}
+            value={formInput.act ?? options[0]?.value}
             options={options}
           />
         </ConfirmStep>
@@ -94,23 +100,25 @@ export const SeveralPage = (props: Props) => {
   );
 };
 
-/** Who has them, and what a reminder would bring each. */
-const Holders = ({ frame, chosen, sessions }: Props) => {
-  const words = severalWords[frame.language];
-  const places = Map.groupBy(chosen, ({ holder }) =>
+/**
+ * Renders the selected nominations grouped by holder, with the reminder each holder would receive.
+ */
+const HoldersTable = ({ pageContext, chosen, sessions }: Props) => {
+  const messages = bulkActionMessages[pageContext.language];
+  const byHolder = Map.groupBy(chosen, ({ holder }) =>
     [holder.organisation, ...holder.people].join("\n"),
   );
   return (
     <DataTable
-      caption={words.caption}
+      caption={messages.caption}
       columns={[
-        { key: "holder", title: words.columns.holder },
-        { key: "nominees", title: words.columns.nominees },
-        { key: "gets", title: words.columns.gets },
+        { key: "holder", title: messages.columns.holder },
+        { key: "nominees", title: messages.columns.nominees },
+        { key: "gets", title: messages.columns.gets },
       ]}
-      rows={[...places.values()].map((rows) => {
+      rows={[...byHolder.values()].map((rows) => {
         const people = rows[0]?.holder.people.join(", ") ?? "";
-        const reminded = rows.filter((row) => fitsAct("remind", row, sessions));
+        const remindable = rows.filter((row) => canApplyBulkAction("remind", row, sessions));
         return {
           holder: rows[0]?.holder.organisation ?? "",
           nominees: (
@@ -118,12 +126,12 @@ const Holders = ({ frame, chosen, sessions }: Props) => {
               {rows.map(({ nomination: { id, nominee, award } }) => (
                 <li>
                   <a href={`/nominations/${id}`}>{nominee.name}</a>
-                  <span class="facts">{awardOf(award).name[frame.language]}</span>
+                  <span class="facts">{getAward(award).name[pageContext.language]}</span>
                 </li>
               ))}
             </ul>
           ),
-          gets: words.gets(reminded.length, people),
+          gets: messages.gets(remindable.length, people),
         };
       })}
     />

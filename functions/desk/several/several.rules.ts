@@ -1,46 +1,50 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { formIdOf, mayReassign } from "../../nominations/follow/desk-acts.rules.ts";
-import type { Voting } from "../../nominations/waiting/waiting.rules.ts";
-import { mayRemind } from "../desk.rules.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
+import type { SessionScope } from "../../nominations/waiting/waiting.rules.ts";
+import { canRemindHolder } from "../desk.rules.ts";
 import type { SeatChoice } from "../reassign/reassign.rules.ts";
 import type { StalledRow } from "../stall.rules.ts";
 
-/** What can be done about several nominations at once. */
-export const severalActs = ["remind", "reassign", "run"] as const;
-export type SeveralAct = (typeof severalActs)[number];
+/** Actions that the desk can apply to several nominations at once. `run` restarts the workflow. */
+export const bulkActions = ["remind", "reassign", "run"] as const;
+export type BulkAction = (typeof bulkActions)[number];
 
-/** That act, if a text names one. */
-export const severalActIn = (text: string | null): SeveralAct | undefined =>
-  severalActs.find((act) => act === text);
+export const parseBulkAction = (text: string | null): BulkAction | undefined =>
+  bulkActions.find((act) => act === text);
 
-/** Nominations that are helped at once: what a page of the board shows. */
-export const mostAtOnce = 50;
+/** Maximum number of nominations in one bulk action: one page of the board. */
+export const maxBulkSelection = 50;
 
-/** One that was chosen, as it stands now. */
-export type Chosen = Omit<StalledRow, "stall"> & {
+/** A nomination selected for a bulk action, with its current stage and stall. */
+export type SelectedNomination = Omit<StalledRow, "stall"> & {
   readonly nomination: Nomination;
   readonly stage: StageRecord | undefined;
   readonly stall: StalledRow["stall"] | undefined;
 };
 
-/** Names a nomination as a page showed it, so that sending the page twice acts once. */
-export const chosenAs = ({ nomination }: Pick<Chosen, "nomination">): string =>
-  `${nomination.id} ${formIdOf(nomination)}`;
+/**
+ * Returns the form value of a selected nomination: its id and form version, so that a duplicate
+ * submission can be detected.
+ */
+export const selectionValue = ({ nomination }: Pick<SelectedNomination, "nomination">): string =>
+  `${nomination.id} ${nominationFormId(nomination)}`;
 
-/** Whether an act can be done about one of them. */
-export const fitsAct = (
-  act: SeveralAct,
-  { nomination, stage, stall }: Chosen,
-  sessions: readonly Voting[],
+/** Returns whether a bulk action applies to a selected nomination. */
+export const canApplyBulkAction = (
+  act: BulkAction,
+  { nomination, stage, stall }: SelectedNomination,
+  sessions: readonly SessionScope[],
 ): boolean => {
   if (act === "run") return stall?.kind === "adrift";
   if (!stage || stage.answer) return false;
-  return act === "remind" ? mayRemind(nomination, sessions) : mayReassign(nomination);
+  return act === "remind" ? canRemindHolder(nomination, sessions) : canReassignStage(nomination);
 };
 
-/** The seats that every one of some reviews may go to. */
-export const seatsForAll = (choices: readonly (readonly SeatChoice[])[]): readonly SeatChoice[] =>
+/** Returns the seats that appear in every list of choices. */
+export const commonSeatChoices = (
+  choices: readonly (readonly SeatChoice[])[],
+): readonly SeatChoice[] =>
   (choices[0] ?? []).filter(({ value }) =>
-    choices.every((own) => own.some((seat) => seat.value === value)),
+    choices.every((list) => list.some((seat) => seat.value === value)),
   );

@@ -1,25 +1,28 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { World } from "../../ports/deps.ts";
-import type { PlaceInList } from "../../ports/paging.ts";
-import { type Counted, countedBefore, countMore } from "../waiting.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { BatchPosition } from "../../ports/paging.ts";
+import { type WaitingCounts, restoreWaitingCounts, addToWaitingCounts } from "../waiting.rules.ts";
 
 /**
- * Counts how many nominations wait for whom while the sweep hands them over. A look at all of them may take more than
- * one run: then the next one counts on.
+ * Creates a counter of how many nominations wait for whom, fed page by page by the sweep. A full
+ * scan can span several runs, so partial counts are saved and continued.
  */
-export const countStandings = ({ clock, standings }: Pick<World, "clock" | "standings">) => {
-  let counted: Counted | undefined;
-  let isWhole = false;
+export const createWaitingCounter = ({ clock, standings }: Pick<Deps, "clock" | "standings">) => {
+  let counts: WaitingCounts | undefined;
+  let isComplete = false;
   return {
-    see: async (part: readonly Nomination[], { isFirst, isLast }: PlaceInList): Promise<void> => {
-      if (isFirst) counted = new Map();
-      counted ??= countedBefore(await standings.begun());
-      countMore(counted, part);
-      isWhole = isLast;
+    add: async (
+      batch: readonly Nomination[],
+      { isFirst, isLast }: BatchPosition,
+    ): Promise<void> => {
+      if (isFirst) counts = new Map();
+      counts ??= restoreWaitingCounts(await standings.getPartial());
+      addToWaitingCounts(counts, batch);
+      isComplete = isLast;
     },
-    keep: async (): Promise<void> => {
-      if (!counted) return;
-      await standings.keep(isWhole ? "whole" : "begun", clock.now(), [...counted.values()]);
+    save: async (): Promise<void> => {
+      if (!counts) return;
+      await standings.save(isComplete ? "whole" : "begun", clock.now(), [...counts.values()]);
     },
   };
 };

@@ -1,27 +1,27 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, PersonRole } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dayBefore, dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { dayBefore, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { heirsOn } from "../../../schemas/rules/successors.rules.ts";
-import { lineOf } from "../../../schemas/rules/award-history.rules.ts";
-import { askingForReviewer } from "../../nominations/tell-people.ts";
-import type { World } from "../../ports/deps.ts";
-import { reassigned } from "../reassign/reassign.rules.ts";
-import { seatMerged } from "./merged.mails.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { successorsOn } from "../../../schemas/rules/successors.rules.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { buildNoReviewerAlerts } from "../../nominations/tell-people.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { applyReassignment } from "../reassign/reassign.rules.ts";
+import { seatMergedEmail } from "./merged.mails.ts";
 import {
-  clusterOf,
-  type Heirs,
-  movedSeats,
+  clusterAfterMergers,
+  type SuccessorMap,
+  planSeatMoves,
   type MovedSeat,
-  nominationOf,
-  seatToday,
+  nominationAfterMergers,
+  seatAfterMergers,
 } from "./mergers.rules.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
-type Following = Pick<
-  World,
+type MergerDeps = Pick<
+  Deps,
   "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 
@@ -29,115 +29,138 @@ type Following = Pick<
 type ApplyMergers = (open: readonly Nomination[]) => Promise<readonly Nomination[]>;
 
 /**
- * Brings everything that merged alliances had to those in their place: seats, cooperatives, clusters and
- * nominations. A vote that has begun ends with those who were invited, so what votes comes when it is over.
- * Every write can be repeated, and an alliance is looked at until nothing is left there.
+ * Transfers the seats, cooperatives, clusters and nominations of merged alliances to their
+ * successors. A running vote keeps its invited voters, so voter seats and clusters move only after
+ * it ends. Every write is idempotent, and an alliance is processed on each sweep until nothing is
+ * left. Returns the function that transfers open nominations.
  */
-export const followMergers =
-  (world: Following) =>
+export const applyAllianceMergers =
+  (deps: MergerDeps) =>
   async ({ attempt }: SweepSteps): Promise<ApplyMergers> => {
-    const today = dayOf(world.clock.now());
-    const alliances = await world.registry.alliances();
-    const heirs = heirsOn(alliances, today);
-    if (heirs.size === 0) return (open) => Promise.resolve(open);
+    const today = toLocalDate(deps.clock.now());
+    const alliances = await deps.registry.listAlliances();
+    const successors = successorsOn(alliances, today);
+    if (successors.size === 0) return (open) => Promise.resolve(open);
 
-    const left = alliances.filter(({ id, followed }) => heirs.has(id) && followed !== true);
-    if (left.length > 0) {
-      const voting = await clusterVotes(world);
-      const clustersFollowed = await attempt("Apply mergers to clusters", () =>
-        followClusters(world, heirs, voting),
+    const pending = alliances.filter(({ id, followed }) => successors.has(id) && followed !== true);
+    if (pending.length > 0) {
+      const openVotes = await loadOpenClusterVotes(deps);
+      const clustersDone = await attempt("Apply mergers to clusters", () =>
+        updateClusters(deps, successors, openVotes),
       );
-      const known = new Map(alliances.map((one) => [one.id, one]));
-      for (const heir of new Set(left.flatMap(({ id }) => heirs.get(id) ?? []))) {
-        const before = lineOf(heir.id, known).filter((one) => left.includes(one));
-        const all = await attempt(
-          "Apply merger to alliance",
-          () => followAlliances(world, heir, before, voting),
-          heir.id,
+      const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
+      for (const successor of new Set(pending.flatMap(({ id }) => successors.get(id) ?? []))) {
+        const predecessors = organisationLineage(successor.id, alliancesById).filter((alliance) =>
+          pending.includes(alliance),
         );
-        if (all && clustersFollowed) {
-          await world.registry.follow(before.map((one) => ({ ...one, followed: true })));
+        const allTransferred = await attempt(
+          "Apply merger to alliance",
+          () => transferAlliances(deps, successor, predecessors, openVotes),
+          successor.id,
+        );
+        if (allTransferred && clustersDone) {
+          await deps.registry.saveMergerEffects(
+            predecessors.map((alliance) => ({ ...alliance, followed: true })),
+          );
         }
       }
     }
     return (open) =>
-      fewAtOnce(open, async (nomination) => {
-        const apply = () => bringNomination(world, heirs)(nomination);
+      mapInBatches(open, async (nomination) => {
+        const apply = () => transferNomination(deps, successors)(nomination);
         return (await attempt("Apply merger to nomination", apply, nomination.id)) ?? nomination;
       });
   };
 
-const clusterVotes = async ({ sessions }: Pick<World, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.unfinished()).filter(({ body }) => body === "cluster");
-  const found = await fewAtOnce(heads, ({ id }) => sessions.find(id));
+const loadOpenClusterVotes = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
+  const heads = (await sessions.listUnfinished()).filter(({ body }) => body === "cluster");
+  const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
 };
 
-/** Answers whether nothing is left at the alliances of before, which stand in the order of the merger. */
-const followAlliances = async (
-  world: Following,
-  heir: Organisation,
-  before: readonly Organisation[],
-  voting: readonly Session[],
+/**
+ * Transfers seats, units, drafts and closed nominations from merged alliances, given in merger
+ * order, to their successor. Returns whether nothing is left to transfer.
+ */
+const transferAlliances = async (
+  deps: MergerDeps,
+  successor: Organisation,
+  predecessors: readonly Organisation[],
+  openVotes: readonly Session[],
 ): Promise<boolean> => {
-  const { registry, nominations, clock } = world;
-  const today = dayOf(clock.now());
-  const seatsOf = async (id: string) =>
-    (await registry.seatsAt(id)).filter((seat) => inForce(seat, today));
-  const seats = (await fewAtOnce(before, ({ id }) => seatsOf(id))).flat();
-  const waits = seats.some((seat) => votes(seat, voting));
-  const moving = seats.filter(({ role }) => role !== "cluster-voter" || !waits);
-  for (const moved of movedSeats(moving, await seatsOf(heir.id), heir.id, today)) {
-    await moveSeat(world, moved, heir, before);
+  const { registry, nominations, clock } = deps;
+  const today = toLocalDate(clock.now());
+  const loadActiveSeats = async (id: string) =>
+    (await registry.listSeatsByOrganisation(id)).filter((seat) => isInForce(seat, today));
+  const seats = (await mapInBatches(predecessors, ({ id }) => loadActiveSeats(id))).flat();
+  const hasOpenVote = seats.some((seat) => isVotingSeat(seat, openVotes));
+  const moving = seats.filter(({ role }) => role !== "cluster-voter" || !hasOpenVote);
+  for (const moved of planSeatMoves(
+    moving,
+    await loadActiveSeats(successor.id),
+    successor.id,
+    today,
+  )) {
+    await moveSeat(deps, moved, successor, predecessors);
   }
 
-  const provinces = new Set(before.map(({ province }) => province));
+  const provinces = new Set(predecessors.map(({ province }) => province));
   for (const province of provinces) {
-    if (await registry.allianceOf(province, today)) continue;
-    const asking = (await registry.joining()).filter((unit) => unit.province === province);
-    const units = [...(await registry.organisationsOf(province, today)), ...asking];
-    await registry.follow(units.map((unit) => ({ ...unit, province: heir.province })));
+    if (await registry.findAllianceByProvince(province, today)) continue;
+    const applicants = (await registry.listOpenJoinRequests()).filter(
+      (unit) => unit.province === province,
+    );
+    const units = [...(await registry.listOrganisations(province, today)), ...applicants];
+    await registry.saveMergerEffects(
+      units.map((unit) => ({ ...unit, province: successor.province })),
+    );
   }
 
-  const heirs = new Map(before.map(({ id }) => [id, heir]));
-  for (const { id } of before) {
-    const own: Nomination[] = [];
+  const successors = new Map(predecessors.map(({ id }) => [id, successor]));
+  for (const { id } of predecessors) {
+    const owned: Nomination[] = [];
     let cursor: string | undefined;
     do {
-      const page = await nominations.ofOwner(id, cursor);
-      own.push(...page.items);
+      const page = await nominations.listByOwner(id, cursor);
+      owned.push(...page.items);
       cursor = page.next;
     } while (cursor !== undefined);
-    // Those on their way come with all others.
-    await fewAtOnce(
-      own.filter(({ state }) => state === "draft" || state === "closed"),
+    // Open nominations are transferred during the sweep's main scan.
+    await mapInBatches(
+      owned.filter(({ state }) => state === "draft" || state === "closed"),
       (nomination) =>
         nominations.save({
           before: nomination,
-          after: { ...nominationOf(nomination, heirs) },
+          after: { ...nominationAfterMergers(nomination, successors) },
           events: [],
         }),
     );
   }
-  return !waits;
+  return !hasOpenVote;
 };
 
-const votes = ({ role, organisationId }: PersonRole, voting: readonly Session[]): boolean =>
-  voting.some(({ electorate }) =>
+const isVotingSeat = (
+  { role, organisationId }: PersonRole,
+  openVotes: readonly Session[],
+): boolean =>
+  openVotes.some(({ electorate }) =>
     electorate.some((voter) => voter.role === role && voter.organisationId === organisationId),
   );
 
 const moveSeat = async (
-  { registry, mailer, clock }: Following,
+  { registry, mailer, clock }: MergerDeps,
   moved: MovedSeat,
-  heir: Organisation,
+  successor: Organisation,
   merged: readonly Organisation[],
 ): Promise<void> => {
   const { from, to } = moved;
-  const [holder, next] = [await registry.person(from.personId), await registry.person(to.personId)];
-  const before = merged.find(({ id }) => id === from.organisationId);
-  if (!holder || !next || !before) return;
-  const mail = seatMerged({ ...moved, holder, next, before, heir });
+  const [holder, next] = [
+    await registry.findPerson(from.personId),
+    await registry.findPerson(to.personId),
+  ];
+  const predecessor = merged.find(({ id }) => id === from.organisationId);
+  if (!holder || !next || !predecessor) return;
+  const mail = seatMergedEmail({ ...moved, holder, next, before: predecessor, heir: successor });
   const facts = {
     role: from.role,
     organisation: from.organisationId,
@@ -146,36 +169,43 @@ const moveSeat = async (
     to: next.id,
     toName: next.name,
     email: next.email,
-    reason: mergerReason(before, heir),
+    reason: mergerReason(predecessor, successor),
   };
-  const ended = { ...from, until: dayBefore(dayOf(clock.now())) };
+  const ended = { ...from, until: dayBefore(toLocalDate(clock.now())) };
   try {
-    await registry.handOver(ended, to, next, { actor: { kind: "system" }, facts, mails: [mail] });
+    await registry.handOverSeat(ended, to, next, {
+      actor: { kind: "system" },
+      facts,
+      mails: [mail],
+    });
   } catch (error) {
-    // Somebody passed it on at this moment: the next holder is found there the next time.
+    // The seat was handed over concurrently. The next sweep moves its new holder.
     if (!(error instanceof IllegalMove)) throw error;
   }
-  await mailer.sendWritten(mail);
+  await mailer.sendQueued(mail);
 };
 
-const mergerReason = (before: Organisation, heir: Organisation) =>
-  `Sáp nhập: ${before.name} → ${heir.name}`;
+const mergerReason = (predecessor: Organisation, successor: Organisation) =>
+  `Sáp nhập: ${predecessor.name} → ${successor.name}`;
 
-/** Puts the alliances of today into the clusters that still vote; answers whether all could be changed. */
-const followClusters = async (
-  { registry, clock }: Following,
-  heirs: Heirs,
-  voting: readonly Session[],
+/**
+ * Replaces merged alliances with their successors in recent clusters. Returns false if a running
+ * vote blocked any cluster.
+ */
+const updateClusters = async (
+  { registry, clock }: MergerDeps,
+  successors: SuccessorMap,
+  openVotes: readonly Session[],
 ): Promise<boolean> => {
-  const thisYear = Number(dayOf(clock.now()).slice(0, 4));
-  // A season may still be under way two years later.
-  const years = [-2, -1, 0, 1].map((more) => thisYear + more);
-  const all = (await fewAtOnce(years, registry.clusters)).flat();
-  const merged = all.filter(({ members }) => members.some((id) => heirs.has(id)));
-  const free = merged.filter(({ id }) => !voting.some(({ clusterId }) => clusterId === id));
-  for (const cluster of free) {
-    await registry.keep(
-      { clusters: [clusterOf(cluster, heirs)] },
+  const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
+  // A season may still be in progress two years later.
+  const years = [-2, -1, 0, 1].map((offset) => thisYear + offset);
+  const clusters = (await mapInBatches(years, registry.listClusters)).flat();
+  const merged = clusters.filter(({ members }) => members.some((id) => successors.has(id)));
+  const updatable = merged.filter(({ id }) => !openVotes.some(({ clusterId }) => clusterId === id));
+  for (const cluster of updatable) {
+    await registry.saveEdit(
+      { clusters: [clusterAfterMergers(cluster, successors)] },
       {
         kind: "corrected",
         actor: { kind: "system" },
@@ -183,44 +213,60 @@ const followClusters = async (
       },
     );
   }
-  return free.length === merged.length;
+  return updatable.length === merged.length;
 };
 
-/** An open nomination that belongs to the alliances of today, where the mail of the day tells of it. */
-const bringNomination =
-  (world: Following, heirs: Heirs) =>
+/**
+ * Transfers an open nomination to the successor alliance. The new holder is notified through the
+ * daily digest.
+ */
+const transferNomination =
+  (deps: MergerDeps, successors: SuccessorMap) =>
   async (nomination: Nomination): Promise<Nomination> => {
-    const { nominations, registry, mailer, clock } = world;
+    const { nominations, registry, mailer, clock } = deps;
     const { holder, allianceId, ownerId, id, visit } = nomination;
-    if (!holder || ![holder.organisationId, allianceId, ownerId].some((one) => heirs.has(one)))
+    if (
+      !holder ||
+      ![holder.organisationId, allianceId, ownerId].some((organisationId) =>
+        successors.has(organisationId),
+      )
+    )
       return nomination;
     const at = clock.now();
-    const after = nominationOf(nomination, heirs);
-    const next = seatToday(holder, heirs);
-    const stage = await nominations.stage(id, visit);
-    const stays =
+    const after = nominationAfterMergers(nomination, successors);
+    const next = seatAfterMergers(holder, successors);
+    const stage = await nominations.findStage(id, visit);
+    const keepsHolder =
       next.organisationId === holder.organisationId ||
-      // Whoever still has the seat there sits in a vote that is not over.
-      (await registry.holdersOf(holder, dayOf(at))).length > 0;
-    if (stays || !stage || stage.answer) {
-      const moved = stays ? after : { ...after, holder: next };
+      // A seat still held at the old alliance belongs to a voter in an unfinished vote.
+      (await registry.listSeatHolders(holder, toLocalDate(at))).length > 0;
+    if (keepsHolder || !stage || stage.answer) {
+      const moved = keepsHolder ? after : { ...after, holder: next };
       return JSON.stringify(moved) === JSON.stringify(nomination)
         ? nomination
         : nominations.save({ before: nomination, after: moved, events: [] });
     }
-    const before = await registry.organisation(holder.organisationId);
-    const heir = heirs.get(holder.organisationId);
-    const reason = before && heir ? mergerReason(before, heir) : "";
-    const given = reassigned(after, stage, next, { actor: { kind: "system" }, at, reason });
-    const occasion = `m${dayOf(at).replaceAll("-", "")}`;
-    const mails = await askingForReviewer(world)(given.after, given.stage, occasion);
+    const predecessor = await registry.findOrganisation(holder.organisationId);
+    const successor = successors.get(holder.organisationId);
+    const reason = predecessor && successor ? mergerReason(predecessor, successor) : "";
+    const reassignment = applyReassignment(after, stage, next, {
+      actor: { kind: "system" },
+      at,
+      reason,
+    });
+    const occasion = `m${toLocalDate(at).replaceAll("-", "")}`;
+    const mails = await buildNoReviewerAlerts(deps)(
+      reassignment.after,
+      reassignment.stage,
+      occasion,
+    );
     const saved = await nominations.save({
       before: nomination,
-      after: given.after,
-      events: [given.event],
-      stage: given.stage,
+      after: reassignment.after,
+      events: [reassignment.event],
+      stage: reassignment.stage,
       mails,
     });
-    await mailer.sendWritten(...mails);
+    await mailer.sendQueued(...mails);
     return saved;
   };

@@ -1,42 +1,42 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { cancelIfNobodyLeft, resumeDecision } from "../../decisions/end-decision.ts";
+import { cancelIfNoAwardeesLeft, resumeDecisionWorkflow } from "../../decisions/end-decision.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { secondsFor } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { sweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
 /**
- * Brings sessions and their workflows together again: one without a workflow gets one, from where it
- * stands, and one goes on that did not hear of a cancellation or of the chair's decision. A vote that
- * is complete needs no healing: its workflow counts at the closing time.
+ * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
+ * resumes those that missed a cancellation or the chair's decision. A complete vote needs nothing,
+ * since its workflow counts at closing time. Returns the number of sessions recovered.
  */
-export const healSessions =
-  (world: Pick<World, "clock" | "executions" | "sessions">) =>
+export const reconcileSessions =
+  (deps: Pick<Deps, "clock" | "executions" | "sessions">) =>
   async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
-    const unfinished = await world.sessions.unfinished();
-    const healed = await fewAtOnce(unfinished, ({ id }) =>
-      attempt("Reconcile session", () => healSession(world, id), id),
+    const unfinished = await deps.sessions.listUnfinished();
+    const results = await mapInBatches(unfinished, ({ id }) =>
+      attempt("Reconcile session", () => reconcileSession(deps, id), id),
     );
-    return healed.filter(Boolean).length;
+    return results.filter(Boolean).length;
   };
 
-const healSession = async (
-  { sessions, executions, clock }: Pick<World, "clock" | "executions" | "sessions">,
+const reconcileSession = async (
+  { sessions, executions, clock }: Pick<Deps, "clock" | "executions" | "sessions">,
   id: Id,
 ): Promise<boolean> => {
   const session = await sessions.find(id);
-  // It may have come to its end since it was listed.
+  // The session may have finished since it was listed.
   if (!session || session.done) return false;
   if (session.state === "cancelled" && session.taskToken === undefined) return false;
   const seconds = secondsBetween(clock.now(), session.closesAt);
-  switch (await executions.look("session", session)) {
+  switch (await executions.getStatus("session", session)) {
     case "running":
-      return resumed({ executions }, session);
+      return resumeIfSettled({ executions }, session);
     case "absent":
       await executions.startSession(session, seconds);
       return true;
@@ -48,9 +48,12 @@ const healSession = async (
   }
 };
 
-/** Resuming a token that is gone changes nothing. */
-const resumed = async (
-  { executions }: Pick<World, "executions">,
+/**
+ * Resumes a workflow that missed a cancellation or the chair's decision. An expired task token is
+ * harmless.
+ */
+const resumeIfSettled = async (
+  { executions }: Pick<Deps, "executions">,
   { state, taskToken, chairDecision }: Session,
 ): Promise<boolean> => {
   const outcome =
@@ -60,43 +63,46 @@ const resumed = async (
 };
 
 /**
- * Passes on signatures that were saved and not passed on; starts workflows that never began, and anew
- * those that gave up before their decision was published; ends what nobody is left for.
+ * Reconciles unfinished decisions with their workflows: delivers saved signatures, starts missing
+ * executions, restarts ended ones, and cancels decisions without awardees. Returns the number of
+ * decisions changed.
  */
-export const healDecisions =
-  (world: Pick<World, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
+export const reconcileDecisions =
+  (deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
   async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
-    const open = await world.decisions.unfinished();
+    const open = await deps.decisions.listUnfinished();
     const reconcile = async (decision: Decision) =>
-      (await cancelIfNobodyLeft(world)(decision.id)) || movedOn(world, decision);
-    const healed = await fewAtOnce(open, (decision) =>
+      (await cancelIfNoAwardeesLeft(deps)(decision.id)) ||
+      reconcileDecisionWorkflow(deps, decision);
+    const results = await mapInBatches(open, (decision) =>
       attempt("Reconcile decision", () => reconcile(decision), decision.id),
     );
-    return healed.filter(Boolean).length;
+    return results.filter(Boolean).length;
   };
 
-const movedOn = async (
-  { decisions, executions }: Pick<World, "decisions" | "executions">,
+const reconcileDecisionWorkflow = async (
+  { decisions, executions }: Pick<Deps, "decisions" | "executions">,
   decision: Decision,
 ): Promise<boolean> => {
   const { state, resumed, runs = 1 } = decision;
-  const seconds = secondsFor(stageOf("decision").workingDays);
-  const there = await executions.look("decision", decision);
-  if (there === "absent") {
+  const seconds = workingDaysToTimeoutSeconds(getStageRule("decision").workingDays);
+  const executionStatus = await executions.getStatus("decision", decision);
+  if (executionStatus === "absent") {
     await executions.startDecision(decision, seconds);
     return true;
   }
-  if (there === "running") {
+  if (executionStatus === "running") {
     if (state !== "approved" || resumed) return false;
-    await resumeDecision({ executions })(decision);
+    await resumeDecisionWorkflow({ executions })(decision);
     return true;
   }
   try {
-    // Counted first: a start that fails is found absent by the next sweep.
+    // Save the run count first: if the start fails, the next sweep finds the execution absent and
+    // starts it.
     const next = await decisions.save({ ...decision, runs: runs + 1 });
     await executions.startDecision(next, seconds);
   } catch (error) {
-    if (error instanceof StaleWrite) return false; // It has moved on since the list was read.
+    if (error instanceof StaleWrite) return false; // The decision has changed since the list was read.
     throw error;
   }
   return true;

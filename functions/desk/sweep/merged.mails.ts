@@ -1,17 +1,17 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
-import { letter } from "../../platform/mails/letter.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
+import { renderMailBody } from "../../platform/mails/letter.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { MovedSeat } from "./mergers.rules.ts";
 
-const roles: Partial<Record<RoleName, string>> = {
+const roleDescriptions: Partial<Record<RoleName, string>> = {
   reviewer: "thẩm định hồ sơ",
   "cluster-voter": "bình xét và bỏ phiếu",
   officer: "lập hồ sơ",
 };
 
-/** Mails go out in Vietnamese: most readers have chosen no language. */
-const words = {
+/** Emails are in Vietnamese, because most recipients have not chosen a language. */
+const messages = {
   subject: (name: string) => `Liên minh của ông/bà nay là ${name}`,
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
   merged: (before: string, after: string, day: string) =>
@@ -23,28 +23,28 @@ const words = {
   wrong: "Nếu thấy điều gì không đúng, xin gọi số điện thoại ở cuối thư.",
 };
 
-type Merged = MovedSeat & {
+type SeatMergerFacts = MovedSeat & {
   readonly holder: Person;
   readonly next: Person;
   readonly before: Organisation;
   readonly heir: Organisation;
 };
 
-/** Tells somebody what the merger of an alliance means for the own seat there. */
-export const seatMerged = ({ from, holder, next, before, heir }: Merged): Mail => {
-  const role = roles[from.role] ?? "giữ vai trò của mình";
-  const told = [
-    words.hello(holder.name),
-    words.merged(before.name, heir.name, shortDate(heir.from)),
-    next.id === holder.id ? words.goesOn(role) : words.ends(role, next.name),
-    words.wrong,
+/** Builds the email that explains to a seat holder how an alliance merger affects their seat. */
+export const seatMergedEmail = ({ from, holder, next, before, heir }: SeatMergerFacts): Mail => {
+  const role = roleDescriptions[from.role] ?? "giữ vai trò của mình";
+  const paragraphs = [
+    messages.hello(holder.name),
+    messages.merged(before.name, heir.name, formatShortDate(heir.from)),
+    next.id === holder.id ? messages.goesOn(role) : messages.ends(role, next.name),
+    messages.wrong,
   ];
   return {
     id: `seat-merged-${from.role}-${holder.id}-${before.id}`.slice(0, 120),
     kind: "seat-changed",
     to: { personId: holder.id, name: holder.name, email: holder.email },
-    subject: words.subject(heir.name).slice(0, 200),
-    ...letter(told.map((text) => ({ kind: "paragraph", text }))),
+    subject: messages.subject(heir.name).slice(0, 200),
+    ...renderMailBody(paragraphs.map((text) => ({ kind: "paragraph", text }))),
     about: [],
   };
 };

@@ -2,59 +2,77 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation, PersonRole, Seat } from "../../../schemas/registry.ts";
 
-/** The alliances that stand today, by the ids of those whose place they took. */
-export type Heirs = ReadonlyMap<string, Organisation>;
+/** Maps the id of each merged alliance to its current successor. */
+export type SuccessorMap = ReadonlyMap<string, Organisation>;
 
-/** A seat at an alliance that is no more, and who holds it at the one in its place. */
+/** A seat at a merged alliance and the corresponding seat at its successor. */
 export type MovedSeat = { readonly from: PersonRole; readonly to: PersonRole };
 
 /**
- * What becomes of the seats of merged alliances: everybody goes on, except that an alliance has one voice in
- * its cluster, which the first of them keeps. `there` are the seats that the new one has already.
+ * Maps the seats of merged alliances to seats at the successor. Every holder continues, except that
+ * an alliance has a single cluster voter, so the first one keeps that seat. `existing` are the
+ * successor's current seats.
  */
-export const movedSeats = (
+export const planSeatMoves = (
   seats: readonly PersonRole[],
-  there: readonly PersonRole[],
+  existing: readonly PersonRole[],
   organisationId: string,
   from: LocalDate,
 ): MovedSeat[] => {
-  const held = [...there];
+  const held = [...existing];
   return seats.map((seat) => {
-    const known = held.find(
+    const match = held.find(
       ({ role, personId }) =>
         role === seat.role && (role === "cluster-voter" || personId === seat.personId),
     );
-    const to = known ?? { ...seat, organisationId, from };
-    if (!known) held.push(to);
+    const to = match ?? { ...seat, organisationId, from };
+    if (!match) held.push(to);
     return { from: seat, to };
   });
 };
 
-/** A cluster with the alliances of today in it; one that two members became leads it once. */
-export const clusterOf = ({ deputy, ...cluster }: Cluster, heirs: Heirs): Cluster => {
-  const now = (id: string) => heirs.get(id)?.id ?? id;
-  const leader = now(cluster.leader);
-  const second = deputy === undefined ? leader : now(deputy);
+/**
+ * Returns a cluster with merged members replaced by their successors. Duplicates are removed, as is
+ * a deputy that became the leader.
+ */
+export const clusterAfterMergers = (
+  { deputy, ...cluster }: Cluster,
+  successors: SuccessorMap,
+): Cluster => {
+  const currentId = (id: string) => successors.get(id)?.id ?? id;
+  const leader = currentId(cluster.leader);
+  const currentDeputy = deputy === undefined ? leader : currentId(deputy);
   return {
     ...cluster,
-    members: [...new Set(cluster.members.map(now))],
+    members: [...new Set(cluster.members.map(currentId))],
     leader,
-    ...(second !== leader && { deputy: second }),
+    ...(currentDeputy !== leader && { deputy: currentDeputy }),
   };
 };
 
-/** A nomination that belongs to the alliances of today; the nominee keeps the name of its time. */
-export const nominationOf = (nomination: Nomination, heirs: Heirs): Nomination => {
-  const heir = heirs.get(nomination.allianceId);
+/**
+ * Returns a nomination with its owner and alliance replaced by their successors. The nominee keeps
+ * its original name.
+ */
+export const nominationAfterMergers = (
+  nomination: Nomination,
+  successors: SuccessorMap,
+): Nomination => {
+  const successor = successors.get(nomination.allianceId);
   return {
     ...nomination,
-    ownerId: heirs.get(nomination.ownerId)?.id ?? nomination.ownerId,
-    ...(heir && { allianceId: heir.id, province: heir.province }),
+    ownerId: successors.get(nomination.ownerId)?.id ?? nomination.ownerId,
+    ...(successor && { allianceId: successor.id, province: successor.province }),
   };
 };
 
-/** A seat at the alliance that stands today. */
-export const seatToday = ({ role, organisationId }: Seat, heirs: Heirs): Seat => ({
+/**
+ * Returns the same seat at the successor alliance, or the seat unchanged if there was no merger.
+ */
+export const seatAfterMergers = (
+  { role, organisationId }: Seat,
+  successors: SuccessorMap,
+): Seat => ({
   role,
-  organisationId: heirs.get(organisationId)?.id ?? organisationId,
+  organisationId: successors.get(organisationId)?.id ?? organisationId,
 });

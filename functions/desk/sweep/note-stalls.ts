@@ -1,78 +1,92 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { SessionHead } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { unreachedBy } from "../../platform/mails/unreached.rules.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { missingForQuorum } from "../../votes/unreached.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import { mayRemind, nobodyMayReview, seatKey } from "../desk.rules.ts";
-import { isToldAnew, type ShortSession, type Standing, stallOf } from "../stall.rules.ts";
+import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { listUnreachedBlockingQuorum } from "../../votes/unreached.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { canRemindHolder, areAllHoldersRecused, seatKey } from "../desk.rules.ts";
+import {
+  needsHistoryReload,
+  type SessionBelowQuorum,
+  type StallFacts,
+  detectStall,
+} from "../stall.rules.ts";
 
-type Noting = Pick<
-  World,
+type StallRecorderDeps = Pick<
+  Deps,
   "clock" | "mailRecords" | "nominations" | "registry" | "sessions" | "stalls" | "standings"
 >;
 
-/** An open nomination with the stage it stands in, and whether the system could not do its own part. */
-type Looked = Pick<Standing, "adrift" | "nomination" | "stage">;
+/** An open nomination, its current stage, and whether its workflow could not be recovered. */
+type ScannedNomination = Pick<StallFacts, "adrift" | "nomination" | "stage">;
 
 /**
- * Notes why nominations do not move, a part of them after the other. What all parts need is read first; the story
- * of a nomination only where something has happened since its stage began, and not every hour.
+ * Prefetches shared data and returns a function that records the stalls of one batch of
+ * nominations. A nomination's history is loaded only if it changed after its stage opened, and not
+ * on every sweep.
  */
-export const noteStalls =
-  (world: Noting) =>
+export const createStallRecorder =
+  (deps: StallRecorderDeps) =>
   async (
-    unfinished: readonly SessionHead[],
-  ): Promise<(looked: readonly Looked[]) => Promise<void>> => {
-    const { clock, mailRecords, nominations, registry, stalls } = world;
-    const today = dayOf(clock.now());
-    const [inVain, offices, before, { at: lookedAt }] = await Promise.all([
-      mailRecords.inVain(clock.now()),
-      registry.offices(today),
-      stalls.all(),
-      world.standings.waiting(),
+    unfinished: readonly SessionSummary[],
+  ): Promise<(scanned: readonly ScannedNomination[]) => Promise<void>> => {
+    const { clock, mailRecords, nominations, registry, stalls } = deps;
+    const today = toLocalDate(clock.now());
+    const [undelivered, offices, storedStalls, { at: lastScanAt }] = await Promise.all([
+      mailRecords.listUndelivered(clock.now()),
+      registry.listNonOfficerSeats(today),
+      stalls.listAll(),
+      deps.standings.getLatest(),
     ]);
-    const held = Map.groupBy(offices, seatKey);
-    const earlier = new Map(before.map((stall) => [stall.nominationId, stall]));
-    const short = await shortSessions(
-      world,
-      unfinished.filter(({ id, state }) => state === "open" && inVain.has(id)),
+    const holdersBySeat = Map.groupBy(offices, seatKey);
+    const previousStalls = new Map(storedStalls.map((stall) => [stall.nominationId, stall]));
+    const belowQuorum = await loadSessionsBelowQuorum(
+      deps,
+      unfinished.filter(({ id, state }) => state === "open" && undelivered.has(id)),
     );
 
-    /** Whether there is nobody to do it, and whom of those who hold the seat no mail has reached. */
-    const reach = async (
+    /**
+     * Checks whether the seat is vacant or fully recused, and which holders emails have not
+     * reached.
+     */
+    const checkHolders = async (
       { id, holder }: Nomination,
       stage: StageRecord | undefined,
-    ): Promise<Pick<Standing, "nobody" | "unreached">> => {
+    ): Promise<Pick<StallFacts, "nobody" | "unreached">> => {
       const isOffice = holder !== undefined && holder.role !== "officer";
-      if (isOffice && !held.has(seatKey(holder))) return { nobody: "vacant", unreached: [] };
-      const here = holder ? (held.get(seatKey(holder)) ?? []).map(({ personId }) => personId) : [];
-      const nobody = nobodyMayReview(stage, here) ? "recused" : undefined;
-      const mails = [id, ...here].flatMap((one) => inVain.get(one) ?? []);
+      if (isOffice && !holdersBySeat.has(seatKey(holder)))
+        return { nobody: "vacant", unreached: [] };
+      const holderIds = holder
+        ? (holdersBySeat.get(seatKey(holder)) ?? []).map(({ personId }) => personId)
+        : [];
+      const nobody = areAllHoldersRecused(stage, holderIds) ? "recused" : undefined;
+      const mails = [id, ...holderIds].flatMap((key) => undelivered.get(key) ?? []);
       if (!holder || mails.length === 0) return { nobody, unreached: [] };
-      const ids = (await registry.holdersOf(holder, today)).map(({ person }) => person.id);
+      const ids = (await registry.listSeatHolders(holder, today)).map(({ person }) => person.id);
       return {
         nobody,
-        unreached: unreachedBy(mails, clock.now()).filter(({ personId }) => ids.includes(personId)),
+        unreached: findUnreachedRecipients(mails, clock.now()).filter(({ personId }) =>
+          ids.includes(personId),
+        ),
       };
     };
 
-    return async (looked) => {
-      const standings = await fewAtOnce(looked, async ({ nomination, stage, adrift }) => {
+    return async (scanned) => {
+      const allFacts = await mapInBatches(scanned, async ({ nomination, stage, adrift }) => {
         const { id, updatedAt } = nomination;
-        const isVotedOn = stage?.kind === "vote" && !mayRemind(nomination, unfinished);
-        const isUntold = !stage || isVotedOn || updatedAt <= stage.openedAt;
-        const story = () =>
-          stage && isToldAnew(nomination, clock.now(), lookedAt)
-            ? nominations.events(id)
+        const isVotedOn = stage?.kind === "vote" && !canRemindHolder(nomination, unfinished);
+        const needsNoHistory = !stage || isVotedOn || updatedAt <= stage.openedAt;
+        const loadHistory = () =>
+          stage && needsHistoryReload(nomination, clock.now(), lastScanAt)
+            ? nominations.listEvents(id)
             : undefined;
-        const [events, reached, latest] = await Promise.all([
-          isUntold ? [] : story(),
-          reach(nomination, stage),
-          // Whoever tried to help it has written to it.
+        const [events, holderStatus, latest] = await Promise.all([
+          needsNoHistory ? [] : loadHistory(),
+          checkHolders(nomination, stage),
+          // Reload it, because the recovery attempt may have written to it.
           adrift ? nominations.find(id) : nomination,
         ]);
         return {
@@ -80,32 +94,38 @@ export const noteStalls =
           stage,
           events,
           adrift,
-          before: earlier.get(id),
+          before: previousStalls.get(id),
           isVotedOn,
-          short: short.get(id),
-          ...reached,
+          short: belowQuorum.get(id),
+          ...holderStatus,
         };
       });
-      const found = standings.map((standing) => ({
-        nominationId: standing.nomination.id,
-        stall: stallOf(standing, clock.now()),
+      const found = allFacts.map((facts) => ({
+        nominationId: facts.nomination.id,
+        stall: detectStall(facts, clock.now()),
       }));
-      await stalls.note(
+      await stalls.saveMany(
         found.filter(
-          ({ nominationId, stall }) => canonical(earlier.get(nominationId)) !== canonical(stall),
+          ({ nominationId, stall }) =>
+            canonicalJson(previousStalls.get(nominationId)) !== canonicalJson(stall),
         ),
       );
     };
   };
 
-/** Sessions that will have no quorum, by the nominations on their lists. */
-const shortSessions = async (
-  { mailRecords, sessions }: Pick<World, "mailRecords" | "sessions">,
-  open: readonly SessionHead[],
-): Promise<ReadonlyMap<string, ShortSession>> => {
-  const found = await fewAtOnce(open, async ({ id }) => {
-    const [session, records] = await Promise.all([sessions.find(id), mailRecords.about(id)]);
-    const unreached = session ? missingForQuorum(session, records) : [];
+/**
+ * Loads the open sessions that cannot reach their quorum, keyed by the ids of their nominations.
+ */
+const loadSessionsBelowQuorum = async (
+  { mailRecords, sessions }: Pick<Deps, "mailRecords" | "sessions">,
+  open: readonly SessionSummary[],
+): Promise<ReadonlyMap<string, SessionBelowQuorum>> => {
+  const found = await mapInBatches(open, async ({ id }) => {
+    const [session, records] = await Promise.all([
+      sessions.find(id),
+      mailRecords.listBySubject(id),
+    ]);
+    const unreached = session ? listUnreachedBlockingQuorum(session, records) : [];
     return unreached.length === 0
       ? []
       : (session?.candidates ?? []).map(

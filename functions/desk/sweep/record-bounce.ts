@@ -3,37 +3,37 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 
 const dependencies = [providers.clock, providers.mailRecords, providers.nominations];
 
-/** Notes on every nomination that a mail was about that it came back; each nomination once. */
+/** Records a bounced email as an event on each nomination that it concerned. Idempotent. */
 export const recordBounce =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ mailId }: RecordBounceInput): Promise<RecordBounceOutput> => {
-    const record = await world.mailRecords.bounced(mailId);
+    const record = await deps.mailRecords.markBounced(mailId);
     if (!record) return { noted: 0 };
     let noted = 0;
     for (const nominationId of record.about) {
       const facts = { mail: record.id, kind: record.kind, person: record.personId };
-      if (await note(world, nominationId, facts)) noted += 1;
+      if (await addBounceEvent(deps, nominationId, facts)) noted += 1;
     }
     return { noted };
   };
 
-const note = (
-  { nominations, clock }: Pick<World, "clock" | "nominations">,
+const addBounceEvent = (
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
   id: string,
   facts: Readonly<Record<"mail" | "kind" | "person", string>>,
 ): Promise<boolean> =>
   retryOnConflict(async () => {
     const before = await nominations.find(id);
     if (!before) return false;
-    const events = await nominations.events(id);
-    const known = events.some(
+    const events = await nominations.listEvents(id);
+    const isRecorded = events.some(
       ({ kind, facts: { mail } }) => kind === "mail-bounced" && mail === facts.mail,
     );
-    if (known) return false;
+    if (isRecorded) return false;
     const at = clock.now();
     await nominations.save({
       before,

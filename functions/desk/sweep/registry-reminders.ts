@@ -1,50 +1,61 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { askAlliances } from "../../campaigns/ask-alliances.ts";
-import { dayOf, endOfDay } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { buildPledgeInvitations } from "../../campaigns/ask-alliances.ts";
+import { toLocalDate, endOfDay } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
-import { askKeepers } from "../ask-keepers.ts";
-import { settleUnit } from "../settle-unit.ts";
+import type { Deps as World } from "../../ports/deps.ts";
+import { buildJoinApprovalEmails } from "../ask-keepers.ts";
+import { completeUnitJoin } from "../settle-unit.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
-type Deps = Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
+type ReminderDeps = Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
-/** Working days before a campaign's registration ends. A pledge takes longer than an answer. */
+/**
+ * Reminders start this many working days before a campaign's registration ends, since a pledge
+ * takes longer than an answer.
+ */
 const pledgeReminderDays = 3;
 
 /**
- * Reminds of cooperatives' unanswered requests to join, and completes the answered ones. Returns
- * the number of requests for which a reminder was due.
+ * Sends reminders for cooperatives' unanswered join requests and completes the answered ones.
+ * Returns the number of requests for which a reminder was due.
  */
-export const remindOfUnits = async (deps: Deps, { attempt }: SweepSteps): Promise<number> => {
-  const reminded = await fewAtOnce(await deps.registry.joining(), (unit) =>
-    attempt("Follow up join request", () => remindOfUnit(deps, unit), unit.id),
+export const followUpJoinRequests = async (
+  deps: ReminderDeps,
+  { attempt }: SweepSteps,
+): Promise<number> => {
+  const reminded = await mapInBatches(await deps.registry.listOpenJoinRequests(), (unit) =>
+    attempt("Follow up join request", () => followUpJoinRequest(deps, unit), unit.id),
   );
   return reminded.filter(Boolean).length;
 };
 
-const remindOfUnit = async (deps: Deps, unit: Organisation): Promise<boolean> => {
+const followUpJoinRequest = async (deps: ReminderDeps, unit: Organisation): Promise<boolean> => {
   const { joining } = unit;
   if (!joining || joining.answer) {
-    await settleUnit(deps)(unit);
+    await completeUnitJoin(deps)(unit);
     return false;
   }
-  const occasion = dueReminder(joining.due, deps.clock.now());
-  const requester = await deps.registry.person(joining.personId);
+  const occasion = reminderKeyIfDue(joining.due, deps.clock.now());
+  const requester = await deps.registry.findPerson(joining.personId);
   if (occasion === undefined || !requester) return false;
-  await deps.mailer.send(...(await askKeepers(deps)(unit, requester, occasion)));
+  await deps.mailer.send(...(await buildJoinApprovalEmails(deps)(unit, requester, occasion)));
   return true;
 };
 
 /** Reminds alliances that have not pledged as registration ends. Returns the number of emails. */
-export const remindOfPledges = async (deps: Omit<Deps, "nominations">): Promise<number> => {
+export const sendPledgeReminders = async (
+  deps: Omit<ReminderDeps, "nominations">,
+): Promise<number> => {
   const now = deps.clock.now();
-  const open = (await deps.registry.campaignYears()).filter(({ until }) => dayOf(now) <= until);
-  const sent = await fewAtOnce(open, async (year) => {
-    const name = dueReminder(endOfDay(year.until), now, pledgeReminderDays);
-    const mails = name === undefined ? [] : await askAlliances(deps)(year, { name, again: true });
+  const open = (await deps.registry.campaignYears()).filter(
+    ({ until }) => toLocalDate(now) <= until,
+  );
+  const sent = await mapInBatches(open, async (year) => {
+    const name = reminderKeyIfDue(endOfDay(year.until), now, pledgeReminderDays);
+    const mails =
+      name === undefined ? [] : await buildPledgeInvitations(deps)(year, { name, again: true });
     await deps.mailer.send(...mails);
     return mails;
   });
@@ -55,7 +66,7 @@ export const remindOfPledges = async (deps: Omit<Deps, "nominations">): Promise<
  * The idempotency key of today's reminder, if one is due: once per working day, starting
  * `daysBefore` working days before the due date.
  */
-const dueReminder = (due: Instant, now: Instant, daysBefore = 1): string | undefined => {
+const reminderKeyIfDue = (due: Instant, now: Instant, daysBefore = 1): string | undefined => {
   if (!isWorkingHour(now) || workingDaysBetween(now, due) > daysBefore) return undefined;
-  return `d${dayOf(now).replaceAll("-", "")}`;
+  return `d${toLocalDate(now).replaceAll("-", "")}`;
 };

@@ -6,31 +6,35 @@ import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../../schemas/step
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { log } from "../../platform/logger.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import { step } from "../../platform/step.ts";
-import { tellHolders, tellReaders } from "../../nominations/tell-today.ts";
-import { urgencyOf } from "../../nominations/waiting/waiting.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import type { Run } from "../../ports/workflows.ts";
+import { sendDigestToHolders, sendDigestsForHeldMails } from "../../nominations/tell-today.ts";
+import { classifyUrgency } from "../../nominations/waiting/waiting.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { ExecutionRef } from "../../ports/workflows.ts";
 import { seatKey } from "../desk.rules.ts";
-import { healNomination, type Healed, type Standing } from "../heal-nomination.ts";
-import { countStandings } from "./count-standings.ts";
-import { followMergers } from "./follow-mergers.ts";
-import { healDecisions, healSessions } from "./heal.ts";
-import { noteStalls } from "./note-stalls.ts";
-import { passToCluster } from "./pass-to-cluster.ts";
-import { remindOfPledges, remindOfUnits } from "./registry-reminders.ts";
-import { stillWanted } from "./still-wanted.ts";
+import {
+  reconcileNomination,
+  type ReconcileOutcome,
+  type NominationWorkflowState,
+} from "../heal-nomination.ts";
+import { createWaitingCounter } from "./count-standings.ts";
+import { applyAllianceMergers } from "./follow-mergers.ts";
+import { reconcileDecisions, reconcileSessions } from "./heal.ts";
+import { createStallRecorder } from "./note-stalls.ts";
+import { createClusterReassigner } from "./pass-to-cluster.ts";
+import { sendPledgeReminders, followUpJoinRequests } from "./registry-reminders.ts";
+import { refreshQueuedEmail } from "./still-wanted.ts";
 import { sweepSteps } from "./sweep-steps.ts";
 
-/** How long one run looks at nominations; the next one goes on from there. */
-const secondsOfNominations = 120;
+/** Time that one run spends scanning nominations. The next run continues from there. */
+const scanBudgetSeconds = 120;
 
 const desk: Seat = { role: "desk", organisationId: nationalAllianceId };
 
-/** How long one run may write on what came as a spreadsheet. */
-const secondsOfLists = 60;
+/** Time that one run spends writing imported registry spreadsheets. */
+const sheetBudgetSeconds = 60;
 
 const dependencies = [
   providers.clock,
@@ -50,65 +54,74 @@ const dependencies = [
 ];
 
 /**
- * Reminds of what is nearly due or overdue, and brings records and workflows together again. Never
- * answers for anybody; one that cannot be helped does not stop the others. Safe to repeat. What all
- * of them need is read together, and a run that has no time left lets the next one go on.
+ * Runs the periodic sweep: sends reminders for work that is nearly due or overdue, and reconciles
+ * records with their workflows. It never answers on a user's behalf, and one failure does not stop
+ * the rest. Idempotent. A run that exceeds its time budget leaves the remainder to the next.
  */
 export const sweepDeadlines =
-  (world: DepsFrom<typeof dependencies>) => async (): Promise<SweepDeadlinesOutput> => {
+  (deps: DepsFrom<typeof dependencies>) => async (): Promise<SweepDeadlinesOutput> => {
     const steps = sweepSteps();
     const { attempt } = steps;
     // An accepted spreadsheet whose upload request ended before all rows were written.
-    await attempt("Write registry sheets", () => world.registrySheets.writeOn(secondsOfLists));
+    await attempt("Write registry sheets", () =>
+      deps.registrySheets.resumeImport(sheetBudgetSeconds),
+    );
     // Early, because a link that someone is waiting for matters more than a reminder.
     const mails = await attempt("Send waiting emails", () =>
-      world.mailer.sendWaiting(stillWanted(world)),
+      deps.mailer.retryPending(refreshQueuedEmail(deps)),
     );
-    const applyMergers = await followMergers(world)(steps);
-    const unfinished = await world.sessions.unfinished();
-    const units = await attempt("Remind of join requests", () => remindOfUnits(world, steps));
-    const pledges = await attempt("Remind of pledges", () => remindOfPledges(world));
-    const pass = passToCluster(world, unfinished);
+    const applyMergers = await applyAllianceMergers(deps)(steps);
+    const unfinished = await deps.sessions.listUnfinished();
+    const units = await attempt("Remind of join requests", () => followUpJoinRequests(deps, steps));
+    const pledges = await attempt("Remind of pledges", () => sendPledgeReminders(deps));
+    const reassignToCluster = createClusterReassigner(deps, unfinished);
     // Without this list, a failed workflow is still found once it leaves something undone.
-    const gaveUp = await attempt("List failed workflows", () =>
-      world.executions.gaveUp("nomination"),
+    const hasWorkflowFailed = await attempt("List failed workflows", () =>
+      deps.executions.loadFailureCheck("nomination"),
     );
-    await attempt("Reconcile undelivered emails", () => world.mailRecords.makeGood());
-    const note = await attempt("Load stalls", () => noteStalls(world)(unfinished));
-    const outcomes: (Healed | undefined)[] = [];
-    // The desk may have to act on what others hold.
-    const holding = new Map([[seatKey(desk), desk]]);
-    const ends = after(world.clock.now(), secondsOfNominations);
-    const counting = countStandings(world);
-    const reconcile = async (standing: Standing): Promise<Healed> => {
-      const healed = await healNomination(world)(standing);
-      const passed = healed === "sound" ? await pass(standing) : undefined;
-      const holder = passed ?? toldOf(standing, world.clock.now());
-      if (holder) holding.set(seatKey(holder), holder);
-      return healed;
+    await attempt("Reconcile undelivered emails", () => deps.mailRecords.resolveBounces());
+    const recordStalls = await attempt("Load stalls", () => createStallRecorder(deps)(unfinished));
+    const outcomes: (ReconcileOutcome | undefined)[] = [];
+    // Always include the desk, which may have to act on nominations that others hold.
+    const seatsToNotify = new Map([[seatKey(desk), desk]]);
+    const deadline = addSeconds(deps.clock.now(), scanBudgetSeconds);
+    const counter = createWaitingCounter(deps);
+    const reconcile = async (state: NominationWorkflowState): Promise<ReconcileOutcome> => {
+      const outcome = await reconcileNomination(deps)(state);
+      const newHolder = outcome === "sound" ? await reassignToCluster(state) : undefined;
+      const holder = newHolder ?? seatToNotify(state, deps.clock.now());
+      if (holder) seatsToNotify.set(seatKey(holder), holder);
+      return outcome;
     };
-    await world.nominations.sweep(async (part, place) => {
-      await attempt("Count waiting nominations", () => counting.see(part, place));
-      const mine = await standingsOf(world, await applyMergers(part), gaveUp ?? (() => false));
-      const done = await fewAtOnce(mine, (standing) =>
-        attempt("Reconcile nomination", () => reconcile(standing), standing.nomination.id),
+    await deps.nominations.sweep(async (batch, position) => {
+      await attempt("Count waiting nominations", () => counter.add(batch, position));
+      const states = await loadWorkflowStates(
+        deps,
+        await applyMergers(batch),
+        hasWorkflowFailed ?? (() => false),
       );
-      outcomes.push(...done);
-      const looked = mine.map(({ nomination, stage }, at) => ({
+      const results = await mapInBatches(states, (state) =>
+        attempt("Reconcile nomination", () => reconcile(state), state.nomination.id),
+      );
+      outcomes.push(...results);
+      const scanned = states.map(({ nomination, stage }, index) => ({
         nomination,
         stage,
-        adrift: done[at] === undefined || (done[at] === "restarted" && isOftenAnew(nomination)),
+        adrift:
+          results[index] === undefined ||
+          (results[index] === "restarted" && hasFailedRepeatedly(nomination)),
       }));
-      if (note) await attempt("Record stalls", () => note(looked));
-      return world.clock.now() > ends;
+      if (recordStalls) await attempt("Record stalls", () => recordStalls(scanned));
+      return deps.clock.now() > deadline;
     });
-    await attempt("Store waiting counts", counting.keep);
+    await attempt("Store waiting counts", counter.save);
     // Each person gets one email for everything, so this comes after all nominations have moved.
-    const holders = await fewAtOnce([...holding.values()], (seat) =>
-      attempt(`Notify ${seat.role}`, () => tellHolders(world)(seat), seat.organisationId),
+    const holders = await mapInBatches([...seatsToNotify.values()], (seat) =>
+      attempt(`Notify ${seat.role}`, () => sendDigestToHolders(deps)(seat), seat.organisationId),
     );
-    const readers = await attempt("Notify readers", tellReaders(world));
-    const count = (outcome: Healed) => outcomes.filter((one) => one === outcome).length;
+    const readers = await attempt("Notify readers", sendDigestsForHeldMails(deps));
+    const count = (outcome: ReconcileOutcome) =>
+      outcomes.filter((entry) => entry === outcome).length;
     const reminders = [units, pledges, ...holders, readers];
     const totals = {
       looked: outcomes.length,
@@ -116,8 +129,8 @@ export const sweepDeadlines =
       resumed: count("resumed"),
       started: count("started"),
       restarted: count("restarted"),
-      sessions: await healSessions(world)(steps),
-      decisions: await healDecisions(world)(steps),
+      sessions: await reconcileSessions(deps)(steps),
+      decisions: await reconcileDecisions(deps)(steps),
       mails: mails ?? 0,
     };
     const failures = steps.failureCount();
@@ -125,27 +138,35 @@ export const sweepDeadlines =
     return { ...totals, failed: failures };
   };
 
-/** A workflow that gives up again and again does not mend by being started once more. */
-const isOftenAnew = ({ runs = 1 }: Nomination): boolean => runs > 2;
+/** Further restarts are unlikely to fix a workflow that keeps failing. */
+const hasFailedRepeatedly = ({ runs = 1 }: Nomination): boolean => runs > 2;
 
-/** Who may have to be told of a wait. Of a return the cooperative knows, until it is nearly due. */
-const toldOf = ({ nomination, stage }: Standing, now: Instant): Seat | undefined => {
+/**
+ * Returns the seat that may need a reminder. A cooperative was already notified of a return, so it
+ * is skipped until nearly due.
+ */
+const seatToNotify = (
+  { nomination, stage }: NominationWorkflowState,
+  now: Instant,
+): Seat | undefined => {
   if (!stage || stage.answer || stage.kind === "signature") return undefined;
-  const knows = stage.kind === "revision" && urgencyOf({ nomination, stage }, now) === "open";
+  const knows = stage.kind === "revision" && classifyUrgency({ nomination, stage }, now) === "open";
   return knows ? undefined : stage.holder;
 };
 
-const standingsOf = async (
-  { nominations }: Pick<World, "nominations">,
+const loadWorkflowStates = async (
+  { nominations }: Pick<Deps, "nominations">,
   open: readonly Nomination[],
-  gaveUp: (record: Run) => boolean,
-): Promise<Standing[]> => {
-  const stages = await nominations.stagesOf(open);
-  const stageOf = new Map(stages.map((stage) => [`${stage.nominationId} ${stage.visit}`, stage]));
+  hasWorkflowFailed: (record: ExecutionRef) => boolean,
+): Promise<NominationWorkflowState[]> => {
+  const stages = await nominations.findCurrentStages(open);
+  const stageByKey = new Map(
+    stages.map((stage) => [`${stage.nominationId} ${stage.visit}`, stage]),
+  );
   return open.map((nomination) => ({
     nomination,
-    stage: stageOf.get(`${nomination.id} ${nomination.visit}`),
-    gaveUp: gaveUp(nomination),
+    stage: stageByKey.get(`${nomination.id} ${nomination.visit}`),
+    hasFailed: hasWorkflowFailed(nomination),
   }));
 };
 

@@ -1,47 +1,56 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { dossierWords } from "../../nominations/dossier.messages.ts";
-import { nominationWords } from "../../nominations/follow/nomination.messages.ts";
-import { withdrawWords } from "./withdraw.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { dossierMessages } from "../../nominations/dossier.messages.ts";
+import { nominationMessages } from "../../nominations/follow/nomination.messages.ts";
+import { withdrawMessages } from "./withdraw.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
-  /** What stands in the way: it has ended, is between two stages, or a decision over it is signed. */
-  readonly stands: "closed" | "moving" | "signed" | undefined;
+  /**
+   * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed.
+   */
+  readonly blocker: "closed" | "moving" | "signed" | undefined;
 };
 
-/** What taking a nomination back means, then the act. */
-export const WithdrawNominationPage = ({ frame, nomination, stands }: Props) => {
-  const { language } = frame;
-  const words = withdrawWords[language];
-  const here = `/nominations/${nomination.id}`;
-  const over = `${nomination.nominee.name} · ${awardOf(nomination.award).name[language]}`;
-  if (stands !== undefined) {
-    const { title, next } = words.stands[stands];
-    const lead = next ?? nominationWords[language].ended[nomination.ending ?? "lapsed"];
+/**
+ * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why
+ * that is not possible.
+ */
+export const WithdrawNominationPage = ({ pageContext, nomination, blocker }: Props) => {
+  const { language } = pageContext;
+  const messages = withdrawMessages[language];
+  const nominationPath = `/nominations/${nomination.id}`;
+  const over = `${nomination.nominee.name} · ${getAward(nomination.award).name[language]}`;
+  if (blocker !== undefined) {
+    const { title, next } = messages.blockers[blocker];
+    const lead = next ?? nominationMessages[language].ended[nomination.ending ?? "lapsed"];
     return (
-      <Layout frame={frame} title={title}>
-        <PageHead title={title} over={over} lead={lead} />
-        <ButtonLink href={here}>{dossierWords[language].back}</ButtonLink>
+      <Layout pageContext={pageContext} title={title}>
+        <PageHead title={title} caption={over} lead={lead} />
+        <ButtonLink href={nominationPath}>{dossierMessages[language].back}</ButtonLink>
       </Layout>
     );
   }
-  const draft = nomination.state === "draft";
-  const title = draft ? words.discardTitle : words.withdrawTitle;
+  const isDraft = nomination.state === "draft";
+  const title = isDraft ? messages.discardTitle : messages.withdrawTitle;
   return (
-    <Layout frame={frame} title={title}>
-      <PageHead title={title} over={over} lead={draft ? words.discardLead : words.withdrawLead} />
+    <Layout pageContext={pageContext} title={title}>
+      <PageHead
+        title={title}
+        caption={over}
+        lead={isDraft ? messages.discardLead : messages.withdrawLead}
+      />
       <ConfirmStep
-        frame={frame}
-        action={`${here}/withdraw`}
-        act={draft ? words.discardAct : words.withdrawAct}
+        pageContext={pageContext}
+        action={`${nominationPath}/withdraw`}
+        submitLabel={isDraft ? messages.discardAct : messages.withdrawAct}
         kind="danger"
-        back={{ href: here, label: words.keep }}
+        back={{ href: nominationPath, label: messages.keep }}
       />
     </Layout>
   );

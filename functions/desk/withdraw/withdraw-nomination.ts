@@ -5,17 +5,17 @@ import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
-import { cancelIfNobodyLeft } from "../../decisions/end-decision.ts";
-import { decisionOver } from "../../decisions/listed-nominations.ts";
+import { cancelIfNoAwardeesLeft } from "../../decisions/end-decision.ts";
+import { findActiveDecision } from "../../decisions/listed-nominations.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { answerStage, resumeAnswered } from "../../nominations/answer-stage.ts";
-import { findEditable } from "../../nominations/find-nomination.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { recordAnswerAndResume, resumeWorkflow } from "../../nominations/answer-stage.ts";
+import { loadNominationForAuthor } from "../../nominations/find-nomination.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
 const dependencies = [
@@ -26,87 +26,96 @@ const dependencies = [
   providers.nominations,
 ];
 
-/** Says what withdrawing means, and does it on the POST. */
+/** Shows the withdrawal confirmation on GET and withdraws the nomination on POST. */
 export const withdrawNomination =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, params, method, frame }: SignedInVisit): Promise<Reply> => {
-    const { nomination, seat } = await findEditable(world)(viewer, params["id"]);
-    // Whoever wrote it for a cooperative discards a draft; what was sent in is the cooperative's.
-    if (seat.role !== "officer" && nomination.state !== "draft") throw new Forbidden("officer");
-    const there = `/nominations/${nomination.id}`;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ viewer, params, method, pageContext }: SignedInRequest): Promise<Reply> => {
+    const { nomination, seat } = await loadNominationForAuthor(deps)(viewer, params["id"]);
+    // A person drafting on a cooperative's behalf may discard the draft, but only an officer may
+    // withdraw a submitted nomination.
+    if (seat.role !== "officer" && nomination.state !== "draft")
+      throw new Forbidden(`Only an officer may withdraw the submitted nomination ${nomination.id}`);
+    const nominationPath = `/nominations/${nomination.id}`;
     if (method === "GET") {
       if (nomination.state !== "closed") {
-        const stands = isSigned(await decisionOver(world)(nomination)) ? "signed" : undefined;
-        return show(WithdrawNominationPage({ frame, nomination, stands }), stands ? 409 : 200);
+        const blocker = isSigned(await findActiveDecision(deps)(nomination)) ? "signed" : undefined;
+        return htmlReply(
+          WithdrawNominationPage({ pageContext, nomination, blocker }),
+          blocker ? 409 : 200,
+        );
       }
       return nomination.ending === "withdrawn"
-        ? seeOther(there)
-        : show(WithdrawNominationPage({ frame, nomination, stands: "closed" }), 409);
+        ? seeOther(nominationPath)
+        : htmlReply(WithdrawNominationPage({ pageContext, nomination, blocker: "closed" }), 409);
     }
-    const done = await withdrawDossier(world)(nomination.id, seat);
-    switch (done.outcome) {
+    const result = await withdrawDossier(deps)(nomination.id, seat);
+    switch (result.outcome) {
       case "withdrawn":
       case "already":
-        return seeOther(`${there}?said=withdrawn`);
+        return seeOther(`${nominationPath}?said=withdrawn`);
       case "closed":
       case "moving":
       case "signed":
-        return show(
-          WithdrawNominationPage({ frame, nomination: done.nomination, stands: done.outcome }),
+        return htmlReply(
+          WithdrawNominationPage({
+            pageContext,
+            nomination: result.nomination,
+            blocker: result.outcome,
+          }),
           409,
         );
     }
   };
 
 /**
- * What became of a withdrawal. `moving`: it is between two stages, and nobody's for a moment. `signed`: the
- * chairman was faster, and it is honoured.
+ * The result of a withdrawal. `moving`: the nomination is between stages, so the caller should
+ * retry. `signed`: its decision was signed first.
  */
-type Withdrawn = {
+type WithdrawResult = {
   readonly outcome: "withdrawn" | "already" | "closed" | "moving" | "signed";
   readonly nomination: Nomination;
 };
 
 /**
- * Takes a nomination back at any moment before it ends. A draft closes at once; one under way closes
- * in the same write that answers its open stage, so nobody can still act on it. A decision over it is
- * signed before or after, never at the same time: afterwards it cannot be taken back any more.
+ * Withdraws a nomination that has not ended. A draft closes immediately; a submitted one closes in
+ * the same write that answers its open stage, so no further action on it is possible. Withdrawal
+ * and signing are serialised, and withdrawal is refused once the decision is signed.
  */
 export const withdrawDossier =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (nominationId: Id, seat: PersonRole): Promise<Withdrawn> => {
-    const nomination = await world.nominations.find(nominationId);
-    if (!nomination) throw new NotFound("nomination");
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (nominationId: Id, seat: PersonRole): Promise<WithdrawResult> => {
+    const nomination = await deps.nominations.find(nominationId);
+    if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
     if (nomination.state === "closed") {
-      // A withdrawal whose workflow was not told of it is told again.
-      const last = await world.nominations.stage(nominationId, nomination.visit);
-      if (last) await resumeAnswered(world)(last);
+      // Resume the workflow again, in case it missed the withdrawal.
+      const lastStage = await deps.nominations.findStage(nominationId, nomination.visit);
+      if (lastStage) await resumeWorkflow(deps)(lastStage);
       return { outcome: nomination.ending === "withdrawn" ? "already" : "closed", nomination };
     }
-    const actor = actorIn(seat);
-    const at = world.clock.now();
+    const actor = actorFromSeat(seat);
+    const at = deps.clock.now();
     if (nomination.state === "draft") {
-      const after = closedAsWithdrawn(nomination, at);
+      const after = closeAsWithdrawn(nomination, at);
       const events = [
         { kind: "withdrawn", at, actor, facts: {} } as const,
         { ...closedEvent, at, actor },
       ];
       return {
         outcome: "withdrawn",
-        nomination: await world.nominations.save({ before: nomination, after, events }),
+        nomination: await deps.nominations.save({ before: nomination, after, events }),
       };
     }
-    const stage = await world.nominations.stage(nominationId, nomination.visit);
+    const stage = await deps.nominations.findStage(nominationId, nomination.visit);
     if (!stage) return { outcome: "moving", nomination };
-    const answered = await takeBack(world, nomination, stage, actor);
+    const answered = await answerWithWithdrawal(deps, nomination, stage, actor);
     if (answered === "signed") return { outcome: "signed", nomination };
     if (answered.stage.answer?.outcome !== "withdrawn") {
       return { outcome: "moving", nomination: answered.nomination };
     }
-    await world.links.void(nominationId, "withdrawn");
+    await deps.links.revoke(nominationId, "withdrawn");
     if (nomination.decisionId !== undefined) {
-      // A decision over this nomination alone has nothing left to sign; what fails here, the sweep does.
-      await cancelIfNobodyLeft(world)(nomination.decisionId).catch((error: unknown) => {
+      // Cancel the decision if it has no awardees left. If this fails, the sweep retries it.
+      await cancelIfNoAwardeesLeft(deps)(nomination.decisionId).catch((error: unknown) => {
         reportFailure(error, {
           metric: "FollowUpFailures",
           operation: "Cancel empty decision",
@@ -120,29 +129,36 @@ export const withdrawDossier =
     };
   };
 
-/** Answers the open stage with the withdrawal, unless the chairman signs a list with this nomination first. */
-const takeBack = async (
-  world: Pick<World, "clock" | "decisions" | "executions" | "nominations">,
+/**
+ * Answers the open stage with a withdrawal. Returns `signed` if the nomination's decision was
+ * signed first.
+ */
+const answerWithWithdrawal = async (
+  deps: Pick<Deps, "clock" | "decisions" | "executions" | "nominations">,
   { id, visit }: Nomination,
   { stage }: StageRecord,
   actor: Actor,
-): Promise<Awaited<ReturnType<ReturnType<typeof answerStage>>> | "signed"> => {
+): Promise<Awaited<ReturnType<ReturnType<typeof recordAnswerAndResume>>> | "signed"> => {
   try {
-    return await answerStage(world)({
+    return await recordAnswerAndResume(deps)({
       nominationId: id,
       visit,
       actor,
-      then: closedEvent,
+      followUpEvent: closedEvent,
       outcome: { outcome: "withdrawn" },
       event: { kind: "withdrawn", facts: { stage } },
-      alter: (now) => {
-        // The stage that was read may be over by now; its answer then decides, not this.
-        if (now.visit !== visit) throw new StaleWrite("visit");
-        return closedAsWithdrawn(now, world.clock.now());
+      updateNomination: (current) => {
+        // The stage may have ended since it was read; its own answer then takes precedence.
+        if (current.visit !== visit)
+          throw new StaleWrite(`Nomination ${id} has moved past stage ${visit}`);
+        return closeAsWithdrawn(current, deps.clock.now());
       },
-      listedIn: async (now) => {
-        const decision = await decisionOver(world)(now);
-        if (isSigned(decision)) throw new IllegalMove("signed");
+      listedIn: async (current) => {
+        const decision = await findActiveDecision(deps)(current);
+        if (isSigned(decision))
+          throw new IllegalMove(
+            `Nomination ${id} cannot be withdrawn because its decision has been signed`,
+          );
         return decision;
       },
     });
@@ -157,8 +173,8 @@ const isSigned = (decision: Decision | undefined): boolean =>
 
 const closedEvent = { kind: "closed", facts: { ending: "withdrawn", reason: "" } } as const;
 
-/** A nomination that its own organisation took back: nobody holds it, nothing is due. */
-const closedAsWithdrawn = (nomination: Nomination, at: Instant): Nomination => {
+/** Returns the nomination closed as withdrawn, without holder or due date. */
+const closeAsWithdrawn = (nomination: Nomination, at: Instant): Nomination => {
   const { holder: _holder, due: _due, ...rest } = nomination;
   return { ...rest, state: "closed", ending: "withdrawn", since: at, updatedAt: at };
 };
@@ -166,6 +182,6 @@ const closedAsWithdrawn = (nomination: Nomination, at: Instant): Nomination => {
 export const handler = page({
   name: "withdraw-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, withdrawNomination),
 });

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of taking a nomination back. */
-export const withdrawWords = catalogue({
+/** Messages for withdrawing a nomination. */
+export const withdrawMessages = defineMessages({
   vi: {
     withdrawTitle: "Rút đề nghị này?",
     discardTitle: "Bỏ hồ sơ này?",
@@ -12,8 +12,8 @@ export const withdrawWords = catalogue({
     withdrawAct: "Rút đề nghị",
     discardAct: "Bỏ hồ sơ",
     keep: "Không, giữ lại",
-    stands: {
-      /** What became of it says the nomination itself. */
+    blockers: {
+      /** No `next` text: the page shows how the nomination ended instead. */
       closed: { title: "Đề nghị này đã kết thúc, không rút được nữa", next: undefined },
       moving: {
         title: "Hồ sơ đang chuyển bước",
@@ -35,11 +35,11 @@ export const withdrawWords = catalogue({
     withdrawAct: "Withdraw the nomination",
     discardAct: "Discard the dossier",
     keep: "No, keep it",
-    stands: {
+    blockers: {
       closed: { title: "This nomination has ended and cannot be withdrawn", next: undefined },
       moving: {
         title: "The dossier is between two stages",
-        next: "Somebody has just answered about it. Wait a minute and try again; nothing has changed.",
+        next: "It has just been answered. Wait a minute and try again; nothing has changed.",
       },
       signed: {
         title: "The chairman has signed, so it cannot be withdrawn any more",

@@ -1,50 +1,79 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Prose } from "../../../schemas/primitives.ts";
-import type { Visit } from "../../platform/page.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { questionsIn, type Whom } from "./questions.rules.ts";
-import { AnswerPage } from "./answer.page.tsx";
-import type { Asking } from "./ask-unit.ts";
-import { questionAnswered } from "./questions.mails.ts";
-import { say, type Speaker, type Tell } from "./say.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
+import { AnswerQuestionsPage } from "./answer.page.tsx";
+import type { QuestionDeps } from "./ask-unit.ts";
+import { questionAnsweredMail } from "./questions.mails.ts";
+import {
+  recordQuestionOrAnswer,
+  type QuestionParticipant,
+  type QuestionMailBuilder,
+} from "./say.ts";
 
-const longest = 2000;
+const maxAnswerChars = 2000;
 
-/** An officer answers what the unit was asked about its nomination; the first answer stands. */
-export const answerAsked =
-  (world: Asking) =>
+/**
+ * Shows an officer the questions about the unit's nomination (GET) and records an answer (POST).
+ * Only the first answer to a question counts.
+ */
+export const handleUnitAnswer =
+  (deps: QuestionDeps) =>
   async (
-    { frame, method, form, query }: Pick<Visit, "form" | "frame" | "method" | "query">,
+    {
+      pageContext,
+      method,
+      form,
+      query,
+    }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
     nomination: Nomination,
-    speaker: Speaker,
+    speaker: QuestionParticipant,
   ): Promise<Reply> => {
-    const questions = questionsIn(await world.nominations.events(nomination.id));
-    const shown = { frame, nomination, questions, done: query.has("said") };
-    if (method === "GET") return show(AnswerPage(shown));
+    const questions = extractQuestions(await deps.nominations.listEvents(nomination.id));
+    const pageProps = { pageContext, nomination, questions, done: query.has("said") };
+    if (method === "GET") return htmlReply(AnswerQuestionsPage(pageProps));
     const to = Number(form.get("to"));
     const answer = Prose.parse(form.get(`answer-${to}`) ?? "");
-    if (answer === "" || answer.length > longest)
-      return show(AnswerPage({ ...shown, wrong: { to, answer } }), 422);
-    await say(world)(nomination.id, speaker, { answer, to }, toAsker(world, answer));
-    return seeOther(`${pathOf(frame)}?said=answered`);
+    if (answer === "" || answer.length > maxAnswerChars)
+      return htmlReply(AnswerQuestionsPage({ ...pageProps, invalidAnswer: { to, answer } }), 422);
+    await recordQuestionOrAnswer(deps)(
+      nomination.id,
+      speaker,
+      { answer, to },
+      buildAnswerMails(deps, answer),
+    );
+    return seeOther(`${pagePathname(pageContext)}?said=answered`);
   };
 
-/** Tells whoever asked what was answered. */
-export const toAsker =
-  (world: Asking, answer: string, whom: Whom = "question"): Tell =>
-  async (now, number, from, asked) => {
-    const asker = asked?.actor.kind === "person" ? asked.actor.personId : "";
+/** Returns a builder for the email that sends an answer to the person who asked the question. */
+export const buildAnswerMails =
+  (
+    deps: QuestionDeps,
+    answer: string,
+    addressee: QuestionAddressee = "question",
+  ): QuestionMailBuilder =>
+  async (nomination, number, from, question) => {
+    const asker = question?.actor.kind === "person" ? question.actor.personId : "";
     const [person, season] = await Promise.all([
-      world.registry.person(asker),
-      world.registry.season(now.seasonId),
+      deps.registry.findPerson(asker),
+      deps.registry.findSeason(nomination.seasonId),
     ]);
-    if (!person || !asked) return [];
+    if (!person || !question) return [];
     const facts = {
-      nomination: now,
+      nomination,
       to: person,
-      publicUrl: world.publicUrl,
-      season: { name: season?.name ?? now.seasonId },
+      publicUrl: deps.publicUrl,
+      season: { name: season?.name ?? nomination.seasonId },
     };
-    return [questionAnswered(facts, { whom, number, question: asked.text, answer, from })];
+    return [
+      questionAnsweredMail(facts, {
+        whom: addressee,
+        number,
+        question: question.text,
+        answer,
+        from,
+      }),
+    ];
   };

@@ -1,11 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { answerAsked } from "./answer-asked.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { handleUnitAnswer } from "./answer-asked.ts";
 
 const dependencies = [
   providers.clock,
@@ -16,21 +16,26 @@ const dependencies = [
   providers.registry,
 ];
 
-/** An officer answers by the link that was mailed: read on GET, sent on POST. */
+/** Lets an officer read (GET) and answer (POST) questions through an emailed link. */
 export const answerByLink =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async (
-    visit: Pick<Visit, "form" | "frame" | "method" | "query"> & { readonly token: string },
+    request: Pick<PageRequest, "form" | "pageContext" | "method" | "query"> & {
+      readonly token: string;
+    },
   ): Promise<Reply> => {
-    const followed = await followLink(world)(visit.token, "question");
-    if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
-    const { link } = followed;
+    const resolved = await resolveLink(deps)(request.token, "question");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(request.pageContext, resolved.why);
+    const { link } = resolved;
     const [nomination, person] = await Promise.all([
-      world.nominations.find(link.subjectId),
-      world.registry.person(link.personId),
+      deps.nominations.find(link.subjectId),
+      deps.registry.findPerson(link.personId),
     ]);
-    if (!nomination || !person) throw new NotFound("question");
-    return answerAsked(world)(visit, nomination, { person, seat: link });
+    if (!nomination || !person)
+      throw new NotFound(
+        `Nomination ${link.subjectId} or person ${link.personId} of a question link was not found`,
+      );
+    return handleUnitAnswer(deps)(request, nomination, { person, seat: link });
   };
 
 export const handler = page({

@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
@@ -6,99 +6,115 @@ import { ErrorSummary, TextArea, TextField } from "../../platform/components/fie
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { ConsultedList } from "../questions.page.tsx";
-import { type Consulted, type TypedAnswer, verdicts } from "./offices.rules.ts";
-import { officeWords } from "./offices.messages.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { ConsultationList } from "../questions.page.tsx";
+import {
+  type OfficeConsultation,
+  type OfficeAnswerInput,
+  officeVerdicts,
+} from "./offices.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
-  readonly asked: Consulted;
-  readonly typed?: TypedAnswer;
-  readonly errors?: readonly (keyof TypedAnswer)[];
+  readonly consultation: OfficeConsultation;
+  readonly formInput?: OfficeAnswerInput;
+  readonly errors?: readonly (keyof OfficeAnswerInput)[];
 };
 
-/** For an office without an account: who is nominated for what, what is asked, and three answers. */
+/**
+ * Renders the form on which an outside office, without an account, gives its opinion on a nominee.
+ */
 export const AnswerForOfficePage = (props: Props) => {
-  const { frame, nomination, unit, asked, typed } = props;
-  const { language } = frame;
-  const words = officeWords[language];
+  const { pageContext, nomination, unit, consultation, formInput } = props;
+  const { language } = pageContext;
+  const messages = officeMessages[language];
   const errors = (props.errors ?? []).map((field) => ({
     field,
-    message: words.answerErrors[field],
+    message: messages.answerErrors[field],
   }));
   const { nominee, province, award } = nomination;
-  const shared = { language, errors };
+  const fieldProps = { language, errors };
   return (
-    <Layout frame={frame} title={words.answerTitle}>
-      <ErrorSummary {...shared} />
-      {asked.answer && (
-        <Notice kind="done" title={words.answeredTitle}>
-          <p>{words.answered}</p>
+    <Layout pageContext={pageContext} title={messages.answerTitle}>
+      <ErrorSummary {...fieldProps} />
+      {consultation.answer && (
+        <Notice kind="done" title={messages.answeredTitle}>
+          <p>{messages.answered}</p>
         </Notice>
       )}
-      <PageHead title={words.answerTitle} lead={words.answerLead(asked.from, asked.office)} />
+      <PageHead
+        title={messages.answerTitle}
+        lead={messages.answerLead(consultation.from, consultation.office)}
+      />
       <SummaryList
         rows={[
           {
-            label: words.nominee,
+            label: messages.nominee,
             value: [nominee.name, nominee.position].filter(Boolean).join(", "),
           },
-          { label: words.award, value: awardOf(award).name[language] },
-          { label: words.unit, value: `${unit}, ${province}` },
-          ...(asked.answer
+          { label: messages.award, value: getAward(award).name[language] },
+          { label: messages.unit, value: `${unit}, ${province}` },
+          ...(consultation.answer
             ? []
             : [
-                { label: words.asks, value: asked.text },
-                { label: words.due, value: longDate(dayOf(asked.due), language) },
+                { label: messages.asks, value: consultation.text },
+                {
+                  label: messages.due,
+                  value: formatLongDate(toLocalDate(consultation.due), language),
+                },
               ]),
         ]}
       />
-      {asked.answer ? (
-        <ConsultedList language={language} consulted={[asked]} />
+      {consultation.answer ? (
+        <ConsultationList language={language} consulted={[consultation]} />
       ) : (
-        <ConfirmStep frame={frame} action={pathOf(frame)} act={words.answerAct}>
+        <ConfirmStep
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.answerAct}
+        >
           <RadioGroup
-            {...shared}
+            {...fieldProps}
             name="verdict"
-            label={words.verdict}
-            value={typed?.verdict}
-            options={verdicts.map((value) => ({
+            label={messages.verdict}
+            value={formInput?.verdict}
+            options={officeVerdicts.map((value) => ({
               value,
-              label: words.verdicts[value],
+              label: messages.verdicts[value],
               more:
                 value === "against" ? (
                   <TextArea
-                    {...shared}
+                    {...fieldProps}
                     name="what"
-                    label={words.what}
-                    hint={words.whatHint}
-                    value={typed?.what}
+                    label={messages.what}
+                    hint={messages.whatHint}
+                    value={formInput?.what}
                     rows={4}
                   />
                 ) : undefined,
             }))}
           />
           <TextField
-            {...shared}
+            {...fieldProps}
             name="name"
-            label={words.name}
-            value={typed?.name}
+            label={messages.name}
+            value={formInput?.name}
             autocomplete="name"
             maxlength={120}
           />
           <TextField
-            {...shared}
+            {...fieldProps}
             name="position"
-            label={words.position}
-            value={typed?.position}
+            label={messages.position}
+            value={formInput?.position}
             autocomplete="organization-title"
             maxlength={120}
           />
-          <p class="hint">{words.seen}</p>
+          <p class="hint">{messages.seen}</p>
         </ConfirmStep>
       )}
     </Layout>

@@ -1,16 +1,20 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { toAsker } from "./answer-asked.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { buildAnswerMails } from "./answer-asked.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
-import { answerErrors, consultedIn, typedAnswer } from "./offices.rules.ts";
-import { officeWords } from "./offices.messages.ts";
-import { say } from "./say.ts";
+import {
+  validateOfficeAnswer,
+  extractConsultations,
+  parseOfficeAnswerForm,
+} from "./offices.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
+import { recordQuestionOrAnswer } from "./say.ts";
 
 const dependencies = [
   providers.clock,
@@ -21,44 +25,52 @@ const dependencies = [
   providers.registry,
 ];
 
-/** An office outside the alliance answers by the link that was mailed: read on GET, sent on POST; the first answer stands. */
+/**
+ * Lets an office outside the alliance read (GET) and answer (POST) a question through an emailed
+ * link. The first answer wins.
+ */
 export const answerForOffice =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({
-    frame,
+    pageContext,
     method,
     form,
     token,
-  }: Pick<Visit, "form" | "frame" | "method"> & { readonly token: string }): Promise<Reply> => {
-    const followed = await followLink(world)(token, "office");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { subjectId, occasion } = followed.link;
+  }: Pick<PageRequest, "form" | "pageContext" | "method"> & {
+    readonly token: string;
+  }): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "office");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { subjectId, occasion } = resolved.link;
     const [nomination, events] = await Promise.all([
-      world.nominations.find(subjectId),
-      world.nominations.events(subjectId),
+      deps.nominations.find(subjectId),
+      deps.nominations.listEvents(subjectId),
     ]);
-    const asked = consultedIn(events, world.clock.now()).find(({ number }) => number === occasion);
-    if (!nomination || !asked) throw new NotFound("question");
-    if (!asked.answer && nomination.state === "closed")
-      return showDeadLink(world)(frame, "superseded");
-    const unit = await world.registry.organisation(nomination.ownerId);
-    const shown = { frame, nomination, asked, unit: unit?.name ?? "" };
-    if (method === "GET" || asked.answer) return show(AnswerForOfficePage(shown));
-
-    const typed = typedAnswer(form);
-    const errors = answerErrors(typed);
-    const { verdict, what, name, position } = typed;
-    if (verdict === undefined || errors.length > 0)
-      return show(AnswerForOfficePage({ ...shown, typed, errors }), 422);
-    const answer = verdict === "against" ? what : "";
-    const told = [officeWords.vi.verdicts[verdict], answer].filter(Boolean).join(": ");
-    await say(world)(
-      subjectId,
-      [name, position, asked.office].join(", "),
-      { whom: "office", answer, to: occasion, facts: { verdict } },
-      toAsker(world, told, "office"),
+    const consultation = extractConsultations(events, deps.clock.now()).find(
+      ({ number }) => number === occasion,
     );
-    return seeOther(pathOf(frame));
+    if (!nomination || !consultation)
+      throw new NotFound(`Office question ${occasion} of nomination ${subjectId} was not found`);
+    if (!consultation.answer && nomination.state === "closed")
+      return showDeadLink(deps)(pageContext, "superseded");
+    const unit = await deps.registry.findOrganisation(nomination.ownerId);
+    const pageProps = { pageContext, nomination, consultation, unit: unit?.name ?? "" };
+    if (method === "GET" || consultation.answer) return htmlReply(AnswerForOfficePage(pageProps));
+
+    const formInput = parseOfficeAnswerForm(form);
+    const errors = validateOfficeAnswer(formInput);
+    const { verdict, what, name, position } = formInput;
+    if (verdict === undefined || errors.length > 0)
+      return htmlReply(AnswerForOfficePage({ ...pageProps, formInput, errors }), 422);
+    const answer = verdict === "against" ? what : "";
+    const answerSummary = [officeMessages.vi.verdicts[verdict], answer].filter(Boolean).join(": ");
+    await recordQuestionOrAnswer(deps)(
+      subjectId,
+      [name, position, consultation.office].join(", "),
+      { addressee: "office", answer, to: occasion, facts: { verdict } },
+      buildAnswerMails(deps, answerSummary, "office"),
+    );
+    return seeOther(pagePathname(pageContext));
   };
 
 export const handler = page({

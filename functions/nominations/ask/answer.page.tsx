@@ -3,55 +3,64 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { QuestionList } from "../questions.page.tsx";
 import type { Question } from "./questions.rules.ts";
-import { questionWords } from "./questions.messages.ts";
+import { questionMessages } from "./questions.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly questions: readonly Question[];
   readonly done: boolean;
-  /** An answer that cannot be taken as it is. */
-  readonly wrong?: { readonly to: number; readonly answer: string };
+  /** A submitted answer that failed validation, and the number of its question. */
+  readonly invalidAnswer?: { readonly to: number; readonly answer: string };
 };
 
-/** For an officer of the unit: what was asked, a field for each answer, and what was answered before. */
-export const AnswerPage = ({ frame, nomination, questions, done, wrong }: Props) => {
-  const { language } = frame;
-  const words = questionWords[language];
-  const open = nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
+/** Renders a unit's open questions, each with an answer field, followed by the answered ones. */
+export const AnswerQuestionsPage = ({
+  pageContext,
+  nomination,
+  questions,
+  done,
+  invalidAnswer,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = questionMessages[language];
+  const openQuestions =
+    nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
   const answered = questions.filter(({ answer }) => answer);
-  const errors = wrong ? [{ field: `answer-${wrong.to}`, message: words.errors.answer }] : [];
+  const errors = invalidAnswer
+    ? [{ field: `answer-${invalidAnswer.to}`, message: messages.errors.answer }]
+    : [];
   return (
-    <Layout frame={frame} title={words.answerTitle}>
+    <Layout pageContext={pageContext} title={messages.answerTitle}>
       <ErrorSummary language={language} errors={errors} />
       {done && (
-        <Notice kind="done" title={words.answeredTitle}>
-          {open.length === 0 && <p>{words.answered}</p>}
+        <Notice kind="done" title={messages.answeredTitle}>
+          {openQuestions.length === 0 && <p>{messages.answered}</p>}
         </Notice>
       )}
       <PageHead
-        title={words.answerTitle}
-        over={nomination.nominee.name}
-        lead={open.length > 0 ? words.answerLead : words.nothingOpen}
+        title={messages.answerTitle}
+        caption={nomination.nominee.name}
+        lead={openQuestions.length > 0 ? messages.answerLead : messages.nothingOpen}
       />
-      {open.map(({ number, text, from, at }) => (
+      {openQuestions.map(({ number, text, from, at }) => (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.answerAct}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.answerAct}
           values={{ to: String(number) }}
         >
           <h2 class="as-typed">{text}</h2>
-          <p class="hint">{words.askedBy(from, dateAndTime(at, language))}</p>
+          <p class="hint">{messages.askedBy(from, formatDateTime(at, language))}</p>
           <TextArea
             language={language}
             name={`answer-${number}`}
-            label={words.answer}
-            value={wrong?.to === number ? wrong.answer : ""}
+            label={messages.answer}
+            value={invalidAnswer?.to === number ? invalidAnswer.answer : ""}
             errors={errors}
             rows={4}
           />

@@ -1,30 +1,32 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import type { World } from "../../ports/deps.ts";
-import { type Asking, askingUnit } from "./ask-unit.ts";
-import { askingOffice } from "./ask-office.ts";
-import { unansweredIn } from "./offices.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { type QuestionDeps, buildUnitQuestionMails } from "./ask-unit.ts";
+import { buildOfficeQuestionMail } from "./ask-office.ts";
+import { findUnansweredQuestions } from "./offices.rules.ts";
 
 /**
- * Asks those again who were asked something since a stage began and have not answered, once for each
- * `occasion`. An office is found by its link alone: its address is written nowhere else.
+ * Builds reminder emails for the questions asked during a stage that are still unanswered, once per
+ * `occasion`. An office's address is read from its link, the only place where it is stored.
  */
-export const askingAgain =
-  (world: Omit<Asking, "mailer"> & Pick<World, "links">) =>
+export const buildQuestionReminders =
+  (deps: Omit<QuestionDeps, "mailer"> & Pick<Deps, "links">) =>
   async (nomination: Nomination, stage: StageRecord, occasion: string): Promise<Mail[]> => {
     const { id } = nomination;
-    const events = await world.nominations.events(id);
-    const { offices, questions } = unansweredIn(events, stage, world.clock.now());
-    const links = offices.length === 0 ? [] : await world.links.open(id, "office");
-    // The link of the last question leads to all of them.
+    const events = await deps.nominations.listEvents(id);
+    const { offices, questions } = findUnansweredQuestions(events, stage, deps.clock.now());
+    const links = offices.length === 0 ? [] : await deps.links.listUnrevoked(id, "office");
+    // The link for the latest question opens all of them.
     const [last] = questions.slice(-1);
     const mails = await Promise.all([
-      last ? askingUnit(world)(nomination, { ...last, again: occasion }) : [],
-      ...offices.flatMap((asked) =>
+      last ? buildUnitQuestionMails(deps)(nomination, { ...last, again: occasion }) : [],
+      ...offices.flatMap((consultation) =>
         links
-          .filter(({ occasion }) => occasion === asked.number)
-          .map((link) => askingOffice(world)(nomination, link, { ...asked, again: occasion })),
+          .filter(({ occasion }) => occasion === consultation.number)
+          .map((link) =>
+            buildOfficeQuestionMail(deps)(nomination, link, { ...consultation, again: occasion }),
+          ),
       ),
     ]);
     return mails.flat();

@@ -1,14 +1,14 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followOne, openedBy } from "../follow-review-link.ts";
-import { recusals } from "../recusals.ts";
-import { outdated } from "../waiting/waiting.rules.ts";
-import { askSomebody } from "./ask-office.ts";
+import { resolveLinkToReview, reviewAddressFromParams } from "../follow-review-link.ts";
+import { loadRecusalCheck } from "../recusals.ts";
+import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
+import { askUnitOrOffice } from "./ask-office.ts";
 
 const dependencies = [
   providers.clock,
@@ -20,34 +20,41 @@ const dependencies = [
   providers.registry,
 ];
 
-/** A reviewer asks by the link of the review: read on GET, sent on POST. */
+/**
+ * Lets a reviewer ask the unit or an outside office a question through the review link: the form on
+ * GET, sending on POST.
+ */
 export const askByReview =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async (
-    visit: Pick<Visit, "form" | "frame" | "method" | "params" | "query"> & {
+    request: Pick<PageRequest, "form" | "pageContext" | "method" | "params" | "query"> & {
       readonly token: string;
     },
   ): Promise<Reply> => {
-    const opened = openedBy(visit.token, visit.params);
-    const followed = await followOne(world, opened);
-    if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
-    const { link } = followed;
+    const address = reviewAddressFromParams(request.token, request.params);
+    const resolved = await resolveLinkToReview(deps, address);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(request.pageContext, resolved.why);
+    const { link } = resolved;
     const [nomination, person] = await Promise.all([
-      world.nominations.find(link.subjectId),
-      world.registry.person(link.personId),
+      deps.nominations.find(link.subjectId),
+      deps.registry.findPerson(link.personId),
     ]);
     const stage = nomination?.route[nomination.current];
-    if (!nomination || !stage || !person) throw new NotFound("review");
-    // Whoever may not judge it, or not any more, asks nothing.
-    const why = outdated(link, nomination, undefined);
-    if (why !== undefined) return showDeadLink(world)(visit.frame, why);
-    const isRecused = await recusals(world)(nomination, stage.name);
-    if (isRecused(person)) return showDeadLink(world)(visit.frame, "own-matter");
-    return askSomebody(world)(
-      visit,
+    if (!nomination || !stage || !person)
+      throw new NotFound(
+        `Nomination ${link.subjectId}, its current stage or reviewer ${link.personId} was not found`,
+      );
+    // A reviewer whose link is outdated, or who is recused, may not ask.
+    const outdatedReason = outdatedLinkReason(link, nomination, undefined);
+    if (outdatedReason !== undefined)
+      return showDeadLink(deps)(request.pageContext, outdatedReason);
+    const isRecused = await loadRecusalCheck(deps)(nomination, stage.name);
+    if (isRecused(person)) return showDeadLink(deps)(request.pageContext, "own-matter");
+    return askUnitOrOffice(deps)(
+      request,
       nomination,
       { person, seat: link },
-      pathOf(visit.frame).replace(/\/questions$/, ""),
+      pagePathname(request.pageContext).replace(/\/questions$/, ""),
     );
   };
 

@@ -4,63 +4,77 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { ConsultedList } from "../questions.page.tsx";
-import type { Consulted, OfficeError, TypedOffice } from "./offices.rules.ts";
-import { officeWords } from "./offices.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { ConsultationList } from "../questions.page.tsx";
+import type {
+  OfficeConsultation,
+  OfficeQuestionError,
+  OfficeQuestionInput,
+} from "./offices.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly back: string;
-  readonly consulted: readonly Consulted[];
+  readonly consulted: readonly OfficeConsultation[];
   readonly done: boolean;
-  readonly typed: TypedOffice;
-  readonly errors?: readonly OfficeError[];
+  readonly formInput: OfficeQuestionInput;
+  readonly errors?: readonly OfficeQuestionError[];
 };
 
-/** For whoever appraises: a question to an office outside the alliance, and what offices said before. */
+/**
+ * Renders the form on which a reviewer asks an outside office a question, with the earlier
+ * consultations.
+ */
 export const AskOfficePage = (props: Props) => {
-  const { frame, nomination, back, consulted, done, typed } = props;
-  const { language } = frame;
-  const words = officeWords[language];
-  const errors = (props.errors ?? []).map(({ field, word }) => ({
+  const { pageContext, nomination, back, consulted, done, formInput } = props;
+  const { language } = pageContext;
+  const messages = officeMessages[language];
+  const errors = (props.errors ?? []).map(({ field, messageKey }) => ({
     field,
-    message: word === "until" ? words.errors.until(consultRules.mostDays) : words.errors[word],
+    message:
+      messageKey === "until"
+        ? messages.errors.until(consultRules.maxDays)
+        : messages.errors[messageKey],
   }));
-  const field = (name: keyof TypedOffice) => ({
+  const field = (name: keyof OfficeQuestionInput) => ({
     language,
     name,
     errors,
-    label: words[name],
-    value: typed[name],
+    label: messages[name],
+    value: formInput[name],
   });
   return (
-    <Layout frame={frame} title={words.askTitle}>
+    <Layout pageContext={pageContext} title={messages.askTitle}>
       <ErrorSummary language={language} errors={errors} />
       {done && (
-        <Notice kind="done" title={words.askedTitle}>
-          <p>{words.asked}</p>
+        <Notice kind="done" title={messages.askedTitle}>
+          <p>{messages.asked}</p>
         </Notice>
       )}
-      <PageHead title={words.askTitle} over={nomination.nominee.name} lead={words.askLead} />
-      {consulted.length > 0 && <ConsultedList language={language} consulted={consulted} />}
+      <PageHead
+        title={messages.askTitle}
+        caption={nomination.nominee.name}
+        lead={messages.askLead}
+      />
+      {consulted.length > 0 && <ConsultationList language={language} consulted={consulted} />}
       {nomination.state === "in-stage" ? (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.askAct}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.askAct}
           values={{ whom: "office" }}
-          back={{ href: back, label: words.back }}
+          back={{ href: back, label: messages.back }}
         >
-          <TextField {...field("office")} hint={words.officeHint} maxlength={120} />
+          <TextField {...field("office")} hint={messages.officeHint} maxlength={120} />
           <TextField {...field("email")} type="email" maxlength={200} />
           <TextArea {...field("question")} rows={5} />
           <TextField {...field("until")} type="date" width="medium" />
         </ConfirmStep>
       ) : (
         <p>
-          {words.over} <a href={back}>{words.back}</a>
+          {messages.over} <a href={back}>{messages.back}</a>
         </p>
       )}
     </Layout>

@@ -2,73 +2,87 @@ import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import type { NewLink } from "../../../schemas/link.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Visit } from "../../platform/page.ts";
-import { after, dayOf } from "../../../schemas/values/dates.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { dueAfter, morningBefore } from "../../../schemas/values/working-days.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { dueAfterWorkingDays, morningBeforeDue } from "../../../schemas/values/working-days.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { AskOfficePage } from "./ask-office.page.tsx";
-import { type Asking, askUnit } from "./ask-unit.ts";
+import { type QuestionDeps, askUnit } from "./ask-unit.ts";
 import {
-  type Consulted,
-  consultedIn,
-  dueOf,
-  officeErrors,
-  readerOf,
-  typedOffice,
+  type OfficeConsultation,
+  extractConsultations,
+  officeAnswerDeadline,
+  validateOfficeQuestion,
+  officeRecipientId,
+  parseOfficeQuestionForm,
 } from "./offices.rules.ts";
-import { type Again, officeAsked } from "./questions.mails.ts";
-import { say, type Speaker } from "./say.ts";
+import { type ReminderTag, officeAskedMail } from "./questions.mails.ts";
+import { recordQuestionOrAnswer, type QuestionParticipant } from "./say.ts";
 
-type AskingOffices = Asking & Pick<World, "digester">;
-type AskingVisit = Pick<Visit, "form" | "frame" | "method" | "query">;
+type OfficeQuestionDeps = QuestionDeps & Pick<Deps, "digester">;
+type QuestionRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
 
-/** Whoever appraises a nomination asks its unit or, where the page is for that, an office outside the alliance. */
-export const askSomebody =
-  (world: AskingOffices) =>
-  (visit: AskingVisit, ...about: [Nomination, Speaker, string]): Promise<Reply> => {
-    const { method, form, query } = visit;
+/**
+ * Handles a reviewer's question to the nominating unit or, with `whom=office`, to an office outside
+ * the alliance.
+ */
+export const askUnitOrOffice =
+  (deps: OfficeQuestionDeps) =>
+  (
+    request: QuestionRequest,
+    ...args: [Nomination, QuestionParticipant, string]
+  ): Promise<Reply> => {
+    const { method, form, query } = request;
     const isForOffice = (method === "GET" ? query : form).get("whom") === "office";
-    return (isForOffice ? askOffice : askUnit)(world)(visit, ...about);
+    return (isForOffice ? askOffice : askUnit)(deps)(request, ...args);
   };
 
-/** Asks an office without an account what it knows of the nominee, by a mailed link; the clock of the stage runs on. */
+/**
+ * Asks an office without an account about the nominee, through an emailed link. The stage's
+ * deadline does not change.
+ */
 const askOffice =
-  (world: AskingOffices) =>
+  (deps: OfficeQuestionDeps) =>
   async (
-    { frame, method, form, query }: AskingVisit,
+    { pageContext, method, form, query }: QuestionRequest,
     nomination: Nomination,
-    speaker: Speaker,
+    speaker: QuestionParticipant,
     back: string,
   ): Promise<Reply> => {
-    const now = world.clock.now();
-    const shown = {
-      frame,
+    const now = deps.clock.now();
+    const pageProps = {
+      pageContext,
       nomination,
       back,
       done: query.has("said"),
-      consulted: consultedIn(await world.nominations.events(nomination.id), now),
-      typed: {
+      consulted: extractConsultations(await deps.nominations.listEvents(nomination.id), now),
+      formInput: {
         office: "",
         email: "",
         question: consultRules.question,
-        until: dayOf(dueAfter(now, consultRules.workingDays)),
+        until: toLocalDate(dueAfterWorkingDays(now, consultRules.workingDays)),
       },
     };
-    if (method === "GET") return show(AskOfficePage(shown));
-    const typed = typedOffice(form);
-    const errors = officeErrors(typed, [speaker.person, ...(await ofUnit(world, nomination))], now);
-    if (errors.length > 0) return show(AskOfficePage({ ...shown, typed, errors }), 422);
-    const { office, email, question } = typed;
-    const due = dueOf(typed);
-    // Where a mail came back, the same office can be asked the same once more.
-    const vain = shown.consulted.filter(({ unreached }) => unreached).length;
-    const mailbox = world.digester(`${vain} ${email.toLowerCase()}`).slice(0, 16);
-    const { outcome } = await say(world)(
+    if (method === "GET") return htmlReply(AskOfficePage(pageProps));
+    const formInput = parseOfficeQuestionForm(form);
+    const errors = validateOfficeQuestion(
+      formInput,
+      [speaker.person, ...(await loadUnitParties(deps, nomination))],
+      now,
+    );
+    if (errors.length > 0)
+      return htmlReply(AskOfficePage({ ...pageProps, formInput, errors }), 422);
+    const { office, email, question } = formInput;
+    const due = officeAnswerDeadline(formInput);
+    // Counting bounces into the hash lets the same question be sent again after a bounce.
+    const bounceCount = pageProps.consulted.filter(({ unreached }) => unreached).length;
+    const mailbox = deps.digester(`${bounceCount} ${email.toLowerCase()}`).slice(0, 16);
+    const { outcome } = await recordQuestionOrAnswer(deps)(
       nomination.id,
       speaker,
-      { whom: "office", question, facts: { office, mailbox, due } },
+      { addressee: "office", question, facts: { office, mailbox, due } },
       async (current, number, from) => {
         const { role, organisationId } = speaker.seat;
         const link: NewLink = {
@@ -78,61 +92,70 @@ const askOffice =
           email,
           role,
           organisationId,
-          personId: readerOf(mailbox, number),
-          expires: after(due, consultRules.daysLate * 86_400),
+          personId: officeRecipientId(mailbox, number),
+          expires: addSeconds(due, consultRules.graceDays * 86_400),
         };
-        const asked = { number, text: question, from, due, office };
-        const notBefore = morningBefore(due, consultRules.daysToRemind);
-        const asking = askingOffice(world);
+        const consultation = { number, text: question, from, due, office };
+        const notBefore = morningBeforeDue(due, consultRules.reminderWorkingDays);
+        const buildMail = buildOfficeQuestionMail(deps);
         return [
-          await asking(current, link, asked),
-          ...(notBefore > after(now, 86_400)
-            ? [{ ...(await asking(current, link, { ...asked, again: "again" })), notBefore }]
+          await buildMail(current, link, consultation),
+          ...(notBefore > addSeconds(now, 86_400)
+            ? [
+                {
+                  ...(await buildMail(current, link, { ...consultation, again: "again" })),
+                  notBefore,
+                },
+              ]
             : []),
         ];
       },
     );
-    if (outcome === "over") return show(AskOfficePage({ ...shown, typed }), 409);
-    return seeOther(`${pathOf(frame)}?whom=office&said=asked`);
+    if (outcome === "over") return htmlReply(AskOfficePage({ ...pageProps, formInput }), 409);
+    return seeOther(`${pagePathname(pageContext)}?whom=office&said=asked`);
   };
 
-/** The mail that asks an office, or asks it once more. */
-export const askingOffice =
-  ({ registry, publicUrl }: Pick<World, "publicUrl" | "registry">) =>
+/** Builds the email, with its link, that asks or reminds an outside office. */
+export const buildOfficeQuestionMail =
+  ({ registry, publicUrl }: Pick<Deps, "publicUrl" | "registry">) =>
   async (
     nomination: Nomination,
     link: NewLink,
-    asked: Pick<Consulted, "due" | "from" | "number" | "office" | "text"> & Again,
+    consultation: Pick<OfficeConsultation, "due" | "from" | "number" | "office" | "text"> &
+      ReminderTag,
   ): Promise<Mail> => {
     const [season, unit] = await Promise.all([
-      registry.season(nomination.seasonId),
-      registry.organisation(nomination.ownerId),
+      registry.findSeason(nomination.seasonId),
+      registry.findOrganisation(nomination.ownerId),
     ]);
     const { personId: id, email } = link;
     const facts = {
       nomination,
       publicUrl,
       isOffice: true,
-      to: { id, name: asked.office, email },
+      to: { id, name: consultation.office, email },
       season: { name: season?.name ?? nomination.seasonId },
     };
     const { purpose, subjectId, occasion, role, organisationId, expires } = link;
     return {
-      ...officeAsked(facts, { ...asked, unit: unit?.name ?? "" }),
+      ...officeAskedMail(facts, { ...consultation, unit: unit?.name ?? "" }),
       link: { purpose, subjectId, occasion, personId: id, email, role, organisationId, expires },
     };
   };
 
-/** The nominee, its unit and whoever speaks for them: what they know, the dossier says. */
-const ofUnit = async (
-  { clock, registry }: Pick<World, "clock" | "registry">,
+/**
+ * Loads the nominee, the unit and its representatives. They cannot be consulted as an office,
+ * because the dossier is already their statement.
+ */
+const loadUnitParties = async (
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
   { ownerId, nominee, head }: Nomination,
 ) => {
   const ids = [...new Set([ownerId, nominee.organisationId])];
-  const today = dayOf(clock.now());
+  const today = toLocalDate(clock.now());
   const [units, ...holders] = await Promise.all([
-    registry.organisations(ids),
-    ...ids.map((id) => registry.holdersAt(id, today)),
+    registry.findOrganisations(ids),
+    ...ids.map((id) => registry.listHoldersByOrganisation(id, today)),
   ]);
   const people = holders.flat().map(({ person }) => person);
   return [{ name: nominee.name }, ...units, ...people, ...(head ? [head] : [])];

@@ -1,71 +1,84 @@
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Prose } from "../../../schemas/primitives.ts";
-import type { Visit } from "../../platform/page.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { questionsIn } from "./questions.rules.ts";
-import { toHolders } from "../tell-people.ts";
-import { AskPage } from "./ask.page.tsx";
-import { questionAsked } from "./questions.mails.ts";
-import { say, type Speaker } from "./say.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { extractQuestions } from "./questions.rules.ts";
+import { buildMailsForHolders } from "../tell-people.ts";
+import { AskUnitPage } from "./ask.page.tsx";
+import { questionAskedMail } from "./questions.mails.ts";
+import { recordQuestionOrAnswer, type QuestionParticipant } from "./say.ts";
 
-export type Asking = Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
+/** Dependencies for asking and answering questions about a nomination. */
+export type QuestionDeps = Pick<
+  Deps,
+  "clock" | "mailer" | "nominations" | "publicUrl" | "registry"
+>;
 
-const secondsToAnswer = 60 * 86_400;
-const longest = 1000;
+const linkLifetimeSeconds = 60 * 86_400;
+const maxQuestionChars = 1000;
 
-/** Whoever appraises a nomination asks its unit something, while the clock runs; each officer gets a link. */
+/**
+ * Handles a reviewer's question to the nominating unit and emails each officer a link. The stage's
+ * deadline does not change.
+ */
 export const askUnit =
-  (world: Asking) =>
+  (deps: QuestionDeps) =>
   async (
-    { frame, method, form, query }: Pick<Visit, "form" | "frame" | "method" | "query">,
+    {
+      pageContext,
+      method,
+      form,
+      query,
+    }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
     nomination: Nomination,
-    speaker: Speaker,
+    speaker: QuestionParticipant,
     back: string,
   ): Promise<Reply> => {
     const [events, unit] = await Promise.all([
-      world.nominations.events(nomination.id),
-      world.registry.organisation(nomination.ownerId),
+      deps.nominations.listEvents(nomination.id),
+      deps.registry.findOrganisation(nomination.ownerId),
     ]);
-    const shown = {
-      frame,
+    const pageProps = {
+      pageContext,
       nomination,
       back,
       unit: unit?.name ?? "",
-      questions: questionsIn(events),
-      said: (["asked", "nobody"] as const).find((one) => one === query.get("said")),
+      questions: extractQuestions(events),
+      notice: (["asked", "nobody"] as const).find((notice) => notice === query.get("said")),
     };
-    if (method === "GET") return show(AskPage(shown));
-    const typed = Prose.parse(form.get("question") ?? "");
-    if (typed === "" || typed.length > longest)
-      return show(AskPage({ ...shown, typed, wrong: true }), 422);
-    const { outcome, mailed } = await say(world)(
+    if (method === "GET") return htmlReply(AskUnitPage(pageProps));
+    const formInput = Prose.parse(form.get("question") ?? "");
+    if (formInput === "" || formInput.length > maxQuestionChars)
+      return htmlReply(AskUnitPage({ ...pageProps, formInput, isInvalid: true }), 422);
+    const { outcome, mailCount } = await recordQuestionOrAnswer(deps)(
       nomination.id,
       speaker,
-      { question: typed },
-      (now, number, from) => askingUnit(world)(now, { number, text: typed, from }),
+      { question: formInput },
+      (current, number, from) =>
+        buildUnitQuestionMails(deps)(current, { number, text: formInput, from }),
     );
-    if (outcome === "over") return show(AskPage({ ...shown, typed }), 409);
+    if (outcome === "over") return htmlReply(AskUnitPage({ ...pageProps, formInput }), 409);
     return seeOther(
-      `${pathOf(frame)}?said=${outcome === "said" && mailed === 0 ? "nobody" : "asked"}`,
+      `${pagePathname(pageContext)}?said=${outcome === "said" && mailCount === 0 ? "nobody" : "asked"}`,
     );
   };
 
-/** Asks each officer of the unit by a link, or asks once more. */
-export const askingUnit =
-  (world: Pick<World, "clock" | "publicUrl" | "registry">) =>
-  (nomination: Nomination, asked: Parameters<typeof questionAsked>[1]): Promise<Mail[]> => {
+/** Builds the emails, each with its own link, that ask or remind the unit's officers. */
+export const buildUnitQuestionMails =
+  (deps: Pick<Deps, "clock" | "publicUrl" | "registry">) =>
+  (nomination: Nomination, question: Parameters<typeof questionAskedMail>[1]): Promise<Mail[]> => {
     const seat = { role: "officer", organisationId: nomination.ownerId } as const;
-    const expires = after(world.clock.now(), secondsToAnswer);
-    return toHolders(world)(seat, nomination, (facts) => ({
-      ...questionAsked(facts, asked, `${world.publicUrl}/question/${linkPlace}`),
+    const expires = addSeconds(deps.clock.now(), linkLifetimeSeconds);
+    return buildMailsForHolders(deps)(seat, nomination, (facts) => ({
+      ...questionAskedMail(facts, question, `${deps.publicUrl}/question/${linkTokenPlaceholder}`),
       link: {
         purpose: "question",
         subjectId: nomination.id,
-        occasion: asked.number,
+        occasion: question.number,
         expires,
         ...seat,
         personId: facts.to.id,

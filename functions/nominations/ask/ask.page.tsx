@@ -3,58 +3,71 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { QuestionList } from "../questions.page.tsx";
 import type { Question } from "./questions.rules.ts";
-import { questionWords } from "./questions.messages.ts";
+import { questionMessages } from "./questions.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
   readonly back: string;
   readonly questions: readonly Question[];
-  readonly said?: "asked" | "nobody" | undefined;
-  readonly typed?: string;
-  readonly wrong?: boolean;
+  readonly notice?: "asked" | "nobody" | undefined;
+  readonly formInput?: string;
+  readonly isInvalid?: boolean;
 };
 
-/** For whoever appraises: a question to the unit, and what it was asked before. */
-export const AskPage = (props: Props) => {
-  const { frame, nomination, unit, back, questions, said, typed, wrong = false } = props;
-  const { language } = frame;
-  const words = questionWords[language];
-  const errors = wrong ? [{ field: "question", message: words.errors.question }] : [];
+/** Renders the form on which a reviewer asks the unit a question, with the earlier questions. */
+export const AskUnitPage = (props: Props) => {
+  const {
+    pageContext,
+    nomination,
+    unit,
+    back,
+    questions,
+    notice,
+    formInput,
+    isInvalid = false,
+  } = props;
+  const { language } = pageContext;
+  const messages = questionMessages[language];
+  const errors = isInvalid ? [{ field: "question", message: messages.errors.question }] : [];
   return (
-    <Layout frame={frame} title={words.askTitle}>
+    <Layout pageContext={pageContext} title={messages.askTitle}>
       <ErrorSummary language={language} errors={errors} />
-      {said && (
-        <Notice kind={said === "asked" ? "done" : "warning"} title={words[`${said}Title`]}>
-          <p>{words[said]}</p>
+      {notice && (
+        <Notice kind={notice === "asked" ? "done" : "warning"} title={messages[`${notice}Title`]}>
+          <p>{messages[notice]}</p>
         </Notice>
       )}
-      <PageHead title={words.askTitle} over={nomination.nominee.name} lead={words.askLead(unit)} />
+      <PageHead
+        title={messages.askTitle}
+        caption={nomination.nominee.name}
+        lead={messages.askLead(unit)}
+      />
       {questions.length > 0 && <QuestionList language={language} questions={questions} />}
       {nomination.state === "in-stage" ? (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.askAct}
-          back={{ href: back, label: words.back }}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.askAct}
+          back={{ href: back, label: messages.back }}
         >
           <TextArea
             language={language}
             name="question"
-            label={words.question}
-            hint={words.questionHint}
-            value={typed}
+            label={messages.question}
+            hint={messages.questionHint}
+            value={formInput}
             errors={errors}
             rows={4}
           />
         </ConfirmStep>
       ) : (
         <p>
-          {words.over} <a href={back}>{words.back}</a>
+          {messages.over} <a href={back}>{messages.back}</a>
         </p>
       )}
     </Layout>

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of what other offices know of a nominee. */
-export const officeWords = catalogue({
+/** Messages for consulting outside offices about a nominee. */
+export const officeMessages = defineMessages({
   vi: {
     title: "Ý kiến của cơ quan khác",
     ask: "Hỏi ý kiến cơ quan thuế, bảo hiểm xã hội, UBND xã hoặc sở, ngành",
@@ -61,31 +61,32 @@ export const officeWords = catalogue({
     },
   },
   en: {
-    title: "What other offices say",
+    title: "Opinions of other offices",
     ask: "Ask the tax office, social insurance, the commune or a department",
     askTitle: "Ask another office",
     askLead:
-      "The office gets a mail and answers by its link, without an account. The dossier stays with you, and your due date does not change. The unit that nominates and the voters can read question and answer.",
+      "The office gets an email and answers through its link, without an account. The dossier stays with you, and your due date does not change. The nominating unit and the voters can read the question and the answer.",
     office: "Name of the office",
     officeHint: "For example: Chi cục Thuế khu vực Đắk Đoa",
-    email: "Mail address of the office",
-    question: "What do you ask?",
+    email: "Email address of the office",
+    question: "Your question",
     until: "Please answer by the end of",
     askAct: "Send the question",
     askedTitle: "The question was sent",
-    asked: "You get a mail when the office answers. You can give your opinion meanwhile.",
+    asked:
+      "You will get an email when the office answers. You can give your opinion in the meantime.",
     back: "Back to the nomination",
-    over: "This nomination is not being appraised any more, so nothing can be asked.",
+    over: "This nomination is no longer being appraised, so no questions can be asked.",
     askedBy: (name: string, at: string, due: string) =>
       `Asked by ${name}, ${at}, for an answer by the end of ${due}`,
     answeredBy: (name: string, at: string) => `Answered by ${name}, ${at}`,
-    waits: "Not answered yet, still in time",
-    silent: "No answer, and the time is over",
-    unreached: "The mail did not reach this office",
+    waits: "Not answered yet, not overdue",
+    silent: "No answer by the due date",
+    unreached: "The email did not reach this office",
     late: "Answered after the due date",
     verdicts: {
-      clear: "Nothing against it",
-      against: "Something against it",
+      clear: "No concerns",
+      against: "We have concerns",
       unknown: "We cannot say",
     },
     answerTitle: "Your opinion on a nomination for an award",
@@ -95,28 +96,29 @@ export const officeWords = catalogue({
     unit: "Nominated by",
     asks: "Question",
     due: "Please answer by the end of",
-    verdict: "What your office says",
-    what: "What is against it",
-    whatHint: "For example: owes 35 million đồng of taxes on 30/9/2022",
+    verdict: "Your office’s opinion",
+    what: "What are your concerns?",
+    whatHint: "For example: owed 35 million đồng in taxes on 30/9/2022",
     name: "Your name",
     position: "Your position",
-    seen: "Those who appraise, the voters and the unit that nominates can read this with your name and position. Once sent, it cannot be changed.",
+    seen: "The appraisers, the voters and the nominating unit can read this, with your name and position. Once sent, it cannot be changed.",
     answerAct: "Send the opinion",
     answeredTitle: "Your office has answered",
-    answered: "The opinion below stands with the nomination. There is nothing more for you to do.",
+    answered:
+      "The opinion below is on file with the nomination. There is nothing more for you to do.",
     errors: {
       office:
-        "Write the name of the office, at most 120 characters, for example: Chi cục Thuế khu vực Đắk Đoa",
-      email: "Write the mail address of the office, for example: vanthu@coquan.gov.vn",
-      own: "This is the unit that is nominated, somebody of it, or yourself. Please ask another office.",
-      question: "Write the question, at most 1000 characters",
+        "Enter the name of the office, at most 120 characters, for example: Chi cục Thuế khu vực Đắk Đoa",
+      email: "Enter the email address of the office, for example: vanthu@coquan.gov.vn",
+      own: "This is the nominated unit, one of its people, or you. Please ask another office.",
+      question: "Enter the question, at most 1000 characters",
       until: (days: number) => `Choose a day after today, within ${days} days`,
     },
     answerErrors: {
       verdict: "Choose one of the three answers",
-      what: "Write what is against it, at most 2000 characters",
-      name: "Write your name, at most 120 characters",
-      position: "Write your position, at most 120 characters, for example: deputy head",
+      what: "Describe your concerns, at most 2000 characters",
+      name: "Enter your name, at most 120 characters",
+      position: "Enter your position, at most 120 characters, for example: deputy head",
     },
   },
 });

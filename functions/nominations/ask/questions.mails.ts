@@ -1,98 +1,103 @@
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { dayOf, longDate, shortDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   awardName,
-  dueDay,
-  factsOf,
-  mailOf,
-  type NominationMailFacts,
-  pageButton,
+  formatDueDate,
+  nominationFactsBlock,
+  buildNominationMail,
+  type NominationMailContext,
+  nominationPageButton,
   paragraph,
-  withoutDue,
+  withoutDueDate,
 } from "../nomination.mails.ts";
-import type { Whom } from "./questions.rules.ts";
+import type { QuestionAddressee } from "./questions.rules.ts";
 
-/** Names the reminder of a question that was not answered; the first mail has none. */
-export type Again = { readonly again?: string };
+/**
+ * Marks an email as a reminder of an unanswered question. `again` becomes part of the email's id
+ * and is absent on the first email.
+ */
+export type ReminderTag = { readonly again?: string };
 
-const occasionOf = ({ number, again }: { readonly number: number } & Again): string =>
+const mailOccasion = ({ number, again }: { readonly number: number } & ReminderTag): string =>
   [number, again].filter((part) => part !== undefined).join("-");
 
-/** Asks an officer of the unit; `number` tells one question from the next. */
-export const questionAsked = (
-  facts: NominationMailFacts,
-  asked: { readonly number: number; readonly text: string; readonly from: string } & Again,
+/**
+ * Builds the email that asks an officer of the unit a question. `number` identifies the question.
+ */
+export const questionAskedMail = (
+  facts: NominationMailContext,
+  question: { readonly number: number; readonly text: string; readonly from: string } & ReminderTag,
   link: string,
 ): Mail =>
-  mailOf(
+  buildNominationMail(
     facts,
     "question-asked",
-    occasionOf(asked),
-    `${asked.again === undefined ? "Có" : "Nhắc: có"} câu hỏi về hồ sơ: ${facts.nomination.nominee.name}, ${awardName(facts.nomination)}`,
+    mailOccasion(question),
+    `${question.again === undefined ? "Có" : "Nhắc: có"} câu hỏi về hồ sơ: ${facts.nomination.nominee.name}, ${awardName(facts.nomination)}`,
     [
-      paragraph(`${asked.from} đang thẩm định hồ sơ dưới đây và hỏi:`),
-      { kind: "list", items: [asked.text] },
+      paragraph(`${question.from} đang thẩm định hồ sơ dưới đây và hỏi:`),
+      { kind: "list", items: [question.text] },
       { kind: "button", label: "Trả lời", url: link },
       paragraph(
-        `Viết vài câu là đủ; không cần tài khoản. Hồ sơ không bị trả lại, ông/bà không phải nộp lại gì. Xin trả lời sớm: người thẩm định phải có ý kiến chậm nhất ${dueDay(facts.nomination)}.`,
+        `Viết vài câu là đủ; không cần tài khoản. Hồ sơ không bị trả lại, ông/bà không phải nộp lại gì. Xin trả lời sớm: người thẩm định phải có ý kiến chậm nhất ${formatDueDate(facts.nomination)}.`,
       ),
-      factsOf(withoutDue(facts)),
+      nominationFactsBlock(withoutDueDate(facts)),
     ],
   );
 
-/** Tells whoever asked what the unit says. */
-export const questionAnswered = (
-  facts: NominationMailFacts,
-  said: {
-    readonly whom: Whom;
+/** Builds the email that sends the unit's or office's answer to the person who asked. */
+export const questionAnsweredMail = (
+  facts: NominationMailContext,
+  exchange: {
+    readonly whom: QuestionAddressee;
     readonly number: number;
     readonly question: string;
     readonly answer: string;
     readonly from: string;
   },
 ): Mail =>
-  mailOf(
+  buildNominationMail(
     facts,
     "question-answered",
-    said.whom === "office" ? `office-${said.number}` : String(said.number),
+    exchange.whom === "office" ? `office-${exchange.number}` : String(exchange.number),
     `Đã trả lời câu hỏi: ${facts.nomination.nominee.name}, ${awardName(facts.nomination)}`,
     [
-      paragraph(`Ông/bà đã hỏi: ${said.question}`),
-      paragraph(`${said.from} trả lời:`),
-      { kind: "list", items: [said.answer] },
+      paragraph(`Ông/bà đã hỏi: ${exchange.question}`),
+      paragraph(`${exchange.from} trả lời:`),
+      { kind: "list", items: [exchange.answer] },
       paragraph("Đường dẫn để cho ý kiến trong thư trước vẫn dùng được."),
-      factsOf(facts),
-      pageButton(facts, "Xem hồ sơ"),
+      nominationFactsBlock(facts),
+      nominationPageButton(facts, "Xem hồ sơ"),
     ],
   );
 
-/** Asks an office that has no account what it knows of a nominee. */
-export const officeAsked = (
-  facts: NominationMailFacts,
-  asked: {
+/** Builds the email that asks an outside office for its opinion on a nominee. */
+export const officeAskedMail = (
+  facts: NominationMailContext,
+  question: {
     readonly number: number;
     readonly text: string;
     readonly from: string;
     readonly unit: string;
     readonly due: Instant;
-  } & Again,
+  } & ReminderTag,
 ): Mail => {
   const { nomination, season, publicUrl } = facts;
   const { nominee, province } = nomination;
-  const day = dayOf(asked.due);
-  return mailOf(
+  const day = toLocalDate(question.due);
+  return buildNominationMail(
     facts,
     "office-asked",
-    occasionOf(asked),
-    `${asked.again === undefined ? "Xin" : "Nhắc: xin"} ý kiến trước ${shortDate(day)}: ${nominee.name}, ${awardName(nomination)}`,
+    mailOccasion(question),
+    `${question.again === undefined ? "Xin" : "Nhắc: xin"} ý kiến trước ${formatShortDate(day)}: ${nominee.name}, ${awardName(nomination)}`,
     [
       paragraph(
-        asked.again === undefined
-          ? `${asked.from} đang thẩm định đề nghị khen thưởng dưới đây và xin ý kiến của quý cơ quan:`
-          : `${asked.from} đã xin ý kiến của quý cơ quan về đề nghị khen thưởng dưới đây và chưa nhận được trả lời. Đường dẫn trong thư này thay cho đường dẫn trong thư trước.`,
+        question.again === undefined
+          ? `${question.from} đang thẩm định đề nghị khen thưởng dưới đây và xin ý kiến của quý cơ quan:`
+          : `${question.from} đã xin ý kiến của quý cơ quan về đề nghị khen thưởng dưới đây và chưa nhận được trả lời. Đường dẫn trong thư này thay cho đường dẫn trong thư trước.`,
       ),
-      { kind: "list", items: [asked.text] },
+      { kind: "list", items: [question.text] },
       {
         kind: "facts",
         rows: [
@@ -101,12 +106,12 @@ export const officeAsked = (
             value: [nominee.name, nominee.position].filter(Boolean).join(", "),
           },
           { label: "Hình thức khen thưởng", value: awardName(nomination) },
-          { label: "Đơn vị đề nghị", value: `${asked.unit}, ${province}` },
+          { label: "Đơn vị đề nghị", value: `${question.unit}, ${province}` },
           { label: "Đợt xét", value: season.name },
-          { label: "Hạn trả lời", value: longDate(day, "vi") },
+          { label: "Hạn trả lời", value: formatLongDate(day, "vi") },
         ],
       },
-      { kind: "button", label: "Trả lời", url: `${publicUrl}/office/${linkPlace}` },
+      { kind: "button", label: "Trả lời", url: `${publicUrl}/office/${linkTokenPlaceholder}` },
       paragraph(
         "Chọn một trong ba câu trả lời là đủ, làm trên điện thoại được, không cần tài khoản. Nếu quý cơ quan không trả lời, việc xét khen thưởng vẫn tiếp tục và hồ sơ ghi là chưa có ý kiến.",
       ),

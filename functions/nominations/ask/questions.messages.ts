@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of questions to the unit that nominates. */
-export const questionWords = catalogue({
+/** Messages for questions to the nominating unit. */
+export const questionMessages = defineMessages({
   vi: {
     title: "Hỏi và trả lời",
     ask: "Hỏi đơn vị một điều, không trả lại hồ sơ",
@@ -36,35 +36,36 @@ export const questionWords = catalogue({
   },
   en: {
     title: "Questions and answers",
-    ask: "Ask the unit something, without returning the dossier",
+    ask: "Ask the unit a question without returning the dossier",
     askTitle: "Ask the unit",
     askLead: (unit: string) =>
-      `${unit} gets a mail and answers by its link. The dossier stays with you, and your due date does not change.`,
+      `${unit} gets an email and answers through its link. The dossier stays with you, and your due date does not change.`,
     question: "Question",
     questionHint: "For example: was the turnover of 2021 3 or 3.5 billion?",
     askAct: "Send the question",
     askedTitle: "The question was sent",
-    asked: "You get a mail when the unit answers. You can give your opinion meanwhile.",
-    nobodyTitle: "The question was recorded, but nobody got a mail",
-    nobody: "Nobody in the registry nominates for this unit. Please phone it.",
+    asked:
+      "You will get an email when the unit answers. You can give your opinion in the meantime.",
+    nobodyTitle: "The question was recorded, but no email was sent",
+    nobody: "The registry lists no officer for this unit. Please phone the unit.",
     answerTitle: "Answer a question about your nomination",
     answerLead:
       "A few sentences will do. Nothing was returned, and there is nothing to submit again.",
     answer: "Answer",
     answerAct: "Send the answer",
     answeredTitle: "The answer was sent",
-    answered: "Whoever asked was told. There is nothing more for you to do.",
-    nothingOpen: "No question waits for an answer.",
+    answered: "The person who asked has been notified. There is nothing more for you to do.",
+    nothingOpen: "There are no open questions.",
     waits: "Not answered yet",
-    waitsTitle: "A question waits for your answer",
+    waitsTitle: "A question is waiting for your answer",
     goOn: "Read and answer",
-    over: "This nomination is not being appraised any more, so nothing can be asked.",
+    over: "This nomination is no longer being appraised, so no questions can be asked.",
     back: "Back to the nomination",
     askedBy: (name: string, at: string) => `Asked by ${name}, ${at}`,
     answeredBy: (name: string, at: string) => `Answered by ${name}, ${at}`,
     errors: {
-      question: "Write the question, at most 1000 characters",
-      answer: "Write the answer, at most 2000 characters",
+      question: "Enter the question, at most 1000 characters",
+      answer: "Enter the answer, at most 2000 characters",
     },
   },
 });

@@ -1,28 +1,37 @@
 import type { Actor, NominationEvent } from "../../../schemas/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
-/** What somebody said about a nomination, and who that was, as it was called then. */
-type Said = {
+/** The text of a question or answer, with its author's name at the time. */
+type Statement = {
   readonly text: string;
   readonly from: string;
   readonly actor: Actor;
   readonly at: Instant;
-  /** What else its event keeps. */
+  /** All facts stored on the event. */
   readonly facts: NominationEvent["facts"];
 };
 
-/** Who is asked: the unit that nominates, or an office outside the alliance. */
-export type Whom = "office" | "question";
+/**
+ * Who a question is addressed to: an outside office (`office`) or the nominating unit (`question`).
+ * Also the prefix of the event kinds.
+ */
+export type QuestionAddressee = "office" | "question";
 
-/** A question about a nomination, and its answer. The clock of the stage runs on meanwhile. */
-export type Question = Said & { readonly number: number; readonly answer?: Said };
+/**
+ * A question about a nomination, with its answer if there is one. It does not pause the stage's
+ * deadline.
+ */
+export type Question = Statement & { readonly number: number; readonly answer?: Statement };
 
-/** The questions of a nomination in their order, out of its story: those to its unit, or those to offices. */
-export const questionsIn = (
+/**
+ * Extracts the questions to the unit (the default) or to outside offices from a nomination's
+ * events, oldest first.
+ */
+export const extractQuestions = (
   events: readonly NominationEvent[],
-  whom: Whom = "question",
+  addressee: QuestionAddressee = "question",
 ): readonly Question[] => {
-  const saidIn = (event: NominationEvent): Said => ({
+  const toStatement = (event: NominationEvent): Statement => ({
     text: event.facts["question"] ?? event.facts["answer"] ?? "",
     from: event.facts["from"] ?? "",
     actor: event.actor,
@@ -31,13 +40,13 @@ export const questionsIn = (
   });
   const answers = new Map(
     events
-      .filter(({ kind }) => kind === `${whom}-answered`)
-      .map((event) => [Number(event.facts["to"]), saidIn(event)]),
+      .filter(({ kind }) => kind === `${addressee}-answered`)
+      .map((event) => [Number(event.facts["to"]), toStatement(event)]),
   );
   return events
-    .filter(({ kind }) => kind === `${whom}-asked`)
-    .map((event, at) => {
-      const answer = answers.get(at + 1);
-      return { ...saidIn(event), number: at + 1, ...(answer && { answer }) };
+    .filter(({ kind }) => kind === `${addressee}-asked`)
+    .map((event, index) => {
+      const answer = answers.get(index + 1);
+      return { ...toStatement(event), number: index + 1, ...(answer && { answer }) };
     });
 };

@@ -4,65 +4,81 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { World } from "../../ports/deps.ts";
-import { type Question, questionsIn, type Whom } from "./questions.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
 
-/** Who speaks, and for which body. */
-export type Speaker = {
+/** The person who asks or answers a question, and the seat in which they act. */
+export type QuestionParticipant = {
   readonly person: Person;
   readonly seat: Pick<PersonRole, "organisationId" | "personId" | "role">;
 };
 
-/** What is said: a question, or the answer to one of them; by or to an office with more facts. */
-type Saying = {
-  readonly whom?: Whom;
+/**
+ * A question, or the answer to question number `to`. Exchanges with an office carry extra `facts`.
+ */
+type QuestionOrAnswer = {
+  readonly addressee?: QuestionAddressee;
   readonly facts?: Readonly<Record<string, string>>;
 } & ({ readonly question: string } | { readonly answer: string; readonly to: number });
 
-/** Writes the mails that tell of it. */
-export type Tell = (
+/** Builds the notification emails for a question or answer that is about to be recorded. */
+export type QuestionMailBuilder = (
   nomination: Nomination,
   number: number,
   from: string,
-  asked: Question | undefined,
+  answeredQuestion: Question | undefined,
 ) => Promise<readonly Mail[]>;
 
-type Said = {
-  /** `stands`: it was said before, or there is another answer by now. */
+type RecordResult = {
+  /**
+   * `stands`: the same question is still open, or the question already has an answer. `over`: the
+   * nomination's state no longer allows it.
+   */
   readonly outcome: "said" | "stands" | "over";
-  readonly mailed: number;
+  readonly mailCount: number;
 };
 
-/** Adds a question or an answer to the story of a nomination, once; it stays where it is, and so does its due date. */
-export const say =
-  (world: Pick<World, "clock" | "mailer" | "nominations" | "registry">) =>
-  async (id: Id, speaker: Speaker | string, saying: Saying, tell: Tell): Promise<Said> => {
-    const { clock, mailer, nominations } = world;
-    const { whom = "question", facts } = saying;
-    const { from, actor } = await namesOf(world, speaker);
+/**
+ * Appends a question or answer to a nomination's events and sends its emails. Idempotent. The
+ * nomination's stage and due date do not change.
+ */
+export const recordQuestionOrAnswer =
+  (deps: Pick<Deps, "clock" | "mailer" | "nominations" | "registry">) =>
+  async (
+    id: Id,
+    author: QuestionParticipant | string,
+    entry: QuestionOrAnswer,
+    buildMails: QuestionMailBuilder,
+  ): Promise<RecordResult> => {
+    const { clock, mailer, nominations } = deps;
+    const { addressee = "question", facts } = entry;
+    const { from, actor } = await resolveAuthor(deps, author);
     return retryOnConflict(async () => {
       const nomination = await nominations.find(id);
-      if (!nomination) throw new NotFound("nomination");
-      const all = questionsIn(await nominations.events(id), whom);
-      const isQuestion = "question" in saying;
-      const asked = isQuestion ? undefined : all.find(({ number }) => number === saying.to);
-      if (!isQuestion && !asked) throw new NotFound("question");
-      const stands = isQuestion
-        ? all.some(
-            (one) =>
-              one.text === saying.question &&
-              one.facts["mailbox"] === facts?.["mailbox"] &&
-              !one.answer,
+      if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
+      const questions = extractQuestions(await nominations.listEvents(id), addressee);
+      const isQuestion = "question" in entry;
+      const answeredQuestion = isQuestion
+        ? undefined
+        : questions.find(({ number }) => number === entry.to);
+      if (!isQuestion && !answeredQuestion)
+        throw new NotFound(`The question being answered was not found on nomination ${id}`);
+      const isDuplicate = isQuestion
+        ? questions.some(
+            (question) =>
+              question.text === entry.question &&
+              question.facts["mailbox"] === facts?.["mailbox"] &&
+              !question.answer,
           )
-        : asked?.answer !== undefined;
-      if (stands) return { outcome: "stands", mailed: 0 };
+        : answeredQuestion?.answer !== undefined;
+      if (isDuplicate) return { outcome: "stands", mailCount: 0 };
       if (isQuestion ? nomination.state !== "in-stage" : nomination.state === "closed")
-        return { outcome: "over", mailed: 0 };
+        return { outcome: "over", mailCount: 0 };
       const at = clock.now();
-      const number = isQuestion ? all.length + 1 : saying.to;
-      const mails = await tell(nomination, number, from, asked);
+      const number = isQuestion ? questions.length + 1 : entry.to;
+      const mails = await buildMails(nomination, number, from, answeredQuestion);
       await nominations.save({
         before: nomination,
         after: {
@@ -72,32 +88,35 @@ export const say =
         },
         events: [
           {
-            kind: isQuestion ? `${whom}-asked` : `${whom}-answered`,
+            kind: isQuestion ? `${addressee}-asked` : `${addressee}-answered`,
             at,
             actor,
             facts: {
               ...facts,
               ...(isQuestion
-                ? { question: saying.question, from }
-                : { answer: saying.answer, to: String(number), from }),
+                ? { question: entry.question, from }
+                : { answer: entry.answer, to: String(number), from }),
             },
           },
         ],
         mails,
       });
-      const now = mails.filter(({ notBefore }) => notBefore === undefined);
-      await mailer.sendWritten(...now);
-      return { outcome: "said", mailed: now.length };
+      const immediateMails = mails.filter(({ notBefore }) => notBefore === undefined);
+      await mailer.sendQueued(...immediateMails);
+      return { outcome: "said", mailCount: immediateMails.length };
     });
   };
 
-/** Somebody with a seat by name and body; whoever answers for an office by the words of that answer. */
-const namesOf = async (
-  { registry }: Pick<World, "registry">,
-  speaker: Speaker | string,
+/**
+ * Resolves the display name and actor of an author. A string is the name that an outside office
+ * gave in its answer.
+ */
+const resolveAuthor = async (
+  { registry }: Pick<Deps, "registry">,
+  author: QuestionParticipant | string,
 ): Promise<{ readonly from: string; readonly actor: Actor }> => {
-  if (typeof speaker === "string") return { from: speaker, actor: { kind: "body", name: speaker } };
-  const { person, seat } = speaker;
-  const body = await registry.organisation(seat.organisationId);
-  return { from: [person.name, body?.name].filter(Boolean).join(", "), actor: actorIn(seat) };
+  if (typeof author === "string") return { from: author, actor: { kind: "body", name: author } };
+  const { person, seat } = author;
+  const body = await registry.findOrganisation(seat.organisationId);
+  return { from: [person.name, body?.name].filter(Boolean).join(", "), actor: actorFromSeat(seat) };
 };

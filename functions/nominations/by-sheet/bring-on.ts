@@ -1,81 +1,88 @@
-import type { Begun } from "../../../schemas/nomination.ts";
+import type { NominationSummary } from "../../../schemas/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import type { World } from "../../ports/deps.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import type { SlotEntry } from "../checklist.rules.ts";
-import { homeOf } from "../../campaigns/home-alliance.ts";
-import { nominationOf, withListPapers } from "./people-list.rules.ts";
-import { newNomination } from "../start/new-nomination.rules.ts";
-import { nominatedIn } from "../nominated-in.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import { nominationIdForRow, addSharedDocuments } from "./people-list.rules.ts";
+import { buildDraftNomination } from "../start/new-nomination.rules.ts";
+import { loadSeasonNominations } from "../nominated-in.ts";
 import { submitDossier } from "../submit-dossier.ts";
-import type { Purpose } from "./check-people.rules.ts";
+import type { PeopleListTarget } from "./check-people.rules.ts";
 
-/** What it takes to make nominations of a list, and to send them in. */
-export type Bringing = Parameters<typeof submitDossier>[0] & Pick<World, "peopleLists">;
+/** Dependencies for creating and submitting the nominations of a people list. */
+export type PeopleListDeps = Parameters<typeof submitDossier>[0] & Pick<Deps, "peopleLists">;
 
-type Work = {
+type ListJob = {
   readonly list: PeopleList;
   readonly people: readonly ListedPerson[];
-  /** The papers that stand for all of them. */
+  /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
   readonly seat: PersonRole;
-  readonly purpose: Purpose;
+  readonly purpose: PeopleListTarget;
 };
 
-/** A page answers within that long; whoever waits then sees how far it is, and the next visit goes on. */
-const secondsOfWork = 12;
+/** Time budget per request. The page then shows the progress, and the next request continues. */
+const timeBudgetSeconds = 12;
 
-/** So many people are worked on before it is noted how far the list is. */
-const peopleAtOnce = 24;
+/** Number of people processed between saves of the list's progress. */
+const batchSize = 24;
 
 /**
- * Does for one person after the other what is wanted of the list, until it is done or time is up. Safe to repeat:
- * nobody is nominated twice, and what an officer changed meanwhile stays.
+ * Drafts or submits the nominations of a people list, depending on its state, until done or out of
+ * time. Idempotent: no person is nominated twice, and an officer's edits are preserved.
  */
-export const bringOn =
-  (world: Bringing) =>
-  async (work: Work): Promise<PeopleList> => {
-    const ends = after(world.clock.now(), secondsOfWork);
-    const { season, owner } = work.purpose;
-    const sending = work.list.state === "submitted" && work.list.done < work.people.length;
-    const nominated = sending ? await nominatedIn(world)(season, owner.id) : [];
-    let { list } = work;
-    while (list.done < work.people.length && world.clock.now() <= ends) {
-      const people = work.people.slice(list.done, list.done + peopleAtOnce);
-      await (list.state === "submitted" ? submit : draft)(world, { ...work, people, nominated });
-      list = await saveList(world)({ ...list, done: list.done + people.length });
+export const processPeopleList =
+  (deps: PeopleListDeps) =>
+  async (job: ListJob): Promise<PeopleList> => {
+    const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
+    const { season, owner } = job.purpose;
+    const isSubmitting = job.list.state === "submitted" && job.list.done < job.people.length;
+    const nominated = isSubmitting ? await loadSeasonNominations(deps)(season, owner.id) : [];
+    let { list } = job;
+    while (list.done < job.people.length && deps.clock.now() <= deadline) {
+      const people = job.people.slice(list.done, list.done + batchSize);
+      await (list.state === "submitted" ? submitDrafts : createDrafts)(deps, {
+        ...job,
+        people,
+        nominated,
+      });
+      list = await savePeopleList(deps)({ ...list, done: list.done + people.length });
     }
     return list;
   };
 
-/** Writes a list; answers with it as it is now, whoever wrote it. */
-export const saveList =
-  ({ peopleLists }: Pick<World, "peopleLists">) =>
+/** Saves a people list and returns it. After a write conflict, returns the stored list instead. */
+export const savePeopleList =
+  ({ peopleLists }: Pick<Deps, "peopleLists">) =>
   async (list: PeopleList): Promise<PeopleList> => {
     try {
       return await peopleLists.save(list);
     } catch (error) {
-      const now = await peopleLists.find(list.id);
-      if (error instanceof StaleWrite && now) return now;
+      const stored = await peopleLists.find(list.id);
+      if (error instanceof StaleWrite && stored) return stored;
       throw error;
     }
   };
 
-const draft = async (world: Bringing, { list, people, seat, purpose }: Work): Promise<void> => {
-  const home = await homeOf(world)(purpose.owner);
-  if (!home) throw new NotFound("alliance");
-  const by = { actor: actorIn(seat), at: world.clock.now() };
-  await fewAtOnce(people, async (person) => {
+const createDrafts = async (
+  deps: PeopleListDeps,
+  { list, people, seat, purpose }: ListJob,
+): Promise<void> => {
+  const home = await findResponsibleAlliance(deps)(purpose.owner);
+  if (!home) throw new NotFound(`No alliance was found for organisation ${purpose.owner.id}`);
+  const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
+  await mapInBatches(people, async (person) => {
     const { nomineeName: name, position, achievements, earlierAwards } = person;
     const { id: listId, seasonId, award, ownerId } = list;
-    const made = newNomination(
+    const created = buildDraftNomination(
       {
-        id: nominationOf(world.digester, list, person),
+        id: nominationIdForRow(deps.digester, list, person),
         listId,
         seasonId,
         award,
@@ -88,34 +95,43 @@ const draft = async (world: Bringing, { list, people, seat, purpose }: Work): Pr
       by,
     );
     try {
-      // Of one moment, so that whoever lists nominations can go on behind all of them.
-      await world.nominations.save({ ...made, after: { ...made.after, createdAt: list.at } });
+      // The whole list shares one timestamp, so that pagination can skip past it.
+      await deps.nominations.save({ ...created, after: { ...created.after, createdAt: list.at } });
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
     }
   });
 };
 
-/** Sends in every draft that is left; one that cannot go stays, and its page says why. */
-const submit = async (
-  world: Bringing,
-  { list, people, papers, seat, nominated }: Work & { readonly nominated: readonly Begun[] },
+/**
+ * Submits every remaining draft. A draft that cannot be submitted is left as it is, and its page
+ * shows why.
+ */
+const submitDrafts = async (
+  deps: PeopleListDeps,
+  {
+    list,
+    people,
+    papers,
+    seat,
+    nominated,
+  }: ListJob & { readonly nominated: readonly NominationSummary[] },
 ): Promise<void> => {
-  const send = async (person: ListedPerson) => {
-    const nominationId = nominationOf(world.digester, list, person);
-    const { nomination } = await changeDraft(world)(nominationId, async (now) => {
-      const own = await world.nominations.files(nominationId);
-      return now.state === "draft"
-        ? withListPapers(now, own, { papers, at: world.clock.now() })
+  const submitOne = async (person: ListedPerson) => {
+    const nominationId = nominationIdForRow(deps.digester, list, person);
+    const { nomination } = await changeDraft(deps)(nominationId, async (current) => {
+      const ownFiles = await deps.nominations.listFiles(nominationId);
+      return current.state === "draft"
+        ? addSharedDocuments(current, ownFiles, { papers, at: deps.clock.now() })
         : undefined;
     });
-    // Until its workflow has opened a stage, it may have been cut off.
+    // Until the workflow has opened a stage, an earlier attempt may have been interrupted.
     if (nomination.visit === 0) {
       const seenVersion = nomination.version;
-      await submitDossier(world)({ nominationId, seat, seenVersion, withList: nominated });
+      await submitDossier(deps)({ nominationId, seat, seenVersion, listNominations: nominated });
     }
   };
-  // The first goes alone, because the one mail that tells of all goes with it.
-  await fewAtOnce(people.slice(0, 1), send);
-  await fewAtOnce(people.slice(1), send);
+  // Submit the first one alone, because it sends the single receipt email for the whole list.
+  await mapInBatches(people.slice(0, 1), submitOne);
+  await mapInBatches(people.slice(1), submitOne);
 };

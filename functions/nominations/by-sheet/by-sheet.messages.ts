@@ -1,18 +1,21 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
-import { detailErrorSentence } from "../describe/describe.messages.ts";
-import { dossierWords } from "../dossier.messages.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { formatDetailError } from "../describe/describe.messages.ts";
+import { dossierMessages } from "../dossier.messages.ts";
 import type { DetailField } from "../editing.rules.ts";
-import { obstacleSentence, startWords } from "../start/start.messages.ts";
+import { formatObstacle, startMessages } from "../start/start.messages.ts";
 import type { PersonProblem } from "./check-people.rules.ts";
 
-/** More people than that come as several lists. */
-export const mostPeople = 1_000;
+/** Maximum number of people on one list. Larger groups are uploaded as several lists. */
+export const maxPeoplePerList = 1_000;
 
-const { fields, nameOfIndividual } = dossierWords.vi;
+const { fields, nameOfIndividual } = dossierMessages.vi;
 
-/** What the file itself says. Like papers and mails it is Vietnamese, whatever the language of the page. */
-export const peopleSheet = {
+/**
+ * Text of the spreadsheet template. Like documents and emails, it is Vietnamese whatever the page
+ * language.
+ */
+export const peopleSheetText = {
   fileName: "mau-danh-sach-de-nghi-khen-thuong.xlsx",
   list: "Danh sách",
   guide: "Hướng dẫn",
@@ -34,8 +37,8 @@ export const peopleSheet = {
   } satisfies Readonly<Record<DetailField, string>>,
 };
 
-/** Words of the pages on which many people are nominated by one spreadsheet. */
-export const bySheetWords = catalogue({
+/** Messages for nominating many people with one spreadsheet. */
+export const bySheetMessages = defineMessages({
   vi: {
     title: "Đề nghị cho nhiều người",
     lead: "Ghi mỗi người một hàng trong bảng Excel. Mỗi hàng thành một hồ sơ.",
@@ -47,7 +50,7 @@ export const bySheetWords = catalogue({
       "Nếu có ô cần sửa, trang sau chỉ đúng từng ô. Chưa có hồ sơ nào được lập ở bước này.",
     back: "Chọn hình thức khác",
     unread: {
-      "too-large": `Danh sách quá dài: tối đa 4 MB và ${mostPeople} người. Chia thành nhiều tệp`,
+      "too-large": `Danh sách quá dài: tối đa 4 MB và ${maxPeoplePerList} người. Chia thành nhiều tệp`,
       "no-heads": `Không thấy hàng tiêu đề ở trang tính đầu tiên: cần có các cột ${nameOfIndividual}; ${fields.position}; ${fields.achievements}, như trong mẫu`,
       empty: "Dưới hàng tiêu đề không có ai",
     },
@@ -91,62 +94,64 @@ export const bySheetWords = catalogue({
     title: "Nominate many people",
     lead: "Give each person a row of a spreadsheet. Each row becomes a dossier.",
     cannot: "A list cannot be sent now",
-    download: "1. Download the form",
-    get: "Download the empty sheet",
+    download: "1. Download the template",
+    get: "Download the template",
     upload: "2. Send the list",
-    uploadLead: "If cells need a correction, the next page names each. No dossier is made yet.",
+    uploadLead:
+      "If any cells need correcting, the next page lists them. No dossier is created yet.",
     back: "Choose another award",
     unread: {
-      "too-large": `The list is too long: at most 4 MB and ${mostPeople} people. Send several files`,
-      "no-heads": `The first sheet has no row of headings: it needs the columns ${nameOfIndividual}; ${fields.position}; ${fields.achievements}, as the empty sheet has them`,
-      empty: "There is nobody below the headings",
+      "too-large": `The list is too long: at most 4 MB and ${maxPeoplePerList} people. Send several files`,
+      "no-heads": `The first sheet has no heading row: it needs the columns ${nameOfIndividual}; ${fields.position}; ${fields.achievements}, as in the template`,
+      empty: "There are no people below the headings",
     },
-    achievementsMissing: "Say what this person achieved, in short. For example: turnover rose 20 %",
-    nominated: "Your organisation has nominated this person in this season; remove the row",
-    listedAbove: (row) => `Row ${row} has this person already; remove one of them`,
+    achievementsMissing:
+      "Briefly describe what this person achieved. For example: turnover rose 20 %",
+    nominated: "Your organisation has already nominated this person this season; remove the row",
+    listedAbove: (row) => `This person is already in row ${row}; remove one of the rows`,
     checked: (count) => `${count} people are on the list`,
-    checkedLead: "No cell is wrong. No dossier has been made yet.",
+    checkedLead: "All cells are valid. No dossier has been created yet.",
     namesakes: "Some people share a name",
     namesakesNext: (names) =>
-      `${names}. If it is one person, remove the row that is too many and send the sheet again.`,
+      `${names}. If this is the same person, remove the extra row and send the sheet again.`,
     first: (count) => `The first ${count} people`,
-    draft: (count) => `Make ${count} dossiers`,
-    draftNext: "The dossiers are made and kept, and sent to nobody yet.",
+    draft: (count) => `Create ${count} dossiers`,
+    draftNext: "The dossiers will be created and saved, but not submitted yet.",
     again: "Send another sheet",
     staleTitle: "Something has changed since the list was checked",
-    staleNext: "No dossier was made. Send the file again to see which cells need a correction.",
+    staleNext: "No dossier was created. Send the file again to see which cells need correcting.",
     writing: "Working on the dossiers",
     writingNext: (done, all) =>
-      `${done} of ${all} people are done. This page opens again until it is through. If you close it, open it again to go on; nothing is done twice.`,
-    look: "See how far it is",
-    drafted: (count) => `${count} dossiers were made`,
-    draftedLead: "None was sent yet. To change somebody’s dossier, press the name.",
+      `${done} of ${all} people are done. This page reloads until all are done. If you close it, open it again to continue; nothing is done twice.`,
+    look: "Check progress",
+    drafted: (count) => `${count} dossiers were created`,
+    draftedLead: "None has been submitted yet. To change a person’s dossier, select their name.",
     papersFirst: (papers) =>
-      `Before you submit, send the papers that stand for all of them, once: ${papers}.`,
-    sendPapers: "Send the papers for all",
-    papers: "See the papers for all",
+      `Before you submit, upload the shared documents once for the whole list: ${papers}.`,
+    sendPapers: "Upload the shared documents",
+    papers: "See the shared documents",
     submit: (count) => `Submit all ${count} dossiers`,
     submitNext:
-      "The papers for all are put into each dossier; whoever has own papers keeps them. After this a dossier stays as it is until it is returned or you withdraw it.",
+      "The shared documents are added to each dossier; a dossier that has its own documents keeps them. After this, a dossier cannot be changed until it is returned or you withdraw it.",
     submitted: (count) => `${count} dossiers were submitted`,
     submittedLead:
-      "From here on each goes its own way. A mail tells you the result or what is missing.",
+      "From here on, each is handled separately. You will get an email with the result or with what is missing.",
     left: (count) => `${count} could not be submitted`,
-    leftNext: "These dossiers are kept. Press a name to see why, and submit it alone.",
-    people: "The people of the list",
+    leftNext: "These dossiers are saved. Select a name to see why, then submit it separately.",
+    people: "People on the list",
     state: "Dossier",
     mine: "My nominations",
   },
 });
 
-/** What would be right in a cell. */
-export const personProblemSentence = (problem: PersonProblem, language: Language): string => {
-  const words = bySheetWords[language];
+/** Formats the message that explains how to correct a cell of the people spreadsheet. */
+export const formatPersonProblem = (problem: PersonProblem, language: Language): string => {
+  const messages = bySheetMessages[language];
   if (problem.kind === "missing" || problem.kind === "too-long")
-    return detailErrorSentence(problem, language);
-  if (problem.kind === "position-missing") return startWords[language].positionMissing;
-  if (problem.kind === "achievements-missing") return words.achievementsMissing;
-  if (problem.kind === "nominated-already") return words.nominated;
-  if (problem.kind === "listed-above") return words.listedAbove(problem.row);
-  return obstacleSentence(problem, language);
+    return formatDetailError(problem, language);
+  if (problem.kind === "position-missing") return startMessages[language].positionMissing;
+  if (problem.kind === "achievements-missing") return messages.achievementsMissing;
+  if (problem.kind === "nominated-already") return messages.nominated;
+  if (problem.kind === "listed-above") return messages.listedAbove(problem.row);
+  return formatObstacle(problem, language);
 };

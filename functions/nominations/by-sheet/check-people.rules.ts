@@ -4,74 +4,81 @@ import type { ListedPerson } from "../../../schemas/people-list.ts";
 import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
 import type { DetailError } from "../describe/details.rules.ts";
 import type { DetailField } from "../editing.rules.ts";
-import { eligibility, type Obstacle } from "../start/eligibility.rules.ts";
-import { pastAwardLines } from "../start/new-nomination.rules.ts";
-import type { FilledPerson } from "./people-sheet.rules.ts";
+import { checkEligibility, type NominationObstacle } from "../start/eligibility.rules.ts";
+import { formatPastAwards } from "../start/new-nomination.rules.ts";
+import type { PeopleSheetRow } from "./people-sheet.rules.ts";
 
-/** For what a list of people is sent, and by which organisation. */
-export type Purpose = {
+/** The season and award that a people list is for, and the organisation that nominates. */
+export type PeopleListTarget = {
   readonly season: Season;
   readonly award: AwardCode;
   readonly owner: Organisation;
 };
 
-/** What can be wrong with a cell. */
+/** A validation problem in one cell of the people spreadsheet. */
 export type PersonProblem =
   | DetailError
-  | Obstacle
+  | NominationObstacle
   | { readonly kind: "position-missing" }
   | { readonly kind: "achievements-missing" }
   | { readonly kind: "nominated-already" }
   | { readonly kind: "listed-above"; readonly row: number };
 
-/** A cell that is wrong, by its address in the sheet. */
-export type WrongCell = {
+/** An invalid cell of the people spreadsheet: its address, its content and the problem. */
+export type InvalidPersonCell = {
   readonly cell: string;
   readonly found: string;
   readonly problem: PersonProblem;
 };
 
-type Named = Pick<ListedPerson, "nomineeName" | "position">;
+type PersonIdentity = Pick<ListedPerson, "nomineeName" | "position">;
 
-/** What a list is held against. */
-type KnownPeople = Omit<Purpose, "owner"> & {
+/** The data that a people list is validated against. */
+type ValidationContext = Omit<PeopleListTarget, "owner"> & {
   readonly campaign: Campaign | undefined;
   readonly day: LocalDate;
-  /** What each row's person was awarded before. */
+  /** Each person's past awards, by row number. */
   readonly histories: ReadonlyMap<number, readonly PastAward[]>;
-  /** Whom the same organisation nominates for this award in this season already. */
-  readonly nominated: readonly Named[];
+  /** People whom the organisation has already nominated for this award in this season. */
+  readonly nominated: readonly PersonIdentity[];
 };
 
 /**
- * Holds every row against all that is asked of a single nomination. People are told apart by name and workplace;
- * of those who share a name alone the sender is told.
+ * Validates every row by the rules for a single nomination. People are identified by name and
+ * workplace; those who only share a name are returned as `namesakes`, for a warning.
  */
-export const checkPeople = (filled: readonly FilledPerson[], known: KnownPeople) => {
-  const nominated = new Set(known.nominated.map(keyOf));
+export const validatePeopleRows = (
+  personRows: readonly PeopleSheetRow[],
+  context: ValidationContext,
+) => {
+  const nominated = new Set(context.nominated.map(personKey));
   const rows = new Map<string, number>();
-  const wrong = filled.flatMap((row) => {
-    const found = [...textProblems(row), ...personProblems(row.person, { known, nominated, rows })];
-    if (!rows.has(keyOf(row.person))) rows.set(keyOf(row.person), row.person.row);
-    return found.map(([column, problem]): WrongCell => ({
+  const wrong = personRows.flatMap((row) => {
+    const problems = [
+      ...textProblems(row),
+      ...personProblems(row.person, { known: context, nominated, rows }),
+    ];
+    if (!rows.has(personKey(row.person))) rows.set(personKey(row.person), row.person.row);
+    return problems.map(([column, problem]): InvalidPersonCell => ({
       cell: row.at(column),
       found: row.person[column],
       problem,
     }));
   });
-  const people = filled.map(({ person }) => ({
+  const people = personRows.map(({ person }) => ({
     ...person,
-    earlierAwards: person.earlierAwards || pastAwardLines(known.histories.get(person.row) ?? []),
+    earlierAwards:
+      person.earlierAwards || formatPastAwards(context.histories.get(person.row) ?? []),
   }));
-  return { wrong, people, namesakes: namesakesIn([...known.nominated, ...people]) };
+  return { wrong, people, namesakes: findDuplicateNames([...context.nominated, ...people]) };
 };
 
-const keyOf = ({ nomineeName, position }: Named) =>
+const personKey = ({ nomineeName, position }: PersonIdentity) =>
   `${nomineeName}\n${position}`.toLocaleLowerCase("vi");
 
-type Found = readonly [column: DetailField, problem: PersonProblem];
+type CellProblem = readonly [column: DetailField, problem: PersonProblem];
 
-const textProblems = ({ person, errors }: FilledPerson): Found[] => [
+const textProblems = ({ person, errors }: PeopleSheetRow): CellProblem[] => [
   ...errors.map((error) => [error.field, error] as const),
   ...(person.position === "" ? [["position", { kind: "position-missing" }] as const] : []),
   ...(person.achievements === ""
@@ -79,25 +86,28 @@ const textProblems = ({ person, errors }: FilledPerson): Found[] => [
     : []),
 ];
 
-type Against = {
-  readonly known: KnownPeople;
+type RowContext = {
+  readonly known: ValidationContext;
   readonly nominated: ReadonlySet<string>;
   readonly rows: ReadonlyMap<string, number>;
 };
 
-const personProblems = (person: ListedPerson, { known, nominated, rows }: Against): Found[] => {
-  const { day, histories } = known;
+const personProblems = (
+  person: ListedPerson,
+  { known: context, nominated, rows }: RowContext,
+): CellProblem[] => {
+  const { day, histories } = context;
   const pastAwards = histories.get(person.row) ?? [];
-  const above = rows.get(keyOf(person));
+  const earlierRow = rows.get(personKey(person));
   return [
-    ...eligibility({ ...known, nominee: { kind: "individual" }, pastAwards }, day),
-    ...(nominated.has(keyOf(person)) ? [{ kind: "nominated-already" } as const] : []),
-    ...(above === undefined ? [] : [{ kind: "listed-above", row: above } as const]),
+    ...checkEligibility({ ...context, nominee: { kind: "individual" }, pastAwards }, day),
+    ...(nominated.has(personKey(person)) ? [{ kind: "nominated-already" } as const] : []),
+    ...(earlierRow === undefined ? [] : [{ kind: "listed-above", row: earlierRow } as const]),
   ].map((problem) => ["nomineeName", problem]);
 };
 
-const namesakesIn = (all: readonly Named[]): string[] => {
-  const seen = new Map<string, number>();
-  for (const { nomineeName } of all) seen.set(nomineeName, (seen.get(nomineeName) ?? 0) + 1);
-  return [...seen].flatMap(([name, times]) => (times > 1 ? [name] : []));
+const findDuplicateNames = (people: readonly PersonIdentity[]): string[] => {
+  const counts = new Map<string, number>();
+  for (const { nomineeName } of people) counts.set(nomineeName, (counts.get(nomineeName) ?? 0) + 1);
+  return [...counts].flatMap(([name, count]) => (count > 1 ? [name] : []));
 };

@@ -1,51 +1,64 @@
-import { dayOf } from "../../../schemas/values/dates.ts";
-import type { World } from "../../ports/deps.ts";
-import { nominatedIn } from "../nominated-in.ts";
-import { awardHistories } from "../past-awards.ts";
-import { pledgeObstacles } from "../../campaigns/pledged.ts";
-import { eligibility, type Obstacle, unitObstacles } from "../start/eligibility.rules.ts";
-import { checkPeople, type Purpose } from "./check-people.rules.ts";
-import type { FilledPerson } from "./people-sheet.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadSeasonNominations } from "../nominated-in.ts";
+import { loadAwardHistories } from "../past-awards.ts";
+import { findPledgeObstacles } from "../../campaigns/pledged.ts";
+import {
+  checkEligibility,
+  type NominationObstacle,
+  unitObstacles,
+} from "../start/eligibility.rules.ts";
+import { validatePeopleRows, type PeopleListTarget } from "./check-people.rules.ts";
+import type { PeopleSheetRow } from "./people-sheet.rules.ts";
 
-type Knowing = Pick<World, "clock" | "nominations" | "registry">;
+type ValidationDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
-/** What stands against nominating anybody like this today. */
-export const hindrancesOf =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
-  async ({ season, award, owner }: Purpose): Promise<readonly Obstacle[]> => {
-    const day = dayOf(clock.now());
-    const campaign = await registry.campaign(season.campaignId);
-    const anybody = { nominee: { kind: "individual" }, pastAwards: undefined } as const;
+/**
+ * Loads the obstacles that today prevent an organisation from nominating any individual for this
+ * award and season.
+ */
+export const loadPeopleListObstacles =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
+  async ({ season, award, owner }: PeopleListTarget): Promise<readonly NominationObstacle[]> => {
+    const day = toLocalDate(clock.now());
+    const campaign = await registry.findCampaign(season.campaignId);
+    const anyIndividual = { nominee: { kind: "individual" }, pastAwards: undefined } as const;
     return [
       ...unitObstacles(owner, day),
-      ...eligibility({ season, campaign, award, ...anybody }, day),
-      ...(await pledgeObstacles({ registry, clock })({ season, award, owner })),
+      ...checkEligibility({ season, campaign, award, ...anyIndividual }, day),
+      ...(await findPledgeObstacles({ registry, clock })({ season, award, owner })),
     ];
   };
 
-/** Holds people against the registry and against whom the organisation nominates already. */
-export const holdPeople =
-  (world: Knowing) =>
-  async (filled: readonly FilledPerson[], { season, award, owner }: Purpose) => {
-    const histories = await awardHistories(world)(
-      filled.map(({ person }) => ({
+/**
+ * Validates spreadsheet rows against past awards in the registry and the organisation's existing
+ * nominations.
+ */
+export const validatePeopleList =
+  (deps: ValidationDeps) =>
+  async (personRows: readonly PeopleSheetRow[], { season, award, owner }: PeopleListTarget) => {
+    const histories = await loadAwardHistories(deps)(
+      personRows.map(({ person }) => ({
         nominationId: String(person.row),
         kind: "individual",
         name: person.nomineeName,
         organisationId: owner.id,
       })),
     );
-    return checkPeople(filled, {
+    return validatePeopleRows(personRows, {
       season,
       award,
-      day: dayOf(world.clock.now()),
-      campaign: await world.registry.campaign(season.campaignId),
+      day: toLocalDate(deps.clock.now()),
+      campaign: await deps.registry.findCampaign(season.campaignId),
       histories: new Map([...histories].map(([row, awards]) => [Number(row), awards])),
-      nominated: await nominatedNow(world, { season, award, owner }),
+      nominated: await loadExistingNominees(deps, { season, award, owner }),
     });
   };
 
-const nominatedNow = async (world: Pick<World, "nominations">, { season, award, owner }: Purpose) =>
-  (await nominatedIn(world)(season, owner.id))
-    .filter((one) => one.award === award)
+const loadExistingNominees = async (
+  deps: Pick<Deps, "nominations">,
+  { season, award, owner }: PeopleListTarget,
+) =>
+  (await loadSeasonNominations(deps)(season, owner.id))
+    .filter((nomination) => nomination.award === award)
     .map(({ nominee }) => ({ nomineeName: nominee.name, position: nominee.position ?? "" }));

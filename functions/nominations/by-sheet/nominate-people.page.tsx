@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
@@ -7,76 +7,78 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { papersMissing, type SlotEntry } from "../checklist.rules.ts";
-import { dossierWords } from "../dossier.messages.ts";
-import { amendedBy, endedToday } from "../follow/nomination.messages.ts";
-import { listWords } from "../list/list.messages.ts";
-import { bySheetWords } from "./by-sheet.messages.ts";
-import type { Purpose } from "./check-people.rules.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { countMissingDocuments, type SlotEntry } from "../checklist.rules.ts";
+import { dossierMessages } from "../dossier.messages.ts";
+import { formatAmendedBy, formatCurrentEnding } from "../follow/nomination.messages.ts";
+import { listMessages } from "../list/list.messages.ts";
+import { bySheetMessages } from "./by-sheet.messages.ts";
+import type { PeopleListTarget } from "./check-people.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly list: PeopleList;
-  readonly purpose: Purpose;
+  readonly target: PeopleListTarget;
   readonly people: readonly ListedPerson[];
-  /** Those that stand for all of them. */
+  /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
-  /** What has become of them; nothing yet, if left out. */
-  readonly made?: readonly Nomination[];
-  /** Something has changed since the list was checked. */
+  /** The nominations created from the list; absent before they are drafted. */
+  readonly created?: readonly Nomination[];
+  /** The list is no longer valid, because something changed after it was checked. */
   readonly stale?: boolean;
 };
 
-/** A list before anybody on it is nominated, and afterwards. */
+/**
+ * Renders a people list: a preview before its nominations are created, and their status afterwards.
+ */
 export const NominatePeoplePage = (props: Props) => {
-  const { frame, list, purpose, made, stale = false } = props;
-  const words = bySheetWords[frame.language];
-  const over = `${awardOf(purpose.award).name[frame.language]} · ${purpose.season.name}`;
-  if (made) return <MadePage {...props} made={made} over={over} />;
-  const title = words.checked(list.people);
-  const another = `/nominations/lists/new?season=${purpose.season.id}&award=${purpose.award}`;
+  const { pageContext, list, target, created, stale = false } = props;
+  const messages = bySheetMessages[pageContext.language];
+  const over = `${getAward(target.award).name[pageContext.language]} · ${target.season.name}`;
+  if (created) return <CreatedNominationsPage {...props} created={created} over={over} />;
+  const title = messages.checked(list.people);
+  const newListUrl = `/nominations/lists/new?season=${target.season.id}&award=${target.award}`;
   return (
-    <Layout frame={frame} title={title} width="board">
+    <Layout pageContext={pageContext} title={title} width="board">
       {stale && (
-        <Notice kind="warning" title={words.staleTitle}>
-          <p>{words.staleNext}</p>
+        <Notice kind="warning" title={messages.staleTitle}>
+          <p>{messages.staleNext}</p>
         </Notice>
       )}
-      <PageHead title={title} over={over} lead={words.checkedLead} />
+      <PageHead title={title} caption={over} lead={messages.checkedLead} />
       {list.namesakes.length > 0 && (
-        <Notice kind="warning" title={words.namesakes}>
-          <p>{words.namesakesNext(list.namesakes.join("; "))}</p>
+        <Notice kind="warning" title={messages.namesakes}>
+          <p>{messages.namesakesNext(list.namesakes.join("; "))}</p>
         </Notice>
       )}
-      <FirstPeople {...props} />
+      <PeoplePreview {...props} />
       {stale ? (
         <div class="acts">
-          <ButtonLink href={another}>{words.again}</ButtonLink>
+          <ButtonLink href={newListUrl}>{messages.again}</ButtonLink>
         </div>
       ) : (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.draft(list.people)}
-          back={{ href: another, label: words.again }}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.draft(list.people)}
+          back={{ href: newListUrl, label: messages.again }}
         >
-          <p>{words.draftNext}</p>
+          <p>{messages.draftNext}</p>
         </ConfirmStep>
       )}
     </Layout>
   );
 };
 
-/** Enough to see that each column holds what it should. */
-const mostLookedOver = 5;
+/** Enough rows to check that each column holds the right data. */
+const maxPreviewRows = 5;
 
-const FirstPeople = ({ frame: { language }, people }: Props) => {
-  const { fields, nameOfIndividual, none } = dossierWords[language];
-  const first = people.slice(0, mostLookedOver);
+const PeoplePreview = ({ pageContext: { language }, people }: Props) => {
+  const { fields, nameOfIndividual, none } = dossierMessages[language];
+  const first = people.slice(0, maxPreviewRows);
   return (
     <DataTable
-      caption={bySheetWords[language].first(first.length)}
+      caption={bySheetMessages[language].first(first.length)}
       columns={[
         { key: "nomineeName", title: nameOfIndividual },
         { key: "position", title: fields.position },
@@ -88,92 +90,100 @@ const FirstPeople = ({ frame: { language }, people }: Props) => {
   );
 };
 
-type MadeProps = Props & { readonly made: readonly Nomination[]; readonly over: string };
+type CreatedProps = Props & { readonly created: readonly Nomination[]; readonly over: string };
 
-const MadePage = (props: MadeProps) => {
-  const { frame, list, made, over } = props;
-  const words = bySheetWords[frame.language];
+const CreatedNominationsPage = (props: CreatedProps) => {
+  const { pageContext, list, created, over } = props;
+  const messages = bySheetMessages[pageContext.language];
   const isSubmitted = list.state === "submitted";
-  const left = made.filter(({ state }) => state === "draft").length;
-  const title = isSubmitted ? words.submitted(made.length - left) : words.drafted(made.length);
+  const left = created.filter(({ state }) => state === "draft").length;
+  const title = isSubmitted
+    ? messages.submitted(created.length - left)
+    : messages.drafted(created.length);
   return (
-    <Layout frame={frame} title={title} width="board">
+    <Layout pageContext={pageContext} title={title} width="board">
       <PageHead
         title={title}
-        over={over}
-        lead={isSubmitted ? words.submittedLead : words.draftedLead}
+        caption={over}
+        lead={isSubmitted ? messages.submittedLead : messages.draftedLead}
       />
-      {!isSubmitted && left > 0 && <ToSubmit {...props} left={left} />}
+      {!isSubmitted && left > 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
-        <Notice kind="warning" title={words.left(left)}>
-          <p>{words.leftNext}</p>
+        <Notice kind="warning" title={messages.left(left)}>
+          <p>{messages.leftNext}</p>
         </Notice>
       )}
-      <Made {...props} />
+      <NominationTable {...props} />
       <p>
-        <a href="/nominations">{words.mine}</a>
+        <a href="/nominations">{messages.mine}</a>
       </p>
     </Layout>
   );
 };
 
-const ToSubmit = ({ frame, papers, left }: MadeProps & { readonly left: number }) => {
-  const { language } = frame;
-  const words = bySheetWords[language];
-  const href = `${pathOf(frame)}/files`;
+const SubmitStep = ({ pageContext, papers, left }: CreatedProps & { readonly left: number }) => {
+  const { language } = pageContext;
+  const messages = bySheetMessages[language];
+  const href = `${pagePathname(pageContext)}/files`;
   const needed = papers.filter(({ required }) => required).map(({ slot }) => slots[slot][language]);
-  return papersMissing(papers) > 0 ? (
+  return countMissingDocuments(papers) > 0 ? (
     <>
-      <p>{words.papersFirst(needed.join("; "))}</p>
+      <p>{messages.papersFirst(needed.join("; "))}</p>
       <p>
-        <ButtonLink href={href}>{words.sendPapers}</ButtonLink>
+        <ButtonLink href={href}>{messages.sendPapers}</ButtonLink>
       </p>
     </>
   ) : (
     <ConfirmStep
-      frame={frame}
-      action={pathOf(frame)}
-      act={words.submit(left)}
-      back={{ href, label: words.papers }}
+      pageContext={pageContext}
+      action={pagePathname(pageContext)}
+      submitLabel={messages.submit(left)}
+      back={{ href, label: messages.papers }}
     >
-      <p>{words.submitNext}</p>
+      <p>{messages.submitNext}</p>
     </ConfirmStep>
   );
 };
 
-const Made = ({ frame: { language }, made }: MadeProps) => {
-  const words = bySheetWords[language];
-  const { fields, nameOfIndividual } = dossierWords[language];
+const NominationTable = ({ pageContext: { language }, created }: CreatedProps) => {
+  const messages = bySheetMessages[language];
+  const { fields, nameOfIndividual } = dossierMessages[language];
   return (
     <DataTable
-      caption={words.people}
+      caption={messages.people}
       columns={[
         { key: "name", title: nameOfIndividual },
         { key: "position", title: fields.position },
-        { key: "state", title: words.state },
+        { key: "state", title: messages.state },
       ]}
-      rows={made.map(({ id, nominee, state, ending, amended }) => ({
+      rows={created.map(({ id, nominee, state, ending, amended }) => ({
         name: <a href={`/nominations/${id}`}>{nominee.name}</a>,
         position: nominee.position ?? "",
         state:
           state === "closed"
-            ? [endedToday({ ending, amended }, language), amendedBy({ amended }, language)]
+            ? [
+                formatCurrentEnding({ ending, amended }, language),
+                formatAmendedBy({ amended }, language),
+              ]
                 .filter((part) => part !== undefined)
                 .join(". ")
-            : listWords[language].states[state],
+            : listMessages[language].states[state],
       }))}
     />
   );
 };
 
-/** While a long list is worked on. */
-export const NominatingPeoplePage = ({ frame, list }: Pick<Props, "frame" | "list">) => {
-  const words = bySheetWords[frame.language];
+/** Renders the progress page shown while a long people list is processed. */
+export const PeopleListProgressPage = ({
+  pageContext,
+  list,
+}: Pick<Props, "pageContext" | "list">) => {
+  const messages = bySheetMessages[pageContext.language];
   return (
-    <Layout frame={frame} title={words.writing}>
-      <PageHead title={words.writing} lead={words.writingNext(list.done, list.people)} />
+    <Layout pageContext={pageContext} title={messages.writing}>
+      <PageHead title={messages.writing} lead={messages.writingNext(list.done, list.people)} />
       <p>
-        <a href={pathOf(frame)}>{words.look}</a>
+        <a href={pagePathname(pageContext)}>{messages.look}</a>
       </p>
     </Layout>
   );

@@ -1,63 +1,75 @@
 import type { ListedPerson } from "../../../schemas/people-list.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { papersMissing } from "../checklist.rules.ts";
-import { findPeopleList } from "../find-people-list.ts";
-import { listPapers, nominationOf } from "./people-list.rules.ts";
-import { bringOn, type Bringing, saveList } from "./bring-on.ts";
-import type { Purpose } from "./check-people.rules.ts";
-import { hindrancesOf, holdPeople } from "./hold-people.ts";
-import { NominatePeoplePage, NominatingPeoplePage } from "./nominate-people.page.tsx";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { countMissingDocuments } from "../checklist.rules.ts";
+import { loadOwnPeopleList } from "../find-people-list.ts";
+import { sharedDocumentSlots, nominationIdForRow } from "./people-list.rules.ts";
+import { processPeopleList, type PeopleListDeps, savePeopleList } from "./bring-on.ts";
+import type { PeopleListTarget } from "./check-people.rules.ts";
+import { loadPeopleListObstacles, validatePeopleList } from "./hold-people.ts";
+import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
 
-/** Shows a list that was checked, makes a dossier of each person on it, and sends all of them in. */
+/**
+ * Shows a validated people list, creates a draft nomination for each person on it, and submits them
+ * all.
+ */
 export const nominatePeople =
-  (world: Bringing) =>
-  async ({ frame, viewer, method, params, path }: SignedInVisit): Promise<Reply> => {
-    const { list, seat } = await findPeopleList(world)(viewer, params["list"]);
+  (deps: PeopleListDeps) =>
+  async ({ pageContext, viewer, method, params, path }: SignedInRequest): Promise<Reply> => {
+    const { list, seat } = await loadOwnPeopleList(deps)(viewer, params["list"]);
     const [season, owner, people, files] = await Promise.all([
-      world.registry.season(list.seasonId),
-      world.registry.organisation(list.ownerId),
-      world.peopleLists.people(list.id),
-      world.peopleLists.files(list.id),
+      deps.registry.findSeason(list.seasonId),
+      deps.registry.findOrganisation(list.ownerId),
+      deps.peopleLists.listPeople(list.id),
+      deps.peopleLists.listFiles(list.id),
     ]);
-    if (!season || !owner) throw new NotFound("season");
-    const purpose = { season, owner, award: list.award };
-    const papers = listPapers(list, files);
-    const shown = { frame, purpose, people, papers };
+    if (!season || !owner)
+      throw new NotFound(
+        `Season ${list.seasonId} or organisation ${list.ownerId} of list ${list.id} was not found`,
+      );
+    const target = { season, owner, award: list.award };
+    const papers = sharedDocumentSlots(list, files);
+    const pageProps = { pageContext, target, people, papers };
     if (method === "POST") {
       if (list.state === "checked") {
-        if (!(await stands(world, people, purpose)))
-          return show(NominatePeoplePage({ ...shown, list, stale: true }), 409);
-        await saveList(world)({ ...list, state: "drafted" });
-      } else if (list.done === people.length && papersMissing(papers) === 0)
-        await saveList(world)({ ...list, state: "submitted", done: 0 });
+        if (!(await isStillValid(deps, people, target)))
+          return htmlReply(NominatePeoplePage({ ...pageProps, list, stale: true }), 409);
+        await savePeopleList(deps)({ ...list, state: "drafted" });
+      } else if (list.done === people.length && countMissingDocuments(papers) === 0)
+        await savePeopleList(deps)({ ...list, state: "submitted", done: 0 });
       return seeOther(path);
     }
-    if (list.state === "checked") return show(NominatePeoplePage({ ...shown, list }));
-    const now = await bringOn(world)({ list, people, papers, seat, purpose });
-    if (now.done < people.length) {
-      const reply = await show(NominatingPeoplePage({ frame, list: now }));
+    if (list.state === "checked") return htmlReply(NominatePeoplePage({ ...pageProps, list }));
+    const processed = await processPeopleList(deps)({
+      list,
+      people,
+      papers,
+      seat,
+      purpose: target,
+    });
+    if (processed.done < people.length) {
+      const reply = await htmlReply(PeopleListProgressPage({ pageContext, list: processed }));
       return { ...reply, headers: { ...reply.headers, refresh: "1" } };
     }
-    const ids = people.map((person) => nominationOf(world.digester, list, person));
-    const made = await world.nominations.findMany(ids);
-    return show(NominatePeoplePage({ ...shown, list: now, made }));
+    const ids = people.map((person) => nominationIdForRow(deps.digester, list, person));
+    const created = await deps.nominations.findMany(ids);
+    return htmlReply(NominatePeoplePage({ ...pageProps, list: processed, created }));
   };
 
-/** Whether everything is still as it was when the list was checked. */
-const stands = async (
-  world: Pick<World, "clock" | "nominations" | "registry">,
+/** Validates the list again, since the data may have changed after the upload. */
+const isStillValid = async (
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
   people: readonly ListedPerson[],
-  purpose: Purpose,
+  target: PeopleListTarget,
 ): Promise<boolean> => {
-  const filled = people.map((person) => ({ person, errors: [], at: () => "" }));
+  const personRows = people.map((person) => ({ person, errors: [], at: () => "" }));
   const [obstacles, { wrong }] = await Promise.all([
-    hindrancesOf(world)(purpose),
-    holdPeople(world)(filled, purpose),
+    loadPeopleListObstacles(deps)(target),
+    validatePeopleList(deps)(personRows, target),
   ]);
   return obstacles.length + wrong.length === 0;
 };

@@ -2,49 +2,58 @@ import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
-import { type SlotEntry, slotEntries } from "../checklist.rules.ts";
-import { type FilesChanged, receiveFile } from "../papers/files.rules.ts";
+import { type SlotEntry, buildSlotEntries } from "../checklist.rules.ts";
+import { type NominationFilesUpdate, addCheckedFile } from "../papers/files.rules.ts";
 
-/** The nomination that a row becomes, however often it is tried. */
-export const nominationOf = (
+/**
+ * Derives the nomination id for a row of a people list. Deterministic, so that retries create no
+ * duplicates.
+ */
+export const nominationIdForRow = (
   digester: (text: string) => string,
   { id }: Pick<PeopleList, "id">,
   { row }: Pick<ListedPerson, "row">,
 ): Id => `n-${digester(`${id} ${row}`).slice(0, 16)}`;
 
-/** The list with which a nomination goes its way; undefined when it goes alone, as after it was returned. */
-export const listOf = ({
+/**
+ * Returns the id of the people list that a nomination was submitted with. Undefined when it is
+ * handled on its own, for example after resubmission.
+ */
+export const submittedListId = ({
   listId,
   dossierVersion,
 }: Pick<Nomination, "dossierVersion" | "listId">): Id | undefined =>
   dossierVersion === 1 ? listId : undefined;
 
-/** The papers that stand for everybody on a list, as the award asks for them. */
-export const listPapers = (
+/** Returns the checklist entries for the documents shared by everyone on a people list. */
+export const sharedDocumentSlots = (
   { award, at }: PeopleList,
   files: readonly DossierFile[],
 ): readonly SlotEntry[] =>
-  slotEntries({ award, state: "draft", since: at, returnReasons: [] }, files);
+  buildSlotEntries({ award, state: "draft", since: at, returnReasons: [] }, files);
 
 /**
- * Gives a nomination the papers of its list that it lacks: records of its own that name the same bytes. Where
- * somebody has put another paper, that one stays. Undefined when it lacks none.
+ * Fills a nomination's empty slots with its list's shared documents, as its own file records that
+ * point to the same bytes. Filled slots are left alone. Returns undefined when there is nothing to
+ * add.
  */
-export const withListPapers = (
+export const addSharedDocuments = (
   nomination: Nomination,
-  own: readonly DossierFile[],
+  ownFiles: readonly DossierFile[],
   { papers, at }: { readonly papers: readonly SlotEntry[]; readonly at: Instant },
-): FilesChanged | undefined => {
-  const empty = slotEntries(nomination, own).filter(({ files }) => files.length === 0);
-  const given = papers
-    .filter(({ slot }) => empty.some((one) => one.slot === slot))
+): NominationFilesUpdate | undefined => {
+  const emptySlots = buildSlotEntries(nomination, ownFiles).filter(
+    ({ files }) => files.length === 0,
+  );
+  const copies = papers
+    .filter(({ slot }) => emptySlots.some((entry) => entry.slot === slot))
     .flatMap(({ files }) => files)
     .map((file) => ({ ...file, nominationId: nomination.id, receivedAt: at }));
-  return given.length === 0
+  return copies.length === 0
     ? undefined
     : {
         after: { ...nomination, updatedAt: at },
-        files: given,
-        events: given.flatMap((file) => receiveFile(nomination, [], file).events),
+        files: copies,
+        events: copies.flatMap((file) => addCheckedFile(nomination, [], file).events),
       };
 };

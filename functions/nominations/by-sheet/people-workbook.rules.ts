@@ -1,10 +1,10 @@
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import { peopleSheet } from "./by-sheet.messages.ts";
+import { peopleSheetText } from "./by-sheet.messages.ts";
 import { peopleColumns } from "./people-sheet.rules.ts";
 
-/** The list to be filled in, with a guide. */
-export const emptyPeopleSheet = (): Workbook => {
-  const { list, guide, notes, heads, example } = peopleSheet;
+/** Builds the spreadsheet template for a people list, with a sheet of instructions. */
+export const buildPeopleTemplate = (): Workbook => {
+  const { list, guide, notes, heads, example } = peopleSheetText;
   const columns = peopleColumns.map((column) => heads[column]);
   const row = peopleColumns.map((column) => example[column]);
   return {

@@ -1,17 +1,17 @@
-import { awardOf, isAwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { seeOther, show, spreadsheet, type Reply } from "../../platform/reply.ts";
-import { sentTable } from "../../platform/sent-table.ts";
-import type { World } from "../../ports/deps.ts";
-import { mostPeople, peopleSheet } from "./by-sheet.messages.ts";
-import type { Purpose } from "./check-people.rules.ts";
-import { hindrancesOf, holdPeople } from "./hold-people.ts";
-import { readPeople } from "./people-sheet.rules.ts";
-import { emptyPeopleSheet } from "./people-workbook.rules.ts";
-import { TakePeoplePage } from "./take-people.page.tsx";
+import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
+import { readUploadedTable } from "../../platform/sent-table.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { maxPeoplePerList, peopleSheetText } from "./by-sheet.messages.ts";
+import type { PeopleListTarget } from "./check-people.rules.ts";
+import { loadPeopleListObstacles, validatePeopleList } from "./hold-people.ts";
+import { parsePeopleSheet } from "./people-sheet.rules.ts";
+import { buildPeopleTemplate } from "./people-workbook.rules.ts";
+import { UploadPeopleListPage } from "./take-people.page.tsx";
 
 const dependencies = [
   providers.clock,
@@ -23,44 +23,55 @@ const dependencies = [
   providers.registry,
 ];
 
-type Taking = DepsFrom<typeof dependencies>;
+type UploadDeps = DepsFrom<typeof dependencies>;
 
-/** Takes people as a spreadsheet, all or none of them, and keeps the list until it is looked over. */
-export const takePeople =
-  (world: Taking) =>
-  async ({ frame, viewer, method, path, query, form, uploaded }: SignedInVisit): Promise<Reply> => {
+/**
+ * Validates an uploaded spreadsheet of people, all or nothing, and stores it as a list for the
+ * officer to confirm. Also serves the template.
+ */
+export const uploadPeopleList =
+  (deps: UploadDeps) =>
+  async ({
+    pageContext,
+    viewer,
+    method,
+    path,
+    query,
+    form,
+    readUpload,
+  }: SignedInRequest): Promise<Reply> => {
     if (path.split("?")[0]?.endsWith(".xlsx"))
-      return spreadsheet(await world.makeWorkbook(emptyPeopleSheet()), peopleSheet.fileName);
-    const asked = method === "POST" ? form : query;
+      return xlsxReply(await deps.makeWorkbook(buildPeopleTemplate()), peopleSheetText.fileName);
+    const fields = method === "POST" ? form : query;
     const seats = viewer.seats.filter(({ role }) => role === "officer");
-    const owners = await world.registry.organisations(
+    const owners = await deps.registry.findOrganisations(
       seats.map(({ organisationId }) => organisationId),
     );
-    const owner = owners.find(({ id }) => id === asked.get("organisation")) ?? owners[0];
-    if (!owner) throw new Forbidden("officer");
-    const purpose = { ...(await chosen(world, asked)), owner };
-    const obstacles = await hindrancesOf(world)(purpose);
-    const shown = { frame, owners, obstacles, ...purpose };
+    const owner = owners.find(({ id }) => id === fields.get("organisation")) ?? owners[0];
+    if (!owner) throw new Forbidden("Uploading a people list requires an officer seat");
+    const target = { ...(await loadSeasonAndAward(deps, fields)), owner };
+    const obstacles = await loadPeopleListObstacles(deps)(target);
+    const pageProps = { pageContext, owners, obstacles, ...target };
     if (method === "GET" || obstacles.length > 0)
-      return show(TakePeoplePage(shown), method === "GET" ? 200 : 422);
-    const table = await sentTable(world)(uploaded);
+      return htmlReply(UploadPeopleListPage(pageProps), method === "GET" ? 200 : 422);
+    const table = await readUploadedTable(deps)(readUpload);
     if (table.outcome !== "read")
-      return show(TakePeoplePage({ ...shown, problem: table.outcome }), 422);
-    const filled = readPeople(table.rows, peopleSheet.heads);
-    if (!filled || filled.length === 0 || filled.length > mostPeople) {
-      const problem = !filled ? "no-heads" : filled.length === 0 ? "empty" : "too-large";
-      return show(TakePeoplePage({ ...shown, problem }), 422);
+      return htmlReply(UploadPeopleListPage({ ...pageProps, problem: table.outcome }), 422);
+    const personRows = parsePeopleSheet(table.rows, peopleSheetText.heads);
+    if (!personRows || personRows.length === 0 || personRows.length > maxPeoplePerList) {
+      const problem = !personRows ? "no-heads" : personRows.length === 0 ? "empty" : "too-large";
+      return htmlReply(UploadPeopleListPage({ ...pageProps, problem }), 422);
     }
-    const { wrong, people, namesakes } = await holdPeople(world)(filled, purpose);
-    if (wrong.length > 0) return show(TakePeoplePage({ ...shown, wrong }), 422);
-    const id = world.random.id("l");
-    await world.peopleLists.keep(
+    const { wrong, people, namesakes } = await validatePeopleList(deps)(personRows, target);
+    if (wrong.length > 0) return htmlReply(UploadPeopleListPage({ ...pageProps, wrong }), 422);
+    const id = deps.random.id("l");
+    await deps.peopleLists.create(
       {
         id,
         ownerId: owner.id,
-        seasonId: purpose.season.id,
-        award: purpose.award,
-        at: world.clock.now(),
+        seasonId: target.season.id,
+        award: target.award,
+        at: deps.clock.now(),
         people: people.length,
         namesakes: namesakes.slice(0, 20),
         state: "checked",
@@ -71,15 +82,17 @@ export const takePeople =
     return seeOther(`/nominations/lists/${id}`);
   };
 
-/** A list is for one award of one season, and for an award that people get. */
-const chosen = async (
-  { registry }: Pick<World, "registry">,
-  asked: URLSearchParams,
-): Promise<Omit<Purpose, "owner">> => {
-  const award = asked.get("award") ?? "";
-  const season = await registry.season(asked.get("season") ?? "");
-  if (!season || !isAwardCode(award) || !awardOf(award).for.includes("individual"))
-    throw new NotFound("season");
+/** Loads the season and award named in the request. The award must be open to individuals. */
+const loadSeasonAndAward = async (
+  { registry }: Pick<Deps, "registry">,
+  fields: URLSearchParams,
+): Promise<Omit<PeopleListTarget, "owner">> => {
+  const award = fields.get("award") ?? "";
+  const season = await registry.findSeason(fields.get("season") ?? "");
+  if (!season || !isAwardCode(award) || !getAward(award).for.includes("individual"))
+    throw new NotFound(
+      "The requested season was not found, or the award is not one for individuals",
+    );
   return { season, award };
 };
 
@@ -87,5 +100,5 @@ export const handler = page({
   name: "take-people",
   for: "signed-in",
   files: true,
-  run: inject(dependencies, takePeople),
+  run: inject(dependencies, uploadPeopleList),
 });

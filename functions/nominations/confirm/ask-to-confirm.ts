@@ -1,19 +1,19 @@
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { ownerSeat } from "../../platform/pure/permissions.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
+import { findOwnerSeat } from "../../platform/pure/permissions.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { toOfficers } from "../tell-people.ts";
-import { checkFacts } from "./check-facts.ts";
-import { factsAsked } from "./confirm.mails.ts";
+import { isEditable } from "../editing.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { buildMailsForOfficers } from "../tell-people.ts";
+import { handleFactConfirmation } from "./check-facts.ts";
+import { factsAskedMail } from "./confirm.mails.ts";
 
 const dependencies = [
   providers.clock,
@@ -24,42 +24,49 @@ const dependencies = [
   providers.registry,
 ];
 
-type Asking = DepsFrom<typeof dependencies>;
+type ConfirmationDeps = DepsFrom<typeof dependencies>;
 
 /**
- * For whoever wrote a dossier: mails its cooperative's officers the link by which they confirm it. For one of
- * them who is signed in: what that link shows.
+ * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails
+ * each officer a confirmation link; a signed-in officer gets the confirmation page itself.
  */
 export const askToConfirm =
-  (world: Asking) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { viewer, params, method } = visit;
-    const { nomination, seat } = await findEditable(world)(viewer, params["id"]);
-    if (!nomination.writing) throw new NotFound("facts");
-    const there = `/nominations/${nomination.id}`;
-    if (ownerSeat(viewer, nomination)) {
+  (deps: ConfirmationDeps) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { viewer, params, method } = request;
+    const { nomination, seat } = await loadNominationForAuthor(deps)(viewer, params["id"]);
+    if (!nomination.writing)
+      throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
+    const nominationUrl = `/nominations/${nomination.id}`;
+    if (findOwnerSeat(viewer, nomination)) {
       const { person } = viewer;
-      return checkFacts(world)(visit, nomination, { person, seat, filesAt: `${there}/files` });
+      return handleFactConfirmation(deps)(request, nomination, {
+        person,
+        seat,
+        filesUrl: `${nominationUrl}/files`,
+      });
     }
-    if (method === "GET" || !mayEdit(nomination)) return seeOther(there);
-    const mails = await asking(world, nomination, viewer.person);
-    await world.mailer.send(...mails);
-    return seeOther(`${there}?said=${mails.length > 0 ? "asked" : "nobody"}`);
+    if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);
+    const mails = await buildConfirmationMails(deps, nomination, viewer.person);
+    await deps.mailer.send(...mails);
+    return seeOther(`${nominationUrl}?said=${mails.length > 0 ? "asked" : "nobody"}`);
   };
 
-const secondsToConfirm = 60 * 86_400;
+const linkLifetimeSeconds = 60 * 86_400;
 
-/** A link of the own for each officer; whoever wrote it confirms nothing, by whatever account. */
-const asking = async (
-  world: Asking,
+/**
+ * Builds an email with a personal link for each officer. The writer is left out, under any account.
+ */
+const buildConfirmationMails = async (
+  deps: ConfirmationDeps,
   nomination: Nomination,
   writer: Person,
 ): Promise<readonly Mail[]> => {
   const seat = { role: "officer", organisationId: nomination.ownerId } as const;
-  const link = `${world.publicUrl}/facts/${linkPlace}`;
-  const expires = after(world.clock.now(), secondsToConfirm);
-  const mails = await toOfficers(world)(nomination, (facts) => ({
-    ...factsAsked(facts, { writer: writer.name, link }),
+  const link = `${deps.publicUrl}/facts/${linkTokenPlaceholder}`;
+  const expires = addSeconds(deps.clock.now(), linkLifetimeSeconds);
+  const mails = await buildMailsForOfficers(deps)(nomination, (facts) => ({
+    ...factsAskedMail(facts, { writer: writer.name, link }),
     link: {
       purpose: "facts",
       subjectId: nomination.id,
@@ -70,12 +77,12 @@ const asking = async (
       expires,
     },
   }));
-  return mails.filter(({ to }) => !maybeOnePerson(to, writer));
+  return mails.filter(({ to }) => !mayBeSamePerson(to, writer));
 };
 
 export const handler = page({
   name: "ask-to-confirm",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, askToConfirm),
 });

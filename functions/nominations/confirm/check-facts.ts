@@ -1,85 +1,109 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 import { FactName } from "../../../schemas/writing.ts";
-import type { Visit } from "../../platform/page.ts";
+import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { toWriter } from "../tell-people.ts";
+import { isEditable } from "../editing.rules.ts";
+import { buildMailsForWriter } from "../tell-people.ts";
 import { currentFiles } from "../file-order.rules.ts";
-import { type Fact, factsOf } from "./writing.rules.ts";
-import { writingWords } from "./writing.messages.ts";
-import { factsAnswered } from "./confirm.mails.ts";
-import { ConfirmPage } from "./confirm.page.tsx";
-import { newlyChecked, readAnswers, unexplained } from "./confirm.rules.ts";
+import { type ConfirmableFact, listConfirmableFacts } from "./writing.rules.ts";
+import { writingMessages } from "./writing.messages.ts";
+import { factsAnsweredMail } from "./confirm.mails.ts";
+import { ConfirmFactsPage } from "./confirm.page.tsx";
+import {
+  selectNewFactAnswers,
+  parseFactAnswers,
+  findUnexplainedDisputes,
+} from "./confirm.rules.ts";
 
-type Checking = Pick<
-  World,
+type ConfirmationDeps = Pick<
+  Deps,
   "clock" | "digester" | "mailer" | "nominations" | "publicUrl" | "registry"
 >;
 
-/** An officer of the cooperative, and where the files open. */
-type Checker = {
+/** The confirming officer, and the base URL of the dossier's files. */
+type ConfirmingOfficer = {
   readonly person: Person;
   readonly seat: Pick<PersonRole, "personId" | "role" | "organisationId">;
-  readonly filesAt: string;
+  readonly filesUrl: string;
 };
 
-/** Shows what somebody wrote for a cooperative, fact by fact, and takes down what its officer says of each. */
-export const checkFacts =
-  (world: Checking) =>
+/**
+ * Shows a dossier written on a cooperative's behalf, fact by fact (GET), and records whether its
+ * officer confirms or disputes each fact (POST).
+ */
+export const handleFactConfirmation =
+  (deps: ConfirmationDeps) =>
   async (
-    { frame, method, form, query }: Pick<Visit, "frame" | "method" | "form" | "query">,
+    {
+      pageContext,
+      method,
+      form,
+      query,
+    }: Pick<PageRequest, "pageContext" | "method" | "form" | "query">,
     nomination: Nomination,
-    { person, seat, filesAt }: Checker,
+    { person, seat, filesUrl }: ConfirmingOfficer,
   ): Promise<Reply> => {
-    const { nominations, registry, digester, clock } = world;
-    const files = await nominations.files(nomination.id);
-    const facts = factsOf(nomination, files, digester);
+    const { nominations, registry, digester, clock } = deps;
+    const files = await nominations.listFiles(nomination.id);
+    const facts = listConfirmableFacts(nomination, files, digester);
     const [unit, writer] = await Promise.all([
-      registry.organisation(nomination.ownerId),
-      registry.person(nomination.writing?.personId ?? ""),
+      registry.findOrganisation(nomination.ownerId),
+      registry.findPerson(nomination.writing?.personId ?? ""),
     ]);
-    // Nobody confirms what he or she wrote, by whatever account.
-    if (!writer || maybeOnePerson(writer, person)) throw new Forbidden("own");
-    const page = {
-      frame,
+    // The writer may not confirm their own work, under any account.
+    if (!writer || mayBeSamePerson(writer, person))
+      throw new Forbidden(
+        `The writer of nomination ${nomination.id} is unknown or is the confirming officer`,
+      );
+    const pageProps = {
+      pageContext,
       nomination,
       facts,
-      filesAt,
+      filesUrl,
       unit: unit?.name ?? "",
       writer: writer.name,
       files: currentFiles(files),
     };
-    if (!mayEdit(nomination)) return show(ConfirmPage({ ...page, said: "sealed" }));
+    if (!isEditable(nomination))
+      return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
     if (method === "GET") {
-      return show(ConfirmPage({ ...page, said: saidOf(facts, query.has("said")) }));
+      return htmlReply(
+        ConfirmFactsPage({ ...pageProps, notice: chooseNotice(facts, query.has("said")) }),
+      );
     }
-    const answers = readAnswers(form);
-    const errors = unexplained(answers);
-    if (answers.length === 0) return show(ConfirmPage({ ...page, said: "choose" }), 422);
-    if (errors.length > 0) return show(ConfirmPage({ ...page, answers, errors }), 422);
+    const answers = parseFactAnswers(form);
+    const errors = findUnexplainedDisputes(answers);
+    if (answers.length === 0)
+      return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "choose" }), 422);
+    if (errors.length > 0)
+      return htmlReply(ConfirmFactsPage({ ...pageProps, answers, errors }), 422);
 
     const by = { personId: person.id, at: clock.now() };
-    const changed = await changeDraft(world)(nomination.id, async (now) => {
-      const current = factsOf(now, await nominations.files(now.id), digester);
-      const checked = newlyChecked(answers, current, by);
-      if (!now.writing || Object.keys(checked).length === 0) return undefined;
-      const writing = { ...now.writing, checked: { ...now.writing.checked, ...checked } };
-      const wrong = wrongIn(
+    const changed = await changeDraft(deps)(nomination.id, async (latest) => {
+      const currentFacts = listConfirmableFacts(
+        latest,
+        await nominations.listFiles(latest.id),
+        digester,
+      );
+      const checked = selectNewFactAnswers(answers, currentFacts, by);
+      if (!latest.writing || Object.keys(checked).length === 0) return undefined;
+      const writing = { ...latest.writing, checked: { ...latest.writing.checked, ...checked } };
+      const wrong = formatDisputes(
         FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })),
       );
       return {
-        after: { ...now, writing, updatedAt: by.at },
+        after: { ...latest, writing, updatedAt: by.at },
         events: [
           {
             kind: wrong.length > 0 ? "facts-disputed" : "facts-confirmed",
             at: by.at,
-            actor: actorIn(seat),
+            actor: actorFromSeat(seat),
             facts: {
               facts: FactName.options
                 .filter((name) => checked[name] && checked[name].wrong === undefined)
@@ -90,35 +114,41 @@ export const checkFacts =
         ],
       };
     });
-    if (changed.outcome === "sealed") return seeOther(frame.path);
-    await tellWriter(world, changed.nomination, person);
+    if (changed.outcome === "sealed") return seeOther(pageContext.path);
+    await notifyWriter(deps, changed.nomination, person);
     const stale = answers.some(
       ({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen,
     );
     return stale
-      ? show(ConfirmPage({ ...page, said: "changed" }), 409)
-      : seeOther(`${frame.path.split("?")[0] ?? ""}?said=yes`);
+      ? htmlReply(ConfirmFactsPage({ ...pageProps, notice: "changed" }), 409)
+      : seeOther(`${pageContext.path.split("?")[0] ?? ""}?said=yes`);
   };
 
-/** What is wrong, in the words of the officer, by fact. */
-const wrongIn = (facts: readonly Pick<Fact, "name" | "wrong">[]): string[] =>
+/** Formats the officer's comment on each disputed fact. */
+const formatDisputes = (facts: readonly Pick<ConfirmableFact, "name" | "wrong">[]): string[] =>
   facts.flatMap(({ name, wrong }) =>
-    wrong === undefined ? [] : [`${writingWords.vi.facts[name]}: ${wrong}`],
+    wrong === undefined ? [] : [`${writingMessages.vi.facts[name]}: ${wrong}`],
   );
 
-const saidOf = (facts: ReturnType<typeof factsOf>, answered: boolean) => {
+const chooseNotice = (facts: ReturnType<typeof listConfirmableFacts>, answered: boolean) => {
   if (facts.every(({ state }) => state === "confirmed")) return "all";
   if (!answered) return undefined;
   return facts.some(({ state }) => state === "open") ? "part" : "told";
 };
 
-/** Once nothing is open any more, whoever wrote it learns what there is to do. */
-const tellWriter = async (world: Checking, nomination: Nomination, by: Person): Promise<void> => {
-  const files = await world.nominations.files(nomination.id);
-  const facts = factsOf(nomination, files, world.digester);
+/** Emails the outcome to the writer once every fact has been answered. */
+const notifyWriter = async (
+  deps: ConfirmationDeps,
+  nomination: Nomination,
+  officer: Person,
+): Promise<void> => {
+  const files = await deps.nominations.listFiles(nomination.id);
+  const facts = listConfirmableFacts(nomination, files, deps.digester);
   if (facts.some(({ state }) => state === "open")) return;
-  const wrong = wrongIn(facts);
-  await world.mailer.send(
-    ...(await toWriter(world)(nomination, (told) => factsAnswered(told, { by: by.name, wrong }))),
+  const wrong = formatDisputes(facts);
+  await deps.mailer.send(
+    ...(await buildMailsForWriter(deps)(nomination, (mailContext) =>
+      factsAnsweredMail(mailContext, { by: officer.name, wrong }),
+    )),
   );
 };

@@ -1,11 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { checkFacts } from "./check-facts.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { handleFactConfirmation } from "./check-facts.ts";
 
 const dependencies = [
   providers.clock,
@@ -17,23 +17,31 @@ const dependencies = [
   providers.registry,
 ];
 
-/** What was written for a cooperative, by the link mailed to its officer: read on GET, answered on POST. */
+/**
+ * Lets an officer read (GET) and confirm (POST), through an emailed link, a dossier written on the
+ * cooperative's behalf.
+ */
 export const confirmByLink =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async (
-    visit: Pick<Visit, "frame" | "method" | "form" | "query"> & { readonly token: string },
+    request: Pick<PageRequest, "pageContext" | "method" | "form" | "query"> & {
+      readonly token: string;
+    },
   ): Promise<Reply> => {
-    const followed = await followLink(world)(visit.token, "facts");
-    if (followed.outcome === "dead") return showDeadLink(world)(visit.frame, followed.why);
-    const { link } = followed;
+    const resolved = await resolveLink(deps)(request.token, "facts");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(request.pageContext, resolved.why);
+    const { link } = resolved;
     const [nomination, person] = await Promise.all([
-      world.nominations.find(link.subjectId),
-      world.registry.person(link.personId),
+      deps.nominations.find(link.subjectId),
+      deps.registry.findPerson(link.personId),
     ]);
-    if (!nomination?.writing || !person) throw new NotFound("facts");
-    if (nomination.state === "closed") return showDeadLink(world)(visit.frame, "superseded");
-    const filesAt = `/facts/${visit.token}/files`;
-    return checkFacts(world)(visit, nomination, { person, seat: link, filesAt });
+    if (!nomination?.writing || !person)
+      throw new NotFound(
+        `Nomination ${link.subjectId}, its writer or person ${link.personId} was not found`,
+      );
+    if (nomination.state === "closed") return showDeadLink(deps)(request.pageContext, "superseded");
+    const filesUrl = `/facts/${request.token}/files`;
+    return handleFactConfirmation(deps)(request, nomination, { person, seat: link, filesUrl });
   };
 
 export const handler = page({

@@ -1,19 +1,21 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import {
   awardName,
-  factsOf,
-  mailOf,
-  type NominationMailFacts,
-  pageButton,
+  nominationFactsBlock,
+  buildNominationMail,
+  type NominationMailContext,
+  nominationPageButton,
   paragraph,
 } from "../nomination.mails.ts";
 
-/** Asks the cooperative's officer whether what was written for it is right. */
-export const factsAsked = (
-  facts: NominationMailFacts,
+/**
+ * Builds the email that asks an officer to confirm a dossier written on the cooperative's behalf.
+ */
+export const factsAskedMail = (
+  facts: NominationMailContext,
   { writer, link }: { readonly writer: string; readonly link: string },
 ): Mail =>
-  mailOf(
+  buildNominationMail(
     facts,
     "facts-asked",
     String(facts.nomination.version),
@@ -22,7 +24,7 @@ export const factsAsked = (
       paragraph(
         `${writer} lập giúp hồ sơ khen thưởng dưới đây cho đơn vị của ông/bà. Xin mở đường dẫn, đọc bốn mục ngắn và chọn “Đúng” hoặc “Chưa đúng” ở từng mục. Làm trên điện thoại được, không cần tài khoản.`,
       ),
-      factsOf(facts),
+      nominationFactsBlock(facts),
       { kind: "button", label: "Đọc và trả lời", url: link },
       paragraph(
         "Khi ông/bà chưa xác nhận đủ, hồ sơ không được nộp cho ai. Nếu sau này có mục bị sửa, ông/bà được hỏi lại.",
@@ -30,28 +32,31 @@ export const factsAsked = (
     ],
   );
 
-/** Tells whoever wrote a dossier what the cooperative says to it. */
-export const factsAnswered = (
-  facts: NominationMailFacts,
+/**
+ * Builds the email that reports to a dossier's writer whether the cooperative confirmed or disputed
+ * it.
+ */
+export const factsAnsweredMail = (
+  facts: NominationMailContext,
   { by, wrong }: { readonly by: string; readonly wrong: readonly string[] },
 ): Mail => {
   const { nomination } = facts;
-  const done = wrong.length === 0;
-  return mailOf(
+  const allConfirmed = wrong.length === 0;
+  return buildNominationMail(
     facts,
     "facts-answered",
     String(nomination.version),
-    `${done ? "Đã xác nhận hết" : "Có chỗ chưa đúng"}: ${nomination.nominee.name}, ${awardName(nomination)}`,
+    `${allConfirmed ? "Đã xác nhận hết" : "Có chỗ chưa đúng"}: ${nomination.nominee.name}, ${awardName(nomination)}`,
     [
       paragraph(
-        done
+        allConfirmed
           ? `${by} đã xác nhận mọi mục của hồ sơ mà ông/bà lập giúp. Bây giờ ông/bà nộp được.`
           : `${by} đã đọc hồ sơ mà ông/bà lập giúp và báo chỗ chưa đúng:`,
       ),
-      ...(done ? [] : [{ kind: "list", items: wrong } as const]),
-      factsOf(facts),
-      pageButton(facts, done ? "Xem lại và nộp" : "Mở hồ sơ để sửa"),
-      ...(done ? [] : [paragraph("Sửa xong, xin gửi lại để đơn vị xác nhận mục đã sửa.")]),
+      ...(allConfirmed ? [] : [{ kind: "list", items: wrong } as const]),
+      nominationFactsBlock(facts),
+      nominationPageButton(facts, allConfirmed ? "Xem lại và nộp" : "Mở hồ sơ để sửa"),
+      ...(allConfirmed ? [] : [paragraph("Sửa xong, xin gửi lại để đơn vị xác nhận mục đã sửa.")]),
     ],
   );
 };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which a cooperative confirms what was written for it. */
-export const confirmWords = catalogue({
+/** Messages for the page on which a cooperative confirms a dossier written on its behalf. */
+export const confirmMessages = defineMessages({
   vi: {
     title: "Hồ sơ này có đúng không?",
     lead: (writer: string, unit: string) =>
@@ -32,7 +32,7 @@ export const confirmWords = catalogue({
     },
   },
   en: {
-    title: "Is this nomination right?",
+    title: "Is this nomination correct?",
     lead: (writer: string, unit: string) =>
       `${writer} wrote this nomination for ${unit}. Read each part and choose. It can be submitted only when you have confirmed all four.`,
     none: "Nothing yet",
@@ -45,15 +45,16 @@ export const confirmWords = catalogue({
     said: (wrong: string) => `You said: ${wrong}`,
     send: "Send the answer",
     changedTitle: "The nomination has just been changed",
-    changed: "Your answer to the changed part was not recorded; read it again. The others were.",
+    changed:
+      "Your answer on the changed part was not recorded; please read it again. Your other answers were recorded.",
     allTitle: "You have confirmed everything",
     all: (writer: string) =>
-      `${writer} was told and will submit it. If any part is changed later, you will be asked again.`,
+      `${writer} has been notified and will submit it. If any part is changed later, you will be asked again.`,
     toldTitle: "Your answer was recorded",
     told: (writer: string) =>
-      `${writer} was told what is wrong, and will ask again once it is mended.`,
+      `${writer} has been told what is wrong, and will ask you again once it is corrected.`,
     partTitle: "Your answer was recorded",
-    part: "Some parts below still wait for you.",
+    part: "Some parts below still need your answer.",
     sealedTitle: "The nomination was submitted",
     sealed: "There is nothing more for you to do.",
     errors: {

@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { FactName } from "../../../schemas/writing.ts";
@@ -7,151 +7,162 @@ import { RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import type { Fact } from "./writing.rules.ts";
-import { writingWords } from "./writing.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import type { ConfirmableFact } from "./writing.rules.ts";
+import { writingMessages } from "./writing.messages.ts";
 import type { FactAnswer } from "./confirm.rules.ts";
-import { confirmWords } from "./confirm.messages.ts";
-import { DossierFiles } from "../dossier-parts.page.tsx";
+import { confirmMessages } from "./confirm.messages.ts";
+import { DossierFileList } from "../dossier-parts.page.tsx";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
   readonly writer: string;
-  readonly facts: readonly Fact[];
+  readonly facts: readonly ConfirmableFact[];
   readonly files: readonly AcceptedFile[];
-  /** Below which the files open. */
-  readonly filesAt: string;
+  /** Base URL of the dossier's files. */
+  readonly filesUrl: string;
   readonly answers?: readonly FactAnswer[];
   readonly errors?: readonly FactName[];
-  /** What to say first. */
-  readonly said?: "all" | "told" | "part" | "changed" | "sealed" | "choose" | undefined;
+  /** The notice or error to show at the top. */
+  readonly notice?: "all" | "told" | "part" | "changed" | "sealed" | "choose" | undefined;
 };
 
-/** Every fact of a dossier that somebody else wrote, each to be confirmed or corrected in a word. */
-export const ConfirmPage = (props: Props) => {
-  const { frame, nomination, unit, writer, facts, errors = [], said } = props;
-  const { language } = frame;
-  const words = confirmWords[language];
-  const mistakes = [
-    ...errors.map((name) => ({ field: `${name}-wrong`, message: words.errors.wrong })),
-    ...(said === "choose" ? [{ field: "nominee", message: words.errors.choose }] : []),
+/**
+ * Renders each fact of a dossier written on a cooperative's behalf, for its officer to confirm or
+ * dispute.
+ */
+export const ConfirmFactsPage = (props: Props) => {
+  const { pageContext, nomination, unit, writer, facts, errors = [], notice } = props;
+  const { language } = pageContext;
+  const messages = confirmMessages[language];
+  const fieldErrors = [
+    ...errors.map((name) => ({ field: `${name}-wrong`, message: messages.errors.wrong })),
+    ...(notice === "choose" ? [{ field: "nominee", message: messages.errors.choose }] : []),
   ];
-  const open = said !== "sealed" && facts.some(({ state }) => state !== "confirmed");
+  const canAnswer = notice !== "sealed" && facts.some(({ state }) => state !== "confirmed");
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <Said {...props} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <StatusNotice {...props} />
       <PageHead
-        title={words.title}
-        over={`${nomination.nominee.name} · ${awardOf(nomination.award).name[language]}`}
-        {...(open && { lead: words.lead(writer, unit) })}
+        title={messages.title}
+        caption={`${nomination.nominee.name} · ${getAward(nomination.award).name[language]}`}
+        {...(canAnswer && { lead: messages.lead(writer, unit) })}
       />
-      <form method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
+      <form method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
         {facts.map((fact) => (
           <section aria-labelledby={`about-${fact.name}`}>
-            <h2 id={`about-${fact.name}`}>{writingWords[language].facts[fact.name]}</h2>
-            <Value {...props} name={fact.name} />
-            {said !== "sealed" && <Answer {...props} fact={fact} mistakes={mistakes} />}
+            <h2 id={`about-${fact.name}`}>{writingMessages[language].facts[fact.name]}</h2>
+            <FactValue {...props} name={fact.name} />
+            {notice !== "sealed" && <FactChoice {...props} fact={fact} fieldErrors={fieldErrors} />}
           </section>
         ))}
-        {open && <Button>{words.send}</Button>}
+        {canAnswer && <Button>{messages.send}</Button>}
       </form>
     </Layout>
   );
 };
 
-const Said = ({ frame: { language }, said, writer }: Props) => {
-  const words = confirmWords[language];
-  switch (said) {
+const StatusNotice = ({ pageContext: { language }, notice, writer }: Props) => {
+  const messages = confirmMessages[language];
+  switch (notice) {
     case undefined:
     case "choose":
       return null;
     case "all":
     case "told":
       return (
-        <Notice kind="done" title={words[`${said}Title`]}>
-          <p>{words[said](writer)}</p>
+        <Notice kind="done" title={messages[`${notice}Title`]}>
+          <p>{messages[notice](writer)}</p>
         </Notice>
       );
     case "part":
     case "sealed":
     case "changed":
       return (
-        <Notice kind={said === "changed" ? "warning" : "info"} title={words[`${said}Title`]}>
-          <p>{words[said]}</p>
+        <Notice kind={notice === "changed" ? "warning" : "info"} title={messages[`${notice}Title`]}>
+          <p>{messages[notice]}</p>
         </Notice>
       );
   }
 };
 
-const Value = ({
-  frame,
+const FactValue = ({
+  pageContext,
   nomination,
   files,
-  filesAt,
+  filesUrl,
   name,
 }: Props & { readonly name: FactName }) => {
-  const { language } = frame;
+  const { language } = pageContext;
   const { nominee, award } = nomination;
-  const words = confirmWords[language];
+  const messages = confirmMessages[language];
   if (name === "papers") {
     return files.length === 0 ? (
-      <p>{words.none}</p>
+      <p>{messages.none}</p>
     ) : (
-      <DossierFiles language={language} files={files} at={filesAt} />
+      <DossierFileList language={language} files={files} at={filesUrl} />
     );
   }
   if (name === "nominee") {
     const who = [nominee.name, nominee.position].filter(Boolean).join(", ");
     return (
       <p>
-        {who} – {awardOf(award).name[language]}
+        {who} – {getAward(award).name[language]}
       </p>
     );
   }
   const text = nomination[name];
-  return <p class="as-typed">{text === "" ? words.none : text}</p>;
+  return <p class="as-typed">{text === "" ? messages.none : text}</p>;
 };
 
-type AnswerProps = Props & { readonly fact: Fact; readonly mistakes: readonly FieldError[] };
+type FactChoiceProps = Props & {
+  readonly fact: ConfirmableFact;
+  readonly fieldErrors: readonly FieldError[];
+};
 
-const Answer = ({ frame: { language }, fact, answers = [], mistakes }: AnswerProps) => {
-  const words = confirmWords[language];
+const FactChoice = ({
+  pageContext: { language },
+  fact,
+  answers = [],
+  fieldErrors,
+}: FactChoiceProps) => {
+  const messages = confirmMessages[language];
   const { name, state, digest, wrong } = fact;
-  if (state === "confirmed") return <StateTag shape="tick" text={words.confirmed} />;
-  const typed = answers.find((answer) => answer.name === name);
+  if (state === "confirmed") return <StateTag shape="tick" text={messages.confirmed} />;
+  const formInput = answers.find((answer) => answer.name === name);
   return (
     <>
-      {state === "wrong" && <StateTag shape="back" text={words.said(wrong ?? "")} />}
+      {state === "wrong" && <StateTag shape="back" text={messages.said(wrong ?? "")} />}
       <input type="hidden" name={`${name}-seen`} value={digest} />
       <RadioGroup
         language={language}
         name={name}
-        label={words.choose(writingWords[language].facts[name])}
-        value={typed?.given}
-        errors={mistakes}
+        label={messages.choose(writingMessages[language].facts[name])}
+        value={formInput?.choice}
+        errors={fieldErrors}
         options={[
-          { value: "right", label: words.right },
+          { value: "right", label: messages.right },
           {
             value: "wrong",
-            label: words.wrong,
+            label: messages.wrong,
             more: (
               <TextField
                 language={language}
                 name={`${name}-wrong`}
-                label={words.what}
-                hint={words.whatHint}
-                value={typed?.wrong}
-                errors={mistakes}
+                label={messages.what}
+                hint={messages.whatHint}
+                value={formInput?.wrong}
+                errors={fieldErrors}
                 maxlength={300}
               />
             ),

@@ -1,42 +1,47 @@
 import { Line } from "../../../schemas/primitives.ts";
-import { FactName, type CheckedFact, type Writing } from "../../../schemas/writing.ts";
-import type { Fact } from "./writing.rules.ts";
+import { FactName, type CheckedFact, type AssistedWriting } from "../../../schemas/writing.ts";
+import type { ConfirmableFact } from "./writing.rules.ts";
 
-/** What somebody says of one fact, as it was shown. */
+/** An officer's answer on one fact. `seen` is the hash of the fact as it was displayed. */
 export type FactAnswer = {
   readonly name: FactName;
-  readonly given: "right" | "wrong";
+  readonly choice: "right" | "wrong";
   readonly wrong: string;
   readonly seen: string;
 };
 
-/** Takes the answers out of what was posted; a fact without one is left out. */
-export const readAnswers = (form: URLSearchParams): readonly FactAnswer[] =>
+/** Parses the fact confirmation form, leaving out unanswered facts. */
+export const parseFactAnswers = (form: URLSearchParams): readonly FactAnswer[] =>
   FactName.options.flatMap((name) => {
-    const given = form.getAll(name).join();
-    if (given !== "right" && given !== "wrong") return [];
+    const choice = form.getAll(name).join();
+    if (choice !== "right" && choice !== "wrong") return [];
     const wrong = Line.parse(form.get(`${name}-wrong`) ?? "");
-    return [{ name, given, wrong, seen: form.get(`${name}-seen`) ?? "" }];
+    return [{ name, choice, wrong, seen: form.get(`${name}-seen`) ?? "" }];
   });
 
-/** Those that say that something is wrong, and not what. */
-export const unexplained = (answers: readonly FactAnswer[]): readonly FactName[] =>
+/** Returns the disputed facts whose explanation is missing or too long. */
+export const findUnexplainedDisputes = (answers: readonly FactAnswer[]): readonly FactName[] =>
   answers
-    .filter(({ given, wrong }) => given === "wrong" && (wrong === "" || wrong.length > 300))
+    .filter(({ choice, wrong }) => choice === "wrong" && (wrong === "" || wrong.length > 300))
     .map(({ name }) => name);
 
-/** What is written down of the answers: those alone that are about a fact as it is now, and new. */
-export const newlyChecked = (
+/**
+ * Returns the answers to store: those that refer to a fact's current content and differ from the
+ * stored answer.
+ */
+export const selectNewFactAnswers = (
   answers: readonly FactAnswer[],
-  facts: readonly Fact[],
+  facts: readonly ConfirmableFact[],
   by: Pick<CheckedFact, "personId" | "at">,
-): Writing["checked"] =>
+): AssistedWriting["checked"] =>
   Object.fromEntries(
-    answers.flatMap(({ name, given, wrong, seen }) => {
-      const fact = facts.find((one) => one.name === name);
-      const said = given === "wrong" ? wrong : undefined;
-      const isSame = fact?.state !== "open" && fact?.wrong === said;
-      if (!fact || fact.digest !== seen || isSame) return [];
-      return [[name, { ...by, digest: fact.digest, ...(said !== undefined && { wrong: said }) }]];
+    answers.flatMap(({ name, choice, wrong, seen }) => {
+      const fact = facts.find((candidate) => candidate.name === name);
+      const dispute = choice === "wrong" ? wrong : undefined;
+      const isUnchanged = fact?.state !== "open" && fact?.wrong === dispute;
+      if (!fact || fact.digest !== seen || isUnchanged) return [];
+      return [
+        [name, { ...by, digest: fact.digest, ...(dispute !== undefined && { wrong: dispute }) }],
+      ];
     }),
   );

@@ -1,10 +1,10 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { type Reply, seeOther } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
 
 const dependencies = [
   providers.clock,
@@ -14,20 +14,23 @@ const dependencies = [
   providers.registry,
 ];
 
-/** One paper of a dossier that an officer is asked to confirm. */
+/** Redirects to a file of the dossier that an officer was asked to confirm. */
 const openWrittenFile =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({
     token,
     params,
-    frame,
-  }: Pick<Visit, "params" | "frame"> & { readonly token: string }): Promise<Reply> => {
-    const followed = await followLink(world)(token, "facts");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const all = await world.nominations.files(followed.link.subjectId);
-    const file = all.find(({ id }) => id === params["file"]);
-    if (file?.state !== "accepted") throw new NotFound("file");
-    return seeOther(await world.files.viewUrl(file));
+    pageContext,
+  }: Pick<PageRequest, "params" | "pageContext"> & { readonly token: string }): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "facts");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const dossierFiles = await deps.nominations.listFiles(resolved.link.subjectId);
+    const file = dossierFiles.find(({ id }) => id === params["file"]);
+    if (file?.state !== "accepted")
+      throw new NotFound(
+        `The requested file was not found in nomination ${resolved.link.subjectId}`,
+      );
+    return seeOther(await deps.files.createViewUrl(file));
   };
 
 export const handler = page({

@@ -1,9 +1,9 @@
 import type { DossierVersion } from "../../../schemas/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** How a dossier is spoken of that somebody wrote for a cooperative, wherever it is shown. */
-export const writingWords = catalogue({
+/** Messages shared by all pages that show a dossier written on a cooperative's behalf. */
+export const writingMessages = defineMessages({
   vi: {
     facts: {
       nominee: "Đối tượng đề nghị",
@@ -19,8 +19,8 @@ export const writingWords = catalogue({
     facts: {
       nominee: "Who is nominated",
       achievements: "Summary of achievements",
-      earlierAwards: "Awards received before",
-      papers: "Papers",
+      earlierAwards: "Previous awards",
+      papers: "Documents",
     },
     label: "Written by",
     written: (by: string, confirmedBy: string) =>
@@ -28,17 +28,20 @@ export const writingWords = catalogue({
   },
 });
 
-/** Who wrote a dossier for its cooperative and who confirmed it, as a row; none where the cooperative did itself. */
-export const writtenRow = (
+/**
+ * Builds the summary row that names a dossier's writer and who confirmed it; empty if the
+ * cooperative wrote it.
+ */
+export const writtenByRows = (
   dossier: Pick<DossierVersion, "written"> | undefined,
   language: Language,
 ): readonly { readonly label: string; readonly value: string }[] => {
-  const words = writingWords[language];
+  const messages = writingMessages[language];
   return dossier?.written
     ? [
         {
-          label: words.label,
-          value: words.written(dossier.written.by, dossier.written.confirmedBy),
+          label: messages.label,
+          value: messages.written(dossier.written.by, dossier.written.confirmedBy),
         },
       ]
     : [];

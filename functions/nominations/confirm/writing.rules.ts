@@ -1,41 +1,48 @@
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { FactName, type Writing } from "../../../schemas/writing.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { FactName, type AssistedWriting } from "../../../schemas/writing.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
-/** One fact of a dossier as it is now, and what the cooperative has said of it. */
-export type Fact = {
+/**
+ * One part of a dossier written on a cooperative's behalf: the hash of its current content, and
+ * whether the cooperative confirmed it.
+ */
+export type ConfirmableFact = {
   readonly name: FactName;
   readonly digest: string;
   readonly state: "open" | "confirmed" | "wrong";
-  /** Who said so. */
+  /** Id of the person who confirmed or disputed it. */
   readonly by?: string;
   readonly wrong?: string | undefined;
 };
 
 /**
- * The facts of a dossier that somebody else wrote; none of one that its own cooperative writes. What was changed
- * since it was confirmed is open again.
+ * Returns the confirmation status of each fact of a dossier written on a cooperative's behalf;
+ * empty if the cooperative wrote it. A fact edited after its confirmation is open again.
  */
-export const factsOf = (
+export const listConfirmableFacts = (
   { writing, ...nomination }: Nomination,
   files: readonly DossierFile[],
   sha256: (text: string) => string,
-): readonly Fact[] =>
+): readonly ConfirmableFact[] =>
   writing === undefined
     ? []
     : FactName.options.map((name) =>
-        factOf(name, sha256(canonical(valueOf(name, nomination, files))), writing),
+        factStatus(name, sha256(canonicalJson(factContent(name, nomination, files))), writing),
       );
 
-const factOf = (name: FactName, digest: string, { checked }: Writing): Fact => {
-  const said = checked[name];
-  if (said?.digest !== digest) return { name, digest, state: "open" };
-  const { personId: by, wrong } = said;
+const factStatus = (
+  name: FactName,
+  digest: string,
+  { checked }: AssistedWriting,
+): ConfirmableFact => {
+  const answer = checked[name];
+  if (answer?.digest !== digest) return { name, digest, state: "open" };
+  const { personId: by, wrong } = answer;
   return { name, digest, by, wrong, state: wrong === undefined ? "confirmed" : "wrong" };
 };
 
-const valueOf = (
+const factContent = (
   name: FactName,
   { award, nominee, achievements, earlierAwards }: Omit<Nomination, "writing">,
   files: readonly DossierFile[],

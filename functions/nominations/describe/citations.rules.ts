@@ -1,8 +1,11 @@
 import { regulations, type Regulation } from "../../../schemas/catalogue/regulations.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 
-/** A cited document that is not in force, has another date, or is given two. */
+/**
+ * A cited legal document that is not in force, is cited with the wrong date, or is cited with two
+ * dates.
+ */
 export type DoubtfulCitation = {
   readonly cited: string;
   readonly problem:
@@ -11,45 +14,51 @@ export type DoubtfulCitation = {
     | { readonly kind: "two-dates"; readonly dates: readonly [LocalDate, LocalDate] };
 };
 
-/** What the register of regulations says against the citations in a text, on a day. */
-export const doubtfulCitations = (
+/**
+ * Checks the citations in a text against the register of regulations on a given day, and returns
+ * the doubtful ones.
+ */
+export const findDoubtfulCitations = (
   text: string,
   day: LocalDate,
   register: readonly Regulation[] = regulations,
 ): readonly DoubtfulCitation[] => {
-  const seen = new Map(
-    citationsIn(text).map((citation) => [
-      `${citedNumber(citation)} ${citation.date ?? ""}`,
+  const distinct = new Map(
+    extractCitations(text).map((citation) => [
+      `${formatCitationNumber(citation)} ${citation.date ?? ""}`,
       citation,
     ]),
   );
-  return [...seen.values()].flatMap((citation, at, all) => {
-    const cited = citedNumber(citation);
-    const found = register.find(({ number }) => number === cited);
-    if (found) return problemsOf(citation, found, day, register);
-    // Nobody knows which date is right; each office numbers anew every year, so far apart they are two papers.
-    const before = all.slice(0, at).find((one) => citedNumber(one) === cited && one.date);
-    const dates = [before?.date, citation.date] as const;
-    return sameYear(dates) ? [{ cited, problem: { kind: "two-dates", dates } }] : [];
+  return [...distinct.values()].flatMap((citation, index, all) => {
+    const cited = formatCitationNumber(citation);
+    const regulation = register.find(({ number }) => number === cited);
+    if (regulation) return checkCitation(citation, regulation, day, register);
+    // The correct date is unknown. Numbering restarts every year, so dates in different years are
+    // two documents.
+    const earlier = all
+      .slice(0, index)
+      .find((other) => formatCitationNumber(other) === cited && other.date);
+    const dates = [earlier?.date, citation.date] as const;
+    return isSameYear(dates) ? [{ cited, problem: { kind: "two-dates", dates } }] : [];
   });
 };
 
-const sameYear = (
+const isSameYear = (
   dates: readonly [LocalDate | undefined, LocalDate | undefined],
 ): dates is readonly [LocalDate, LocalDate] =>
   dates[0] !== undefined && dates[0].slice(0, 4) === dates[1]?.slice(0, 4);
 
-const problemsOf = (
+const checkCitation = (
   citation: Citation,
-  found: Regulation,
+  regulation: Regulation,
   day: LocalDate,
   register: readonly Regulation[],
 ): DoubtfulCitation[] => {
-  const cited = citedNumber(citation);
-  const { until, date } = found;
-  const successor = register.find(({ id }) => id === found.replacedBy);
+  const cited = formatCitationNumber(citation);
+  const { until, date } = regulation;
+  const successor = register.find(({ id }) => id === regulation.replacedBy);
   const instead = successor?.number ?? successor?.title;
-  if (!inForce(found, day)) {
+  if (!isInForce(regulation, day)) {
     return [
       {
         cited,
@@ -66,10 +75,10 @@ const problemsOf = (
     : [];
 };
 
-/** A document as texts cite it, in one form. `number` keeps a letter after it: `203a`. */
+/** A normalised citation of a legal document. `number` includes any letter suffix: `203a`. */
 type Citation = {
   readonly number: string;
-  /** The year inside the number, as decrees have it: `98/2023/NĐ-CP`. */
+  /** The year inside the number, as in decrees: `98/2023/NĐ-CP`. */
   readonly year?: number;
   readonly type: string;
   readonly issuer: string;
@@ -78,21 +87,24 @@ type Citation = {
 
 const letters = String.raw`(?:TTg|[\p{Lu}\d]+)`;
 const dash = String.raw`\s*[-–—]\s*`;
-const numbered = new RegExp(
+const citationPattern = new RegExp(
   String.raw`(?<![\p{L}\d/])(?<number>\d{1,5}[a-z]?)\s*/\s*(?:(?<year>(?:19|20)\d\d)\s*/\s*)?(?<type>\p{Lu}{1,5}|LMHTXVN)${dash}(?<issuer>${letters}(?:${dash}(?:TCCB|VP|CSPT)\b)?)`,
   "gu",
 );
-const dated =
+const datePattern =
   /^[^\d;.]{0,60}?(?:ngày\s*)?(\d{1,2})\s*(?:\/|-|tháng\s*)\s*(\d{1,2})\s*(?:\/|-|năm\s*)\s*((?:19|20)\d\d)/iu;
 
-/** The documents that a text cites, in its order; dates in either of the two usual styles. */
-export const citationsIn = (text: string): readonly Citation[] => {
-  const plain = text.normalize("NFC");
-  const found = [...plain.matchAll(numbered)];
-  return found.map((match, at) => {
+/**
+ * Extracts the citations from a text, in order. Dates may be numeric or spelled out with `tháng`
+ * and `năm`.
+ */
+export const extractCitations = (text: string): readonly Citation[] => {
+  const normalized = text.normalize("NFC");
+  const matches = [...normalized.matchAll(citationPattern)];
+  return matches.map((match, index) => {
     const end = match.index + match[0].length;
-    const rest = plain.slice(end, found[at + 1]?.index);
-    const date = dateAt(rest);
+    const rest = normalized.slice(end, matches[index + 1]?.index);
+    const date = parseLeadingDate(rest);
     const { number = "", year, type = "", issuer = "" } = match.groups ?? {};
     return {
       number: number.replace(/^0+(?=\d)/, ""),
@@ -104,16 +116,16 @@ export const citationsIn = (text: string): readonly Citation[] => {
   });
 };
 
-/** `178/QĐ-LMHTXVN`, `98/2023/NĐ-CP`: how a register spells the number. */
-export const citedNumber = ({ number, year, type, issuer }: Citation): string =>
+/** Formats a citation's number as the register spells it: `178/QĐ-LMHTXVN`, `98/2023/NĐ-CP`. */
+export const formatCitationNumber = ({ number, year, type, issuer }: Citation): string =>
   `${number}/${year === undefined ? "" : `${year}/`}${type}-${issuer}`;
 
-const dateAt = (rest: string): LocalDate | undefined => {
-  const [, day = "", month = "", year = ""] = dated.exec(rest) ?? [];
+const parseLeadingDate = (rest: string): LocalDate | undefined => {
+  const [, day = "", month = "", year = ""] = datePattern.exec(rest) ?? [];
   if (year === "") return undefined;
   const date = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
-  const real = new Date(`${date}T00:00:00Z`);
-  return Number.isNaN(real.getTime()) || real.toISOString().slice(0, 10) !== date
+  const parsed = new Date(`${date}T00:00:00Z`);
+  return Number.isNaN(parsed.getTime()) || parsed.toISOString().slice(0, 10) !== date
     ? undefined
     : date;
 };

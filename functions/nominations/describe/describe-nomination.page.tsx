@@ -1,99 +1,99 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { isDrawn } from "../../../schemas/catalogue/slots.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { isGeneratedSlot } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nomination.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextArea,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { DoubtNotice, ReturnedFor } from "../dossier-parts.page.tsx";
-import { dossierWords, fieldLabel } from "../dossier.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { DoubtNotice, ReturnReasonsNotice } from "../dossier-parts.page.tsx";
+import { dossierMessages, detailFieldLabel } from "../dossier.messages.ts";
 import type { DetailField } from "../editing.rules.ts";
 import type { Doubt } from "./doubts.rules.ts";
-import { describeWords } from "./describe.messages.ts";
-import { longestDetails } from "./details.rules.ts";
-import type { Part } from "./parts.rules.ts";
-import { type ReportProps, ReportFigures, ReportTexts } from "./report-fields.page.tsx";
-import { splitAwards } from "./report.rules.ts";
+import { describeMessages } from "./describe.messages.ts";
+import { maxDetailChars } from "./details.rules.ts";
+import type { ReportPart } from "./parts.rules.ts";
+import { type ReportFieldsProps, ReportFigures, ReportTexts } from "./report-fields.page.tsx";
+import { splitEarlierAwards } from "./report.rules.ts";
 
-type Props = ReportProps & {
-  readonly frame: Frame;
+type Props = ReportFieldsProps & {
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
-  readonly typed: NominationDetails;
+  readonly formInput: NominationDetails;
   readonly editable: readonly DetailField[];
   readonly errors: readonly FieldError[];
   readonly doubts: readonly Doubt[];
-  /** Digest of what stands in the record on this page. */
+  /** Hash of this part's stored content, for detecting concurrent edits. */
   readonly seen: string;
-  /** What stands there was kept by somebody else, and is not what was typed. */
-  readonly elsewhere: boolean;
-  /** Some of it was answered in an earlier report, and not yet here. */
-  readonly carried: boolean;
-  readonly part: Part;
-  readonly parts: readonly Part[];
-  /** What the register knows that the nominee was awarded, a line each. */
-  readonly known: readonly string[];
+  /** Another user or window saved different content for this part. */
+  readonly hasConflict: boolean;
+  /** Some answers are prefilled from an earlier report and not saved here yet. */
+  readonly isPrefilled: boolean;
+  readonly part: ReportPart;
+  readonly parts: readonly ReportPart[];
+  /** The nominee's past awards from the registry, one per line. */
+  readonly registryAwards: readonly string[];
 };
 
-/** One part of the achievement report, in questions; each part is kept when it is sent. */
+/** Renders the form for one part of the achievement report. Each part is saved separately. */
 export const DescribeNominationPage = (props: Props) => {
-  const { frame, nomination, editable, errors, doubts, part, parts } = props;
-  const { language } = frame;
-  const words = describeWords[language];
-  const title = words.parts[part];
+  const { pageContext, nomination, editable, errors, doubts, part, parts } = props;
+  const { language } = pageContext;
+  const messages = describeMessages[language];
+  const title = messages.parts[part];
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
-    slot === undefined || isDrawn(slot) ? [reason] : [],
+    slot === undefined || isGeneratedSlot(slot) ? [reason] : [],
   );
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <ErrorSummary language={language} errors={errors} />
-      {props.elsewhere && (
-        <Notice kind="warning" title={words.elsewhereTitle}>
-          <p>{words.elsewhere}</p>
+      {props.hasConflict && (
+        <Notice kind="warning" title={messages.elsewhereTitle}>
+          <p>{messages.elsewhere}</p>
           <p>
             <a
               href={`/nominations/${nomination.id}/details?part=${part}`}
               target="_blank"
               rel="noopener noreferrer"
             >
-              {words.elsewhereSee}
+              {messages.elsewhereSee}
             </a>
           </p>
         </Notice>
       )}
       <PageHead
         title={title}
-        over={`${words.step(parts.indexOf(part) + 1, parts.length)} · ${nomination.nominee.name}, ${awardOf(nomination.award).name[language]}`}
-        lead={words.leads[part]}
+        caption={`${messages.step(parts.indexOf(part) + 1, parts.length)} · ${nomination.nominee.name}, ${getAward(nomination.award).name[language]}`}
+        lead={messages.leads[part]}
       />
-      <ReturnedFor language={language} reasons={reasons} />
+      <ReturnReasonsNotice language={language} reasons={reasons} />
       <DoubtNotice language={language} doubts={doubts} />
-      {props.carried && <p>{words.carried}</p>}
+      {props.isPrefilled && <p>{messages.carried}</p>}
       <form method="post" action={`/nominations/${nomination.id}/details`}>
-        <HiddenNonce frame={frame} />
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="part" value={part} />
         <input type="hidden" name="seen" value={props.seen} />
         {part === "text" && <ReportTexts {...props} language={language} />}
         {part === "figures" && <ReportFigures {...props} language={language} />}
         {part === "awards" && (
           <>
-            {editable.includes("nomineeName") ? <Name {...props} /> : <FixedName {...props} />}
-            {editable.includes("position") && <Position {...props} />}
+            {editable.includes("nomineeName") ? <NameField {...props} /> : <FixedName {...props} />}
+            {editable.includes("position") && <PositionField {...props} />}
             <EarlierAwards {...props} />
           </>
         )}
         <div class="acts">
-          <Button>{words.save}</Button>
+          <Button>{messages.save}</Button>
           <Button kind="secondary" name="later" value="yes">
-            {words.later}
+            {messages.later}
           </Button>
         </div>
       </form>
@@ -101,61 +101,65 @@ export const DescribeNominationPage = (props: Props) => {
   );
 };
 
-const nameLabel = ({ frame: { language }, nomination }: Props) =>
-  fieldLabel("nomineeName", nomination.nominee, language);
+const nameLabel = ({ pageContext: { language }, nomination }: Props) =>
+  detailFieldLabel("nomineeName", nomination.nominee, language);
 
-const Name = (props: Props) => (
+const NameField = (props: Props) => (
   <TextField
-    language={props.frame.language}
+    language={props.pageContext.language}
     name="nomineeName"
     label={nameLabel(props)}
-    hint={describeWords[props.frame.language].nameHint}
-    value={props.typed.nomineeName}
+    hint={describeMessages[props.pageContext.language].nameHint}
+    value={props.formInput.nomineeName}
     errors={props.errors}
-    maxlength={longestDetails.nomineeName}
+    maxlength={maxDetailChars.nomineeName}
   />
 );
 
 const FixedName = (props: Props) => (
   <>
     <SummaryList rows={[{ label: nameLabel(props), value: props.nomination.nominee.name }]} />
-    <p class="hint">{describeWords[props.frame.language].nameFixed}</p>
+    <p class="hint">{describeMessages[props.pageContext.language].nameFixed}</p>
   </>
 );
 
-const Position = ({ frame: { language }, typed, errors }: Props) => (
+const PositionField = ({ pageContext: { language }, formInput, errors }: Props) => (
   <TextField
     language={language}
     name="position"
-    label={dossierWords[language].fields.position}
-    hint={describeWords[language].positionHint}
-    value={typed.position}
+    label={dossierMessages[language].fields.position}
+    hint={describeMessages[language].positionHint}
+    value={formInput.position}
     errors={errors}
-    maxlength={longestDetails.position}
+    maxlength={maxDetailChars.position}
   />
 );
 
-/** What the register knows is ticked, and needs no typing; the rest has a field. */
-const EarlierAwards = ({ frame: { language }, typed, errors, known }: Props) => {
-  const words = describeWords[language];
-  const { ticked, others } = splitAwards(typed.earlierAwards, known);
+/** Awards from the registry appear as checkboxes; others are entered as free text. */
+const EarlierAwards = ({ pageContext: { language }, formInput, errors, registryAwards }: Props) => {
+  const messages = describeMessages[language];
+  const { ticked, others } = splitEarlierAwards(formInput.earlierAwards, registryAwards);
   return (
     <>
-      {known.length > 0 && (
+      {registryAwards.length > 0 && (
         <CheckboxGroup
           language={language}
           name="award"
-          label={words.known}
-          hint={words.knownHint}
+          label={messages.known}
+          hint={messages.knownHint}
           values={ticked}
-          options={known.map((line) => ({ value: line, label: line }))}
+          options={registryAwards.map((line) => ({ value: line, label: line }))}
         />
       )}
       <TextArea
         language={language}
         name="earlierAwards"
-        label={known.length > 0 ? words.otherAwards : dossierWords[language].fields.earlierAwards}
-        hint={words.earlierHint}
+        label={
+          registryAwards.length > 0
+            ? messages.otherAwards
+            : dossierMessages[language].fields.earlierAwards
+        }
+        hint={messages.earlierHint}
         value={others}
         errors={errors}
         rows={4}

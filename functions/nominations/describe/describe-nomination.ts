@@ -1,36 +1,44 @@
-import { type Outline, outlineOf } from "../../../schemas/catalogue/outlines.ts";
+import { type ReportOutline, getReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { numberWords } from "../../platform/messages/numbers.messages.ts";
-import type { World } from "../../ports/deps.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { numberMessages } from "../../platform/messages/numbers.messages.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
-import { detailsOf, editableFields, mayEdit } from "../editing.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { pastAwardsOf } from "../past-awards.ts";
-import { confirmedPapers, textOf, withoutPapers } from "../report/report-papers.rules.ts";
-import { pastAwardLines } from "../start/new-nomination.rules.ts";
-import { DescribeNominationPage } from "./describe-nomination.page.tsx";
-import { describeWords, detailErrorSentence } from "./describe.messages.ts";
-import { describe, readDetails } from "./details.rules.ts";
-import { doubtsIn } from "./doubts.rules.ts";
-import { partNamed, partsOf, writtenOn } from "./parts.rules.ts";
+import { getNominationDetails, editableFields, isEditable } from "../editing.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { loadPastAwards } from "../past-awards.ts";
 import {
-  achievementsIn,
-  answersOf,
-  isCarried,
-  lastReport,
-  readAnswers,
-  readEarlierAwards,
-  withLastReport,
+  confirmedDocuments,
+  hashReportContent,
+  removeConfirmedDocuments,
+} from "../report/report-papers.rules.ts";
+import { formatPastAwards } from "../start/new-nomination.rules.ts";
+import { DescribeNominationPage } from "./describe-nomination.page.tsx";
+import { describeMessages, formatDetailError } from "./describe.messages.ts";
+import { applyDetailChanges, parseDetailsForm } from "./details.rules.ts";
+import { findDoubts } from "./doubts.rules.ts";
+import { parseReportPart, listReportParts, serializeReportPart } from "./parts.rules.ts";
+import {
+  composeAchievements,
+  getReportAnswers,
+  hasPrefilledAnswers,
+  findLastReport,
+  parseReportForm,
+  parseEarlierAwards,
+  prefillFromLastReport,
 } from "./report.rules.ts";
-import { figuresAsked, unreadableFigures, withoutAmbiguous } from "./reported-figures.rules.ts";
+import {
+  selectFiguresToAsk,
+  findUnreadableFigures,
+  dropAmbiguousFigures,
+} from "./reported-figures.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -39,182 +47,233 @@ const dependencies = [
   providers.registry,
 ];
 
-type Describing = DepsFrom<typeof dependencies>;
+type DescribeDeps = DepsFrom<typeof dependencies>;
 
-/** What a nomination is asked, and for which year. */
-type Asked = { readonly outline: Outline; readonly year: number };
+/** The questions of a nomination's report, and the year that it covers. */
+type ReportSpec = { readonly outline: ReportOutline; readonly year: number };
 
-/** The report on a nominee, a part a page; what is unfinished is kept, what cannot be kept says why. */
+/**
+ * Shows (GET) and saves (POST) one part of a nominee's achievement report. Incomplete input is
+ * saved; invalid input is shown with errors.
+ */
 export const describeNomination =
-  (world: Describing) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { nomination, seat } = await findEditable(world)(visit.viewer, visit.params["id"]);
-    if (!mayEdit(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
-    const asked = await askedOf(world, nomination);
-    return visit.method === "POST"
-      ? keep(world, visit, { nomination, seat, asked })
-      : showForm(world, visit, { nomination, asked });
+  (deps: DescribeDeps) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { nomination, seat } = await loadNominationForAuthor(deps)(
+      request.viewer,
+      request.params["id"],
+    );
+    if (!isEditable(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
+    const spec = await loadReportSpec(deps, nomination);
+    return request.method === "POST"
+      ? savePart(deps, request, { nomination, seat, spec })
+      : showForm(deps, request, { nomination, spec });
   };
 
-const askedOf = async (
-  { clock, registry }: Pick<World, "clock" | "registry">,
+const loadReportSpec = async (
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
   { award, nominee, ownerId, seasonId }: Nomination,
-): Promise<Asked> => {
+): Promise<ReportSpec> => {
   const [season, owner] = await Promise.all([
-    registry.season(seasonId),
-    registry.organisation(ownerId),
+    registry.findSeason(seasonId),
+    registry.findOrganisation(ownerId),
   ]);
-  if (!season || !owner) throw new NotFound("season");
-  const outline = outlineOf(award, nominee.kind, owner.kind);
-  const figures = figuresAsked(outline, award, dayOf(clock.now()));
+  if (!season || !owner)
+    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
+  const outline = getReportOutline(award, nominee.kind, owner.kind);
+  const figures = selectFiguresToAsk(outline, award, toLocalDate(clock.now()));
   return { outline: { ...outline, figures }, year: season.year };
 };
 
-type Kept = { readonly nomination: Nomination; readonly seat: PersonRole; readonly asked: Asked };
+type SaveInput = {
+  readonly nomination: Nomination;
+  readonly seat: PersonRole;
+  readonly spec: ReportSpec;
+};
 
-const keep = async (
-  world: Describing,
-  visit: SignedInVisit,
-  { nomination, seat, asked }: Kept,
+const savePart = async (
+  deps: DescribeDeps,
+  request: SignedInRequest,
+  { nomination, seat, spec }: SaveInput,
 ): Promise<Reply> => {
-  const { outline, year } = asked;
-  const { digester } = world;
-  const { form } = visit;
-  const answers = readAnswers(form, outline, answersOf(nomination, year));
-  const report = withoutAmbiguous(outline, answers, answersOf(nomination, year));
+  const { outline, year } = spec;
+  const { digester } = deps;
+  const { form } = request;
+  const answers = parseReportForm(form, outline, getReportAnswers(nomination, year));
+  const report = dropAmbiguousFigures(outline, answers, getReportAnswers(nomination, year));
   const composed = new URLSearchParams([...form]);
-  composed.set("achievements", achievementsIn(outline, report));
-  const earlier = readEarlierAwards(form);
+  composed.set("achievements", composeAchievements(outline, report));
+  const earlier = parseEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
-  const { typed, errors } = readDetails(composed, detailsOf(nomination));
-  const parts = partsOf(outline);
-  const part = partNamed(form.get("part"), parts);
-  const stands = writtenOn(part, answersOf(nomination, year), detailsOf(nomination));
+  const { formInput, errors } = parseDetailsForm(composed, getNominationDetails(nomination));
+  const parts = listReportParts(outline);
+  const part = parseReportPart(form.get("part"), parts);
+  const storedContent = serializeReportPart(
+    part,
+    getReportAnswers(nomination, year),
+    getNominationDetails(nomination),
+  );
   const seen = form.get("seen");
-  if (seen !== null && seen !== digester(stands) && stands !== writtenOn(part, answers, typed))
-    return showForm(world, visit, { nomination, asked, typed, answers, elsewhere: true });
-  const by = { actor: actorIn(seat), at: world.clock.now() };
+  if (
+    seen !== null &&
+    seen !== digester(storedContent) &&
+    storedContent !== serializeReportPart(part, answers, formInput)
+  )
+    return showForm(deps, request, { nomination, spec, formInput, answers, hasConflict: true });
+  const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
   const tooLong = errors.filter(({ kind }) => kind === "too-long").map(({ field }) => field);
-  const kept = {
-    ...typed,
-    ...Object.fromEntries(tooLong.map((field) => [field, detailsOf(nomination)[field]])),
+  const toSave = {
+    ...formInput,
+    ...Object.fromEntries(tooLong.map((field) => [field, getNominationDetails(nomination)[field]])),
     ...(!tooLong.includes("achievements") && { report }),
   };
-  const changed = await changeDraft(world)(nomination.id, async (now) => {
-    const change = describe(now, kept, by);
-    if (!change || textOf(now, digester) === textOf(change.after, digester)) return change;
-    const papers = confirmedPapers(await world.nominations.files(now.id));
-    return withoutPapers(change, papers, by);
+  const changed = await changeDraft(deps)(nomination.id, async (current) => {
+    const change = applyDetailChanges(current, toSave, by);
+    if (
+      !change ||
+      hashReportContent(current, digester) === hashReportContent(change.after, digester)
+    )
+      return change;
+    const documents = confirmedDocuments(await deps.nominations.listFiles(current.id));
+    return removeConfirmedDocuments(change, documents, by);
   });
-  const there = `/nominations/${nomination.id}`;
-  if (changed.outcome === "sealed") return seeOther(`${there}?said=sealed`);
-  const hasFigureProblem = unreadable(asked, answers).some(
+  const nominationUrl = `/nominations/${nomination.id}`;
+  if (changed.outcome === "sealed") return seeOther(`${nominationUrl}?said=sealed`);
+  const hasFigureProblem = findFigureProblems(spec, answers).some(
     ({ field, ambiguous }) => part === "figures" || (ambiguous !== undefined && form.has(field)),
   );
   if (errors.length > 0 || hasFigureProblem) {
-    return showForm(world, visit, {
+    return showForm(deps, request, {
       nomination: changed.nomination,
-      asked,
-      typed,
+      spec,
+      formInput,
       errors,
       answers,
     });
   }
-  if (form.has("later")) return seeOther(`${there}?said=saved`);
-  const next = isNewDoubt(world, nomination, changed.nomination, outline)
+  if (form.has("later")) return seeOther(`${nominationUrl}?said=saved`);
+  const next = hasNewDoubt(deps, nomination, changed.nomination, outline)
     ? part
     : parts[parts.indexOf(part) + 1];
-  return seeOther(next === undefined ? `${there}/report` : `${there}/details?part=${next}`);
+  return seeOther(
+    next === undefined ? `${nominationUrl}/report` : `${nominationUrl}/details?part=${next}`,
+  );
 };
 
-const unreadable = ({ outline }: Asked, { figures }: ReturnType<typeof answersOf>) =>
-  unreadableFigures(outline, figures);
+const findFigureProblems = (
+  { outline }: ReportSpec,
+  { figures }: ReturnType<typeof getReportAnswers>,
+) => findUnreadableFigures(outline, figures);
 
-/** Whoever has just typed something doubtful sees the place again, once. */
-const isNewDoubt = (
-  { clock }: Pick<World, "clock">,
+/**
+ * Checks whether an edit introduced a new doubt, in which case the same part is shown once more.
+ */
+const hasNewDoubt = (
+  { clock }: Pick<Deps, "clock">,
   before: Nomination,
   after: Nomination,
-  outline: Outline,
+  outline: ReportOutline,
 ): boolean => {
-  const day = dayOf(clock.now());
-  const known = new Set(doubtsIn(before, day, outline).map((doubt) => JSON.stringify(doubt)));
-  return doubtsIn(after, day, outline).some((doubt) => !known.has(JSON.stringify(doubt)));
+  const day = toLocalDate(clock.now());
+  const known = new Set(findDoubts(before, day, outline).map((doubt) => JSON.stringify(doubt)));
+  return findDoubts(after, day, outline).some((doubt) => !known.has(JSON.stringify(doubt)));
 };
 
-type Shown = Omit<Kept, "seat"> &
-  Partial<ReturnType<typeof readDetails>> & {
-    readonly answers?: ReturnType<typeof answersOf>;
-    /** Somebody else has kept another text since this one was begun. */
-    readonly elsewhere?: boolean;
+type FormState = Omit<SaveInput, "seat"> &
+  Partial<ReturnType<typeof parseDetailsForm>> & {
+    readonly answers?: ReturnType<typeof getReportAnswers>;
+    /** Another user or window saved different text after this form was loaded. */
+    readonly hasConflict?: boolean;
   };
 
 const showForm = async (
-  world: Describing,
-  { frame, form, query, method }: SignedInVisit,
-  { nomination, asked, typed = detailsOf(nomination), errors = [], answers, elsewhere }: Shown,
+  deps: DescribeDeps,
+  { pageContext, form, query, method }: SignedInRequest,
+  {
+    nomination,
+    spec,
+    formInput = getNominationDetails(nomination),
+    errors = [],
+    answers,
+    hasConflict,
+  }: FormState,
 ) => {
-  const { outline, year } = asked;
-  const parts = partsOf(outline);
-  const part = partNamed((method === "POST" ? form : query).get("part"), parts);
-  const shown = answers ?? (await suggested(world, nomination, year));
-  const words = describeWords[frame.language];
-  const wrong = unreadable(asked, shown).filter(
+  const { outline, year } = spec;
+  const parts = listReportParts(outline);
+  const part = parseReportPart((method === "POST" ? form : query).get("part"), parts);
+  const displayedAnswers = answers ?? (await loadPrefilledAnswers(deps, nomination, year));
+  const messages = describeMessages[pageContext.language];
+  const figureProblems = findFigureProblems(spec, displayedAnswers).filter(
     ({ field }) => part === "figures" || form.has(field),
   );
-  return show(
+  return htmlReply(
     DescribeNominationPage({
-      frame,
+      pageContext,
       nomination,
-      typed,
+      formInput,
       outline,
       part,
       parts,
-      answers: shown,
-      carried: answers === undefined && isCarried(part, answersOf(nomination, year), shown),
-      elsewhere: elsewhere ?? false,
-      seen: world.digester(writtenOn(part, answersOf(nomination, year), detailsOf(nomination))),
+      answers: displayedAnswers,
+      isPrefilled:
+        answers === undefined &&
+        hasPrefilledAnswers(part, getReportAnswers(nomination, year), displayedAnswers),
+      hasConflict: hasConflict ?? false,
+      seen: deps.digester(
+        serializeReportPart(
+          part,
+          getReportAnswers(nomination, year),
+          getNominationDetails(nomination),
+        ),
+      ),
       editable: editableFields(nomination),
       errors: [
         ...errors.map((error) => ({
           field: error.field,
-          message: detailErrorSentence(error, frame.language),
+          message: formatDetailError(error, pageContext.language),
         })),
-        ...wrong.map(({ field, text, ambiguous }) => ({
+        ...figureProblems.map(({ field, text, ambiguous }) => ({
           field,
           message: ambiguous
-            ? numberWords[frame.language][ambiguous.doubt](text, ambiguous.spellings)
-            : words.notNumber,
+            ? numberMessages[pageContext.language][ambiguous.doubt](text, ambiguous.spellings)
+            : messages.notNumber,
         })),
       ],
-      doubts: doubtsIn({ ...typed, report: shown }, dayOf(world.clock.now()), outline),
-      known: part === "awards" ? await knownAwards(world, nomination) : [],
+      doubts: findDoubts(
+        { ...formInput, report: displayedAnswers },
+        toLocalDate(deps.clock.now()),
+        outline,
+      ),
+      registryAwards: part === "awards" ? await loadRegistryAwardLines(deps, nomination) : [],
     }),
     method === "POST" ? 422 : 200,
   );
 };
 
-/** What was answered, and what the last report of the same nominee answers by itself. */
-const suggested = async (
-  { nominations }: Pick<World, "nominations">,
+/** Loads the saved answers, with blanks prefilled from the same nominee's latest report. */
+const loadPrefilledAnswers = async (
+  { nominations }: Pick<Deps, "nominations">,
   nomination: Nomination,
   year: number,
 ) => {
-  const { items } = await nominations.ofOwner(nomination.ownerId);
-  return withLastReport(answersOf(nomination, year), lastReport(nomination, year, items));
+  const { items } = await nominations.listByOwner(nomination.ownerId);
+  return prefillFromLastReport(
+    getReportAnswers(nomination, year),
+    findLastReport(nomination, year, items),
+  );
 };
 
-const knownAwards = async (
-  world: Pick<World, "registry">,
+const loadRegistryAwardLines = async (
+  deps: Pick<Deps, "registry">,
   { nominee }: Nomination,
 ): Promise<readonly string[]> =>
-  pastAwardLines(await pastAwardsOf(world)(nominee))
+  formatPastAwards(await loadPastAwards(deps)(nominee))
     .split("\n")
     .filter((line) => line !== "");
 
 export const handler = page({
   name: "describe-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, describeNomination),
 });

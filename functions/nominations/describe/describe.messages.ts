@@ -1,11 +1,11 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { DetailError } from "./details.rules.ts";
 import type { Doubt } from "./doubts.rules.ts";
 
-/** Words of the form for the text of a nomination. */
-export const describeWords = catalogue({
+/** Messages for the form in which a nomination's text is written. */
+export const describeMessages = defineMessages({
   vi: {
     parts: {
       text: "Kể việc đã làm",
@@ -72,86 +72,93 @@ export const describeWords = catalogue({
     },
     step: (number: number, of: number) => `Part ${number} of ${of}`,
     leads: {
-      text: "Answer briefly, in your own words. The achievement report and the submission letter are made of these answers.",
-      figures: "From the accounts. Leave empty what you do not have yet, and fill it in later.",
-      awards: "Look it over and go on. Most of it is usually there.",
+      text: "Answer briefly, in your own words. The achievement report and the submission letter are generated from these answers.",
+      figures:
+        "Take these from your accounts. Leave blank what you do not have yet, and fill it in later.",
+      awards: "Check this and continue. Most of it is usually filled in already.",
     },
-    carried: "What is filled in already comes from your last report. Look it over, and correct it.",
+    carried: "The prefilled answers come from your last report. Please check and correct them.",
     ofYear: (year: number) => `${year}`,
     ifAny: "(if any)",
     known: "Already on record",
-    knownHint: "Take the tick off any line that is wrong.",
+    knownHint: "Untick any line that is wrong.",
     otherAwards: "Other awards",
-    nameHint: "Exactly as it shall be printed, accents included.",
+    nameHint: "Exactly as it should be printed, including accents.",
     nameFixed:
       "The name cannot change once submitted. To nominate somebody else, start a new dossier.",
     positionHint: "For example: Director of the Pô Kô cooperative",
     earlierHint:
-      "One a line: name, year, number of the decision. For example: Certificate of Merit, 2019, 178/QĐ-LMHTXVN of 08/5/2019. Leave empty if there is none.",
+      "One per line: name, year, decision number. For example: Certificate of Merit, 2019, 178/QĐ-LMHTXVN of 08/5/2019. Leave blank if there are none.",
     elsewhereTitle: "This part has just been changed elsewhere",
     elsewhere:
-      "What you typed is still below, and has not been kept. Look at the other text first; if you save once more, yours takes its place.",
-    elsewhereSee: "See what is kept (opens a new page)",
-    save: "Save and go on",
-    later: "Save, and go on later",
-    notNumber: "Give a number. For example: 3.200 or 3,2 tỷ",
-    nameMissing: "Give the name as it shall be printed. For example: Nguyễn Thị Hoa",
+      "What you typed is still below, but has not been saved. Look at the other text first; if you save again, yours will replace it.",
+    elsewhereSee: "See the saved text (opens a new page)",
+    save: "Save and continue",
+    later: "Save and continue later",
+    notNumber: "Enter a number. For example: 3.200 or 3,2 tỷ",
+    nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
     tooLong: (most: number, now: number) =>
-      `Too long: at most ${most} letters, now ${now}. Shorten it.`,
-    doubtsTitle: "Look again at these places",
-    doubtsNext: "This is advice; it does not keep you from submitting.",
+      `Too long: at most ${most} characters, now ${now}. Shorten it.`,
+    doubtsTitle: "Please check these points",
+    doubtsNext: "This is only advice; you can still submit.",
     notInForce: (cited: string) => `${cited} is not in force.`,
     notInForceSince: (cited: string, until: string) => `${cited} was in force until ${until} only.`,
     instead: (number: string) => ` It was replaced by ${number}.`,
     otherDate: (cited: string, date: string) => `${cited} is dated ${date}, not as written.`,
     twoDates: (cited: string, one: string, other: string) =>
       `${cited} is given two dates: ${one} and ${other}.`,
-    year: (written: string) => `“${written}” is no year: one digit too many?`,
+    year: (written: string) => `“${written}” is not a year: is there an extra digit?`,
     smallSum: (written: string) => `“${written}” is a very small sum: is “triệu” missing?`,
     hugeSum: (written: string) =>
       `“${written}” is tens of thousands of billions: for a decimal, use a comma.`,
     rise: (percent) => `up ${percent} %`,
     fall: (percent) => `down ${percent} %`,
     same: "unchanged",
-    jump: (written: string) => `“${written}” differ very much: is one in another unit?`,
+    jump: (written: string) => `“${written}” differ greatly: is one in a different unit?`,
     beyond: (written: string) => `“${written}” is very large: was it typed in đồng?`,
     noShare: (written: string) =>
-      `“${written}”: give the number of all workers, too; there cannot be more women than that.`,
+      `“${written}”: enter the total number of workers too; the number of women cannot exceed it.`,
   },
 });
 
-/** What to look at again, and why. */
-export const doubtSentence = (doubt: Doubt, language: Language): string => {
-  const words = describeWords[language];
+/** Formats the warning for a doubtful citation or figure. */
+export const formatDoubt = (doubt: Doubt, language: Language): string => {
+  const messages = describeMessages[language];
   if ("written" in doubt) {
     const sentences = {
-      year: words.year,
-      "small-sum": words.smallSum,
-      "huge-sum": words.hugeSum,
-      jump: words.jump,
-      beyond: words.beyond,
-      "no-share": words.noShare,
+      year: messages.year,
+      "small-sum": messages.smallSum,
+      "huge-sum": messages.hugeSum,
+      jump: messages.jump,
+      beyond: messages.beyond,
+      "no-share": messages.noShare,
     };
     return sentences[doubt.problem.kind](doubt.written);
   }
   const { cited, problem } = doubt;
   switch (problem.kind) {
     case "other-date":
-      return words.otherDate(cited, shortDate(problem.date));
+      return messages.otherDate(cited, formatShortDate(problem.date));
     case "two-dates":
-      return words.twoDates(cited, shortDate(problem.dates[0]), shortDate(problem.dates[1]));
+      return messages.twoDates(
+        cited,
+        formatShortDate(problem.dates[0]),
+        formatShortDate(problem.dates[1]),
+      );
     case "not-in-force": {
-      const said =
+      const sentence =
         problem.until === undefined
-          ? words.notInForce(cited)
-          : words.notInForceSince(cited, shortDate(problem.until));
-      return said + (problem.instead === undefined ? "" : words.instead(problem.instead));
+          ? messages.notInForce(cited)
+          : messages.notInForceSince(cited, formatShortDate(problem.until));
+      return sentence + (problem.instead === undefined ? "" : messages.instead(problem.instead));
     }
   }
 };
 
-/** What is wrong with a field, and an example of right. */
-export const detailErrorSentence = (error: DetailError, language: Language): string => {
-  const words = describeWords[language];
-  return error.kind === "missing" ? words.nameMissing : words.tooLong(error.most, error.now);
+/** Formats the error message for an invalid nomination field. */
+export const formatDetailError = (error: DetailError, language: Language): string => {
+  const messages = describeMessages[language];
+  return error.kind === "missing"
+    ? messages.nameMissing
+    : messages.tooLong(error.max, error.length);
 };

@@ -1,74 +1,86 @@
 import type { Actor } from "../../../schemas/event.ts";
 import { type Nomination, NominationDetails } from "../../../schemas/nomination.ts";
 import { type Instant, Line, Prose } from "../../../schemas/primitives.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { type Changed, type DetailField, detailsOf, editableFields } from "../editing.rules.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import {
+  type NominationUpdate,
+  type DetailField,
+  getNominationDetails,
+  editableFields,
+} from "../editing.rules.ts";
 
-/** Most letters of each field, as `NominationDetails` has them. */
-export const longestDetails: Readonly<Record<DetailField, number>> = {
+/** Maximum length of each nomination field, matching the `NominationDetails` schema. */
+export const maxDetailChars: Readonly<Record<DetailField, number>> = {
   nomineeName: 200,
   position: 200,
   achievements: 8000,
   earlierAwards: 4000,
 };
 
-/** A field that cannot be kept as it is. */
+/** A validation error in one of a nomination's text fields. */
 export type DetailError =
   | { readonly field: DetailField; readonly kind: "missing" }
   | {
       readonly field: DetailField;
       readonly kind: "too-long";
-      readonly most: number;
-      readonly now: number;
+      readonly max: number;
+      readonly length: number;
     };
 
-/** What was typed, cleaned; fields that the form did not have stay as they were. */
-export const readDetails = (
+/**
+ * Parses and validates a nomination's text fields. Fields absent from the form keep their previous
+ * values.
+ */
+export const parseDetailsForm = (
   form: URLSearchParams,
   before: NominationDetails,
-): { readonly typed: NominationDetails; readonly errors: readonly DetailError[] } => {
-  const read = (field: DetailField, clean: (text: string) => string) => {
+): { readonly formInput: NominationDetails; readonly errors: readonly DetailError[] } => {
+  const readField = (field: DetailField, clean: (text: string) => string) => {
     const text = form.get(field);
     return text === null ? before[field] : clean(text);
   };
-  const typed = {
-    nomineeName: read("nomineeName", (text) => Line.parse(text)),
-    position: read("position", (text) => Line.parse(text)),
-    achievements: read("achievements", (text) => Prose.parse(text)),
-    earlierAwards: read("earlierAwards", (text) => Prose.parse(text)),
+  const formInput = {
+    nomineeName: readField("nomineeName", (text) => Line.parse(text)),
+    position: readField("position", (text) => Line.parse(text)),
+    achievements: readField("achievements", (text) => Prose.parse(text)),
+    earlierAwards: readField("earlierAwards", (text) => Prose.parse(text)),
   };
   const tooLong = NominationDetails.keyof().options.flatMap((field): DetailError[] => {
-    const [most, now] = [longestDetails[field], typed[field].length];
-    return now > most ? [{ field, kind: "too-long", most, now }] : [];
+    const [max, length] = [maxDetailChars[field], formInput[field].length];
+    return length > max ? [{ field, kind: "too-long", max, length }] : [];
   });
   return {
-    typed,
+    formInput,
     errors: [
-      ...(typed.nomineeName === "" ? [{ field: "nomineeName", kind: "missing" } as const] : []),
+      ...(formInput.nomineeName === "" ? [{ field: "nomineeName", kind: "missing" } as const] : []),
       ...tooLong,
     ],
   };
 };
 
 /**
- * Takes over what an officer typed, as far as it may change now; undefined when nothing differs.
- * An empty name is not taken over: a dossier is always somebody's. `report` is what its achievements
- * were made of.
+ * Applies an officer's edits to the fields that are currently editable; undefined when nothing
+ * changes. An empty name is ignored, because a dossier always has a nominee. `report` holds the
+ * answers from which `achievements` was composed.
  */
-export const describe = (
+export const applyDetailChanges = (
   nomination: Nomination,
-  { report = nomination.report, ...typed }: NominationDetails & Pick<Nomination, "report">,
+  { report = nomination.report, ...formInput }: NominationDetails & Pick<Nomination, "report">,
   { actor, at }: { readonly actor: Actor; readonly at: Instant },
-): Changed | undefined => {
-  const before = detailsOf(nomination);
-  const answered = canonical(report ?? null) !== canonical(nomination.report ?? null);
+): NominationUpdate | undefined => {
+  const before = getNominationDetails(nomination);
+  const reportChanged = canonicalJson(report ?? null) !== canonicalJson(nomination.report ?? null);
   const fields = editableFields(nomination).filter(
     (field) =>
-      (typed[field] !== before[field] && !(field === "nomineeName" && typed[field] === "")) ||
-      (field === "achievements" && answered),
+      (formInput[field] !== before[field] &&
+        !(field === "nomineeName" && formInput[field] === "")) ||
+      (field === "achievements" && reportChanged),
   );
   if (fields.length === 0) return undefined;
-  const next = { ...before, ...Object.fromEntries(fields.map((field) => [field, typed[field]])) };
+  const next = {
+    ...before,
+    ...Object.fromEntries(fields.map((field) => [field, formInput[field]])),
+  };
   const { position: _position, ...nominee } = nomination.nominee;
   return {
     after: {

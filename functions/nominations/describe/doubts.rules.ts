@@ -1,25 +1,29 @@
-import type { Outline } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { doubtfulCitations, type DoubtfulCitation } from "./citations.rules.ts";
-import { doubtfulFigures, type DoubtfulFigure } from "./figures.rules.ts";
-import { doubtfulReport } from "./reported-figures.rules.ts";
+import { findDoubtfulCitations, type DoubtfulCitation } from "./citations.rules.ts";
+import { findDoubtfulFigures, type DoubtfulFigure } from "./figures.rules.ts";
+import { findDoubtfulReportFigures } from "./reported-figures.rules.ts";
 
-/** Something in a text that its writer and its reviewer should look at again. */
+/** A citation or figure in a dossier's text that its author and reviewer should double-check. */
 export type Doubt = DoubtfulCitation | DoubtfulFigure;
 
-type Typed = Pick<NominationDetails, "achievements" | "earlierAwards"> & Pick<Nomination, "report">;
+type DossierText = Pick<NominationDetails, "achievements" | "earlierAwards"> &
+  Pick<Nomination, "report">;
 
-/** What to look at again in what was typed about a nominee, on a day; with its outline, the figures too. */
-export const doubtsIn = (
-  { achievements, earlierAwards, report }: Typed,
+/**
+ * Finds doubtful citations and figures in a dossier's text on a given day. With an `outline`, also
+ * checks the report's figures.
+ */
+export const findDoubts = (
+  { achievements, earlierAwards, report }: DossierText,
   day: LocalDate,
-  outline?: Outline,
+  outline?: ReportOutline,
 ): readonly Doubt[] => {
   const text = `${achievements}\n${earlierAwards}`;
   return [
-    ...doubtfulCitations(text, day),
-    ...doubtfulFigures(text),
-    ...(outline && report ? doubtfulReport(outline, report.figures) : []),
+    ...findDoubtfulCitations(text, day),
+    ...findDoubtfulFigures(text),
+    ...(outline && report ? findDoubtfulReportFigures(outline, report.figures) : []),
   ];
 };

@@ -1,32 +1,32 @@
-import type { Outline } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { NominationDetails } from "../../../schemas/nomination.ts";
-import type { TypedReport } from "../../../schemas/typed-report.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { DetailField } from "../editing.rules.ts";
 
-/** What is typed on one page. */
-export type Part = "text" | "figures" | "awards";
+/** One page of the achievement report form. */
+export type ReportPart = "text" | "figures" | "awards";
 
-const all: readonly Part[] = ["text", "figures", "awards"];
+const allParts: readonly ReportPart[] = ["text", "figures", "awards"];
 
-/** The pages by which a nominee is described, in their order; nobody is asked for figures that an outline lacks. */
-export const partsOf = ({ figures }: Outline): readonly Part[] =>
-  all.filter((part) => part !== "figures" || figures.length > 0);
+/** Returns the pages of the report form in order, omitting `figures` when the outline has none. */
+export const listReportParts = ({ figures }: ReportOutline): readonly ReportPart[] =>
+  allParts.filter((part) => part !== "figures" || figures.length > 0);
 
-/** The part that an address or a form names; the first, if it names none. */
-export const partNamed = (name: string | null, parts: readonly Part[]): Part =>
+/** Parses a report part name from a URL or form, defaulting to the first part. */
+export const parseReportPart = (name: string | null, parts: readonly ReportPart[]): ReportPart =>
   parts.find((part) => part === name) ?? "text";
 
-/** The page on which a field is typed. */
-export const placeOf = (nominationId: string, field: DetailField): string =>
+/** Returns the URL at which a nomination's text field is edited. */
+export const detailFieldUrl = (nominationId: string, field: DetailField): string =>
   field === "achievements"
     ? `/nominations/${nominationId}/details#achievements`
     : `/nominations/${nominationId}/details?part=awards#${field}`;
 
-/** What stands on a page, as one text: two that differ were typed by two hands, or in two windows. */
-export const writtenOn = (
-  part: Part,
-  { texts, figures }: TypedReport,
+/** Serialises the content of one report part, for detecting concurrent edits by comparison. */
+export const serializeReportPart = (
+  part: ReportPart,
+  { texts, figures }: AchievementReportInput,
   { nomineeName, position, earlierAwards }: NominationDetails,
 ): string =>
-  canonical({ text: texts, figures, awards: { nomineeName, position, earlierAwards } }[part]);
+  canonicalJson({ text: texts, figures, awards: { nomineeName, position, earlierAwards } }[part]);

@@ -1,21 +1,21 @@
-import type { Figure, Outline } from "../../../schemas/catalogue/outlines.ts";
+import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { TypedReport } from "../../../schemas/typed-report.ts";
+import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
 import { type FieldError, TextArea, TextField } from "../../platform/components/field.tsx";
-import { figureText, parseNumber, reportField } from "../../platform/pure/typed-numbers.ts";
-import { describeWords } from "./describe.messages.ts";
-import { figureField, reportedFigures } from "./reported-figures.rules.ts";
+import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/typed-numbers.ts";
+import { describeMessages } from "./describe.messages.ts";
+import { figureFieldName, parseReportedFigures } from "./reported-figures.rules.ts";
 
-/** The outline of a report and what was answered so far. */
-export type ReportProps = {
-  readonly outline: Outline;
-  readonly answers: TypedReport;
+/** Props of the achievement report fields: the outline, the answers so far and their errors. */
+export type ReportFieldsProps = {
+  readonly outline: ReportOutline;
+  readonly answers: AchievementReportInput;
   readonly errors: readonly FieldError[];
 };
 
-type Props = ReportProps & { readonly language: Language };
+type Props = ReportFieldsProps & { readonly language: Language };
 
-/** The questions of an outline, each with an example to go by. */
+/** Renders a text area, with an example, for each question of a report outline. */
 export const ReportTexts = ({ language, outline, answers, errors }: Props) =>
   outline.questions.map(({ key, ask, help, required }) => (
     <TextArea
@@ -30,57 +30,68 @@ export const ReportTexts = ({ language, outline, answers, errors }: Props) =>
     />
   ));
 
-/** Each figure for the year and, beside it, the year before; below, how it has changed, or why it is asked. */
+/**
+ * Renders each figure's fields for the report year and the year before, with the change or the
+ * reason for asking.
+ */
 export const ReportFigures = (props: Props) => {
   const { language, outline, answers } = props;
-  return reportedFigures(outline, answers.figures).map(({ figure, change }) => (
-    <fieldset class="field" aria-describedby={figure.decides && `${figure.key}-why`}>
+  return parseReportedFigures(outline, answers.figures).map(({ figure, change }) => (
+    <fieldset class="field" aria-describedby={figure.tieBreakHint && `${figure.key}-why`}>
       <legend>
         {figure.label[language]} ({figure.unit[language]})
-        {!figure.required && <span class="optional"> {describeWords[language].ifAny}</span>}
+        {!figure.required && <span class="optional"> {describeMessages[language].ifAny}</span>}
       </legend>
       <div class="choices inline">
         <YearField {...props} figure={figure} year="now" />
-        {!figure.decides && <YearField {...props} figure={figure} year="before" />}
+        {!figure.tieBreakHint && <YearField {...props} figure={figure} year="before" />}
       </div>
-      {figure.decides && (
+      {figure.tieBreakHint && (
         <p class="hint" id={`${figure.key}-why`}>
-          {figure.decides[language]}
+          {figure.tieBreakHint[language]}
         </p>
       )}
-      {change !== undefined && change > least && change < most && (
-        <p class="hint">{changeInWords(change, language)}</p>
+      {change !== undefined && change > minChangePercent && change < maxChangePercent && (
+        <p class="hint">{formatChange(change, language)}</p>
       )}
     </fieldset>
   ));
 };
 
-const changeInWords = (change: number, language: Language): string => {
-  const words = describeWords[language];
-  const percent = figureText(Math.abs(change), language);
-  return change === 0 ? words.same : change > 0 ? words.rise(percent) : words.fall(percent);
+const formatChange = (change: number, language: Language): string => {
+  const messages = describeMessages[language];
+  const percent = formatFigure(Math.abs(change), language);
+  return change === 0
+    ? messages.same
+    : change > 0
+      ? messages.rise(percent)
+      : messages.fall(percent);
 };
 
-/** Percent beyond which a figure is doubted, and its change says nothing. */
-const least = -98;
-const most = 1_000;
+/** Changes outside these bounds, in percent, suggest a typing mistake and are not shown. */
+const minChangePercent = -98;
+const maxChangePercent = 1_000;
 
-type YearProps = Props & { readonly figure: Figure; readonly year: "before" | "now" };
+type YearProps = Props & { readonly figure: OutlineFigure; readonly year: "before" | "now" };
 
-const understoodAs = (text: string, figure: Figure, language: Language): string | undefined => {
-  const read = parseNumber(text, reportField(figure));
-  return read.kind === "number"
-    ? `${figureText(read.value, language)} ${figure.unit[language]}`
+const formatParsedValue = (
+  text: string,
+  figure: OutlineFigure,
+  language: Language,
+): string | undefined => {
+  const parsed = parseNumber(text, reportNumberField(figure));
+  return parsed.kind === "number"
+    ? `${formatFigure(parsed.value, language)} ${figure.unit[language]}`
     : undefined;
 };
 
 const YearField = ({ language, answers, errors, figure, year }: YearProps) => (
   <TextField
     language={language}
-    name={figureField(figure.key, year)}
-    label={describeWords[language].ofYear(year === "now" ? answers.year : answers.year - 1)}
+    name={figureFieldName(figure.key, year)}
+    label={describeMessages[language].ofYear(year === "now" ? answers.year : answers.year - 1)}
     value={answers.figures[figure.key]?.[year]}
-    understood={understoodAs(answers.figures[figure.key]?.[year] ?? "", figure, language)}
+    understood={formatParsedValue(answers.figures[figure.key]?.[year] ?? "", figure, language)}
     errors={errors}
     width="short"
     inputmode={figure.money ? "decimal" : "numeric"}

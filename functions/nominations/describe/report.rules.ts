@@ -1,35 +1,45 @@
-import type { Outline, Question } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline, OutlineQuestion } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
-import type { TypedReport } from "../../../schemas/typed-report.ts";
-import { figureText, numberInput } from "../../platform/pure/typed-numbers.ts";
-import type { Part } from "./parts.rules.ts";
-import { figureField, reportedFigures, type ReportedFigure } from "./reported-figures.rules.ts";
+import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
+import { formatFigure, normaliseNumberInput } from "../../platform/pure/typed-numbers.ts";
+import type { ReportPart } from "./parts.rules.ts";
+import {
+  figureFieldName,
+  parseReportedFigures,
+  type ReportedFigure,
+} from "./reported-figures.rules.ts";
 
-type Written = Pick<Nomination, "achievements" | "report">;
+type ReportSource = Pick<Nomination, "achievements" | "report">;
 
 /**
- * The answers of a nomination to its outline. One that was typed as a single text, or came by a list, has that
- * text as its achievements.
+ * Returns a nomination's report answers. For one entered as a single text or from a people list,
+ * that text is the `achievements` answer.
  */
-export const answersOf = ({ achievements, report }: Written, year: number): TypedReport =>
+export const getReportAnswers = (
+  { achievements, report }: ReportSource,
+  year: number,
+): AchievementReportInput =>
   report ?? { year, texts: achievements === "" ? {} : { achievements }, figures: {} };
 
-/** The answers that a form has, over those from before; a part that was not shown stays as it was. */
-export const readAnswers = (
+/**
+ * Parses the report form and merges it over the previous answers. Parts absent from the form are
+ * unchanged.
+ */
+export const parseReportForm = (
   form: URLSearchParams,
-  { questions, figures }: Outline,
-  before: TypedReport,
-): TypedReport => {
+  { questions, figures }: ReportOutline,
+  before: AchievementReportInput,
+): AchievementReportInput => {
   const texts = questions.flatMap(({ key }) => {
     const text = form.get(key);
     return text === null ? [] : [[key, Prose.parse(text)] as const];
   });
   const numbers = figures.flatMap(({ key }) => {
-    const now = form.get(figureField(key, "now"));
-    const earlier = form.get(figureField(key, "before"));
+    const now = form.get(figureFieldName(key, "now"));
+    const earlier = form.get(figureFieldName(key, "before"));
     if (now === null && earlier === null) return [];
-    return [[key, { now: lineOf(now), before: lineOf(earlier) }] as const];
+    return [[key, { now: cleanFigureInput(now), before: cleanFigureInput(earlier) }] as const];
   });
   return {
     ...before,
@@ -38,16 +48,20 @@ export const readAnswers = (
   };
 };
 
-const lineOf = (text: string | null): string => numberInput(text ?? "").slice(0, 60);
+const cleanFigureInput = (text: string | null): string =>
+  normaliseNumberInput(text ?? "").slice(0, 60);
 
-/** The earlier awards that a form has: those ticked of the register, and others below; nothing if it asks for none. */
-export const readEarlierAwards = (form: URLSearchParams): string | undefined => {
+/**
+ * Joins the ticked registry awards and the free-text ones from the form; undefined if the form has
+ * no such field.
+ */
+export const parseEarlierAwards = (form: URLSearchParams): string | undefined => {
   const others = form.get("earlierAwards");
   return others === null ? undefined : [...form.getAll("award"), others].join("\n");
 };
 
-/** What of a list of earlier awards the register knows, and what was typed besides. */
-export const splitAwards = (earlierAwards: string, known: readonly string[]) => {
+/** Splits a list of earlier awards into lines known to the registry and free-text lines. */
+export const splitEarlierAwards = (earlierAwards: string, known: readonly string[]) => {
   const lines = earlierAwards.split("\n");
   return {
     ticked: known.filter((line) => lines.includes(line)),
@@ -55,67 +69,82 @@ export const splitAwards = (earlierAwards: string, known: readonly string[]) => 
   };
 };
 
-/** The answers as one text, which reviewers, voters and letters read. A single answer needs no heading. */
-export const achievementsIn = (outline: Outline, answers: TypedReport): string => {
-  const answered = answeredIn(outline, answers);
+/**
+ * Composes the report answers into the single text that reviewers, voters and letters use. A lone
+ * `achievements` answer gets no heading.
+ */
+export const composeAchievements = (
+  outline: ReportOutline,
+  answers: AchievementReportInput,
+): string => {
+  const answered = listAnsweredQuestions(outline, answers);
   const figures = figureLines(outline, answers);
-  const [first, ...more] = answered;
-  if (first?.question.key === "achievements" && more.length === 0 && figures.length === 0) {
+  const [first, ...rest] = answered;
+  if (first?.question.key === "achievements" && rest.length === 0 && figures.length === 0) {
     return first.text;
   }
   const parts = answered.map(({ question, text }) => `${question.heading}:\n${text}`);
   return [...parts, ...(figures.length > 0 ? [figures.join("\n")] : [])].join("\n\n");
 };
 
-/** The questions of an outline that have an answer. */
-export const answeredIn = (
-  { questions }: Outline,
-  { texts }: TypedReport,
-): readonly { readonly question: Question; readonly text: string }[] =>
+/** Returns the outline's answered questions, each with its answer. */
+export const listAnsweredQuestions = (
+  { questions }: ReportOutline,
+  { texts }: AchievementReportInput,
+): readonly { readonly question: OutlineQuestion; readonly text: string }[] =>
   questions.flatMap((question) => {
     const text = texts[question.key] ?? "";
     return text === "" ? [] : [{ question, text }];
   });
 
-const figureLines = (outline: Outline, { figures, year }: TypedReport): readonly string[] => {
-  const lines = reportedFigures(outline, figures).flatMap((one) => {
-    if (one.now === undefined) return [];
-    const { label, unit } = one.figure;
+const figureLines = (
+  outline: ReportOutline,
+  { figures, year }: AchievementReportInput,
+): readonly string[] => {
+  const lines = parseReportedFigures(outline, figures).flatMap((reported) => {
+    if (reported.now === undefined) return [];
+    const { label, unit } = reported.figure;
     const before =
-      one.before === undefined
+      reported.before === undefined
         ? ""
-        : ` (năm ${year - 1}: ${[figureText(one.before, "vi"), changeInWords(one)].filter(Boolean).join(", ")})`;
-    return [`- ${label.vi}: ${figureText(one.now, "vi")} ${unit.vi}${before}`];
+        : ` (năm ${year - 1}: ${[formatFigure(reported.before, "vi"), formatFigureChange(reported)].filter(Boolean).join(", ")})`;
+    return [`- ${label.vi}: ${formatFigure(reported.now, "vi")} ${unit.vi}${before}`];
   });
   return lines.length === 0 ? [] : [`Số liệu năm ${year}:`, ...lines];
 };
 
-/** `tăng 14 %`, as papers say it; nothing where there is no year to compare with. */
-export const changeInWords = ({ change }: Pick<ReportedFigure, "change">): string => {
+/**
+ * Formats a figure's change in Vietnamese, such as `tăng 14 %`; empty when there is no year to
+ * compare with.
+ */
+export const formatFigureChange = ({ change }: Pick<ReportedFigure, "change">): string => {
   if (change === undefined) return "";
   if (change === 0) return "không đổi";
-  return change > 0 ? `tăng ${figureText(change, "vi")} %` : `giảm ${figureText(-change, "vi")} %`;
+  return change > 0
+    ? `tăng ${formatFigure(change, "vi")} %`
+    : `giảm ${formatFigure(-change, "vi")} %`;
 };
 
-/** A field that must be filled before a report is one. */
+/** A required field of the achievement report that is still empty. */
 export type MissingAnswer = {
-  readonly part: Part;
+  readonly part: ReportPart;
   readonly key: string;
   readonly label: Bilingual;
 };
 
-/** Where it is filled, below the page of the nomination. */
-export const answerPlace = ({ part, key }: MissingAnswer): string => `details?part=${part}#${key}`;
+/** Returns the path, relative to the nomination's page, where a missing answer is entered. */
+export const missingAnswerPath = ({ part, key }: MissingAnswer): string =>
+  `details?part=${part}#${key}`;
 
-/** What a report must still say. */
-export const missingAnswers = (
-  outline: Outline,
-  answers: TypedReport,
+/** Returns the required questions and figures of a report that are unanswered. */
+export const findMissingAnswers = (
+  outline: ReportOutline,
+  answers: AchievementReportInput,
 ): readonly MissingAnswer[] => [
   ...outline.questions.flatMap(({ key, required, ask }): MissingAnswer[] =>
     required && (answers.texts[key] ?? "") === "" ? [{ part: "text", key, label: ask }] : [],
   ),
-  ...reportedFigures(outline, answers.figures).flatMap(({ figure, now }): MissingAnswer[] =>
+  ...parseReportedFigures(outline, answers.figures).flatMap(({ figure, now }): MissingAnswer[] =>
     figure.required && now === undefined
       ? [{ part: "figures", key: figure.key, label: figure.label }]
       : [],
@@ -123,15 +152,16 @@ export const missingAnswers = (
 ];
 
 /**
- * The answers with what the last report of the same nominee knows already, where nothing was typed yet: all of it
- * from one of the same year, for another award; else who it is, and the figures of the year before.
+ * Prefills unanswered fields from the same nominee's last report. A report of the same year (for
+ * another award) supplies everything; an older one supplies only the `about` text and the previous
+ * year's figures.
  */
-export const withLastReport = (
-  answers: TypedReport,
-  last: TypedReport | undefined,
-): TypedReport => {
+export const prefillFromLastReport = (
+  answers: AchievementReportInput,
+  last: AchievementReportInput | undefined,
+): AchievementReportInput => {
   if (last === undefined) return answers;
-  const { texts, figures } = last.year === answers.year ? last : aYearOn(last, answers.year);
+  const { texts, figures } = last.year === answers.year ? last : carryForward(last, answers.year);
   return {
     ...answers,
     texts: { ...texts, ...answers.texts },
@@ -139,33 +169,37 @@ export const withLastReport = (
   };
 };
 
-/** Whether a page shows something that was not typed for this nomination. */
-export const isCarried = (part: Part, own: TypedReport, shown: TypedReport): boolean => {
-  const texts = Object.entries(shown.texts).filter(([key]) => !(key in own.texts));
-  const figures = Object.entries(shown.figures).filter(([key]) => !(key in own.figures));
+/** Checks whether a report part shows answers prefilled from another nomination. */
+export const hasPrefilledAnswers = (
+  part: ReportPart,
+  saved: AchievementReportInput,
+  displayed: AchievementReportInput,
+): boolean => {
+  const texts = Object.entries(displayed.texts).filter(([key]) => !(key in saved.texts));
+  const figures = Object.entries(displayed.figures).filter(([key]) => !(key in saved.figures));
   if (part === "text") return texts.some(([, text]) => text !== "");
   return part === "figures" && figures.some(([, { now, before }]) => `${now}${before}` !== "");
 };
 
-const aYearOn = ({ year, texts, figures }: TypedReport, now: number) => ({
+const carryForward = ({ year, texts, figures }: AchievementReportInput, targetYear: number) => ({
   texts: texts["about"] ? { about: texts["about"] } : {},
   figures:
-    year === now - 1
+    year === targetYear - 1
       ? Object.fromEntries(
           Object.entries(figures).map(([key, figure]) => [key, { now: "", before: figure.now }]),
         )
       : {},
 });
 
-/** The newest report of the same nominee, in another nomination. */
-export const lastReport = (
+/** Finds the newest report on the same nominee, up to `year`, among other nominations. */
+export const findLastReport = (
   { id, nominee }: Pick<Nomination, "id" | "nominee">,
   year: number,
   others: readonly Nomination[],
-): TypedReport | undefined =>
+): AchievementReportInput | undefined =>
   others
-    .filter((one) => one.id !== id && one.nominee.kind === nominee.kind)
-    .filter((one) => one.nominee.name === nominee.name)
+    .filter((other) => other.id !== id && other.nominee.kind === nominee.kind)
+    .filter((other) => other.nominee.name === nominee.name)
     .flatMap(({ report }) => (report && report.year <= year ? [report] : []))
-    .toSorted((one, two) => two.year - one.year)
+    .toSorted((other, older) => older.year - other.year)
     .at(0);

@@ -1,129 +1,149 @@
-import { type AwardCode, awardOf } from "../../../schemas/catalogue/awards.ts";
-import type { Figure, Outline } from "../../../schemas/catalogue/outlines.ts";
+import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
+import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Workers } from "../../../schemas/session.ts";
-import type { TypedFigure, TypedReport } from "../../../schemas/typed-report.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
+import type { WorkerCounts } from "../../../schemas/session.ts";
+import type { ReportFigureInput, AchievementReportInput } from "../../../schemas/typed-report.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import {
   type AmbiguousNumber,
   parseNumber,
-  readNumber,
-  reportField,
+  parseStoredFigure,
+  reportNumberField,
 } from "../../platform/pure/typed-numbers.ts";
-import { type DoubtfulFigure, doubtfulFigures } from "./figures.rules.ts";
+import { type DoubtfulFigure, findDoubtfulFigures } from "./figures.rules.ts";
 
-/** A figure of a report as numbers; money in millions of đồng. Undefined where nothing readable stands. */
+/**
+ * A report figure parsed as numbers, with money in millions of đồng. A value is undefined when it
+ * is blank or unreadable.
+ */
 export type ReportedFigure = {
-  readonly figure: Figure;
+  readonly figure: OutlineFigure;
   readonly now: number | undefined;
   readonly before: number | undefined;
-  /** Percent by which it changed. */
+  /** Change from the previous year, in percent. */
   readonly change: number | undefined;
 };
 
-/** The figures of an outline, with what was typed read as numbers. */
-export const reportedFigures = (
-  { figures }: Outline,
-  typed: TypedReport["figures"],
+/** Parses the entered figures of a report outline as numbers. */
+export const parseReportedFigures = (
+  { figures }: ReportOutline,
+  formInput: AchievementReportInput["figures"],
 ): readonly ReportedFigure[] =>
   figures.map((figure) => {
-    const { now, before } = typed[figure.key] ?? { now: "", before: "" };
-    const read = { now: readNumber(now, figure), before: readNumber(before, figure) };
-    return { figure, ...read, change: changeOf(read) };
+    const { now, before } = formInput[figure.key] ?? { now: "", before: "" };
+    const parsed = {
+      now: parseStoredFigure(now, figure),
+      before: parseStoredFigure(before, figure),
+    };
+    return { figure, ...parsed, change: percentChange(parsed) };
   });
 
-const changeOf = ({ now, before }: Pick<ReportedFigure, "before" | "now">) =>
+const percentChange = ({ now, before }: Pick<ReportedFigure, "before" | "now">) =>
   now === undefined || before === undefined || before <= 0
     ? undefined
     : Math.round(((now - before) / before) * 100);
 
-/** The figures that are asked for an award on a day: the share of women only where it can decide about a place. */
-export const figuresAsked = (
-  { figures }: Outline,
+/**
+ * Returns the figures to ask for an award on a given day. The share of women is asked only where it
+ * can decide the ranking.
+ */
+export const selectFiguresToAsk = (
+  { figures }: ReportOutline,
   award: AwardCode,
   day: LocalDate,
-): readonly Figure[] => {
-  const rule = voteRules.find((one) => inForce(one, day));
-  const decisive = awardOf(award).perCluster && rule?.womenFirst !== undefined;
-  return figures.filter(({ decides }) => decides === undefined || decisive);
+): readonly OutlineFigure[] => {
+  const rule = voteRules.find((candidate) => isInForce(candidate, day));
+  const decisive = getAward(award).perCluster && rule?.womenFirst !== undefined;
+  return figures.filter(({ tieBreakHint }) => tieBreakHint === undefined || decisive);
 };
 
-/** How many work for a collective and how many of them are women; nothing where its report does not say both. */
-export const workersIn = (typed: TypedReport["figures"]): Workers | undefined => {
-  const read = (key: string) => readNumber(typed[key]?.now ?? "", { money: false });
-  const [all, women] = [read("workers"), read("women")];
-  return all === undefined || women === undefined || all < 1 || women > all || all > mostWorkers
+/**
+ * Returns a collective's number of workers and of women; undefined unless the report gives
+ * plausible values for both.
+ */
+export const parseWorkerCounts = (
+  formInput: AchievementReportInput["figures"],
+): WorkerCounts | undefined => {
+  const readCount = (key: string) => parseStoredFigure(formInput[key]?.now ?? "", { money: false });
+  const [all, women] = [readCount("workers"), readCount("women")];
+  return all === undefined || women === undefined || all < 1 || women > all || all > maxWorkers
     ? undefined
     : { all, women };
 };
 
-/** Whoever types more has typed something else. */
-const mostWorkers = 1_000_000;
+/** A larger number is treated as a typing mistake. */
+const maxWorkers = 1_000_000;
 
-/** A figure that is no number, or has two meanings. */
+/** A report figure that is not a number or is ambiguous. */
 export type FigureProblem = {
   readonly field: string;
   readonly text: string;
   readonly ambiguous?: AmbiguousNumber;
 };
 
-/** The figures that the officer has to type again. */
-export const unreadableFigures = (
-  { figures }: Outline,
-  typed: TypedReport["figures"],
+/** Finds the invalid or ambiguous figures that the officer must enter again. */
+export const findUnreadableFigures = (
+  { figures }: ReportOutline,
+  formInput: AchievementReportInput["figures"],
 ): readonly FigureProblem[] =>
   figures.flatMap((figure) =>
     (["now", "before"] as const).flatMap((year): FigureProblem[] => {
-      const text = typed[figure.key]?.[year] ?? "";
-      const field = figureField(figure.key, year);
-      const read = parseNumber(text, reportField(figure));
-      if (read.kind === "ambiguous") return [{ field, text, ambiguous: read }];
-      return read.kind === "invalid" ? [{ field, text }] : [];
+      const text = formInput[figure.key]?.[year] ?? "";
+      const field = figureFieldName(figure.key, year);
+      const parsed = parseNumber(text, reportNumberField(figure));
+      if (parsed.kind === "ambiguous") return [{ field, text, ambiguous: parsed }];
+      return parsed.kind === "invalid" ? [{ field, text }] : [];
     }),
   );
 
-/** The report to store. An ambiguous input leaves the stored figure as it is, so no paper prints a guess. */
-export const withoutAmbiguous = (
-  { figures }: Outline,
-  typed: TypedReport,
-  stored: TypedReport,
-): TypedReport => {
+/**
+ * Returns the report to store. An ambiguous input leaves the stored figure unchanged, so that no
+ * document prints a guess.
+ */
+export const dropAmbiguousFigures = (
+  { figures }: ReportOutline,
+  formInput: AchievementReportInput,
+  stored: AchievementReportInput,
+): AchievementReportInput => {
   const settled = figures.flatMap((figure) => {
-    const input = typed.figures[figure.key];
+    const input = formInput.figures[figure.key];
     if (!input) return [];
-    const settle = (year: keyof TypedFigure) =>
-      parseNumber(input[year], reportField(figure)).kind === "ambiguous"
+    const settle = (year: keyof ReportFigureInput) =>
+      parseNumber(input[year], reportNumberField(figure)).kind === "ambiguous"
         ? (stored.figures[figure.key]?.[year] ?? "")
         : input[year];
     return [[figure.key, { now: settle("now"), before: settle("before") }] as const];
   });
-  return { ...typed, figures: { ...typed.figures, ...Object.fromEntries(settled) } };
+  return { ...formInput, figures: { ...formInput.figures, ...Object.fromEntries(settled) } };
 };
 
-/** The name of the field for a figure of a year. */
-export const figureField = (key: string, year: keyof TypedFigure): string =>
+/** Returns the form field name for a figure in the report year or the year before. */
+export const figureFieldName = (key: string, year: keyof ReportFigureInput): string =>
   year === "now" ? key : `${key}-before`;
 
-/** So many times more or less than the year before is rather another unit than another year. */
-const jump = 50;
+/** A change by this factor in one year suggests a wrong unit. */
+const suspiciousChangeFactor = 50;
 
-/** Figures that are numbers, but hardly those that were meant. */
-export const doubtfulReport = (
-  outline: Outline,
-  typed: TypedReport["figures"],
+/** Finds report figures that are valid numbers but implausible. */
+export const findDoubtfulReportFigures = (
+  outline: ReportOutline,
+  formInput: AchievementReportInput["figures"],
 ): readonly DoubtfulFigure[] =>
-  reportedFigures(outline, typed).flatMap(({ figure, now = 0, before = 0 }): DoubtfulFigure[] => {
-    const { now: text = "", before: earlier = "" } = typed[figure.key] ?? {};
-    const small = doubtfulFigures(`${text}; ${earlier}`);
-    if (small.length > 0) return [...small];
-    const written = `${figure.label.vi}: ${text}`;
-    if (now > figure.most) return [{ written, problem: { kind: "beyond" } }];
-    if (figure.key === "women" && now > 0 && !workersIn(typed)) {
-      return [{ written, problem: { kind: "no-share" } }];
-    }
-    const jumped = now > 0 && before > 0 && Math.max(now / before, before / now) >= jump;
-    return jumped
-      ? [{ written: `${written} (năm trước ${earlier})`, problem: { kind: "jump" } }]
-      : [];
-  });
+  parseReportedFigures(outline, formInput).flatMap(
+    ({ figure, now = 0, before = 0 }): DoubtfulFigure[] => {
+      const { now: text = "", before: earlier = "" } = formInput[figure.key] ?? {};
+      const textDoubts = findDoubtfulFigures(`${text}; ${earlier}`);
+      if (textDoubts.length > 0) return [...textDoubts];
+      const written = `${figure.label.vi}: ${text}`;
+      if (now > figure.maxValue) return [{ written, problem: { kind: "beyond" } }];
+      if (figure.key === "women" && now > 0 && !parseWorkerCounts(formInput)) {
+        return [{ written, problem: { kind: "no-share" } }];
+      }
+      const jumped =
+        now > 0 && before > 0 && Math.max(now / before, before / now) >= suspiciousChangeFactor;
+      return jumped
+        ? [{ written: `${written} (năm trước ${earlier})`, problem: { kind: "jump" } }]
+        : [];
+    },
+  );

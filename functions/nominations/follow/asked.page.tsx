@@ -1,44 +1,53 @@
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { ConsultedOffices, PublicObjections, QuestionList } from "../questions.page.tsx";
-import { questionWords } from "../ask/questions.messages.ts";
-import { mustAnswer, type NominationView } from "./standing.rules.ts";
+import { ConsultationsSection, PublicObjections, QuestionList } from "../questions.page.tsx";
+import { questionMessages } from "../ask/questions.messages.ts";
+import { hasQuestionToAnswer, type NominationView } from "./standing.rules.ts";
 
-/** Leads an officer to a question that waits for an answer. */
-export const QuestionWaits = (view: NominationView) => {
-  const { frame, nomination } = view;
-  const words = questionWords[frame.language];
-  return mustAnswer(view) ? (
-    <Notice kind="warning" title={words.waitsTitle}>
-      <ButtonLink href={`/nominations/${nomination.id}/questions`}>{words.goOn}</ButtonLink>
+/** Renders a notice that links an officer to an unanswered question, if there is one. */
+export const OpenQuestionNotice = (view: NominationView) => {
+  const { pageContext, nomination } = view;
+  const messages = questionMessages[pageContext.language];
+  return hasQuestionToAnswer(view) ? (
+    <Notice kind="warning" title={messages.waitsTitle}>
+      <ButtonLink href={`/nominations/${nomination.id}/questions`}>{messages.goOn}</ButtonLink>
     </Notice>
   ) : null;
 };
 
-/** What the unit and other offices were asked, and for those who appraise the way to ask. */
-export const Questions = ({ frame, nomination, questions, is, ...view }: NominationView) => {
-  const { language } = frame;
+/**
+ * Renders a nomination's questions, office consultations and objections, with links for reviewers
+ * to ask.
+ */
+export const QuestionsSection = ({
+  pageContext,
+  nomination,
+  questions,
+  is,
+  ...view
+}: NominationView) => {
+  const { language } = pageContext;
   const { consulted, objections } = view;
-  const words = questionWords[language];
-  const mayAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
-  const askAt = `/nominations/${nomination.id}/questions`;
+  const messages = questionMessages[language];
+  const canAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
+  const askUrl = `/nominations/${nomination.id}/questions`;
   return (
     <>
-      {(questions.length > 0 || mayAsk) && (
+      {(questions.length > 0 || canAsk) && (
         <section aria-labelledby="questions">
-          <h2 id="questions">{words.title}</h2>
+          <h2 id="questions">{messages.title}</h2>
           {questions.length > 0 && <QuestionList language={language} questions={questions} />}
-          {mayAsk && (
+          {canAsk && (
             <p>
-              <a href={askAt}>{words.ask}</a>
+              <a href={askUrl}>{messages.ask}</a>
             </p>
           )}
         </section>
       )}
-      <ConsultedOffices
+      <ConsultationsSection
         language={language}
         consulted={consulted}
-        askAt={mayAsk ? askAt : undefined}
+        askAt={canAsk ? askUrl : undefined}
       />
       <PublicObjections
         language={language}

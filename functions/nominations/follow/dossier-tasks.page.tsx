@@ -1,94 +1,108 @@
-import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
+import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import {
-  askedHead,
-  gapsOf,
+  pendingHeadName,
+  findDossierGaps,
   type Checklist,
-  type EntryState,
-  type Gap,
+  type ChecklistEntryState,
+  type DossierGap,
   type SlotEntry,
-  slotPlace,
+  slotEditPath,
 } from "../checklist.rules.ts";
-import { answerPlace, type MissingAnswer } from "../describe/report.rules.ts";
-import { dossierWords } from "../dossier.messages.ts";
-import { refusalWords } from "../papers/refusals.messages.ts";
-import { missingInReport } from "../report/report-papers.rules.ts";
-import { reportHint } from "../report/report.messages.ts";
-import { scoreWords } from "../scores/scores.messages.ts";
-import { nominationWords } from "./nomination.messages.ts";
+import { missingAnswerPath, type MissingAnswer } from "../describe/report.rules.ts";
+import { dossierMessages } from "../dossier.messages.ts";
+import { describeFileRefusal } from "../papers/refusals.messages.ts";
+import { findMissingReportFields } from "../report/report-papers.rules.ts";
+import { reportStatusHint } from "../report/report.messages.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
+import { nominationMessages } from "./nomination.messages.ts";
 import type { NominationView } from "./standing.rules.ts";
 
-/** What is left to do on a dossier, and the one next step. */
+/** Renders a dossier's task list and a button for the next step. */
 export const DossierTasks = (view: NominationView) => {
-  const { frame, nomination, list, unpledged } = view;
-  const { language } = frame;
-  const words = nominationWords[language];
-  const here = `/nominations/${nomination.id}`;
-  const gaps = gapsOf(list).length;
-  const [unanswered] = openAnswers(view);
-  const isTyped = list.texts.every(({ state }) => state !== "missing");
-  const open = unanswered && isTyped ? gaps + 1 : gaps;
-  const next = nextPlace(list, here, unanswered, askedHead(nomination) !== undefined);
-  const submit = nomination.dossierVersion > 0 ? words.answer : words.submit;
-  // A unit that has not pledged does that first, at the head of the page.
-  const waits = unpledged.length > 0;
-  const kind = waits ? "secondary" : "primary";
+  const { pageContext, nomination, checklist, unpledged } = view;
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
+  const nominationUrl = `/nominations/${nomination.id}`;
+  const gaps = findDossierGaps(checklist).length;
+  const [unanswered] = pendingReportAnswers(view);
+  const hasRequiredText = checklist.texts.every(({ state }) => state !== "missing");
+  const openCount = unanswered && hasRequiredText ? gaps + 1 : gaps;
+  const next = nextTaskUrl(
+    checklist,
+    nominationUrl,
+    unanswered,
+    pendingHeadName(nomination) !== undefined,
+  );
+  const submit = nomination.dossierVersion > 0 ? messages.answer : messages.submit;
+  // A unit that has not pledged must do that first, from the notice at the top of the page.
+  const needsPledge = unpledged.length > 0;
+  const kind = needsPledge ? "secondary" : "primary";
   return (
     <section aria-labelledby="to-do">
-      <h2 id="to-do">{words.toDo}</h2>
+      <h2 id="to-do">{messages.toDo}</h2>
       <TaskList
         language={language}
         items={[
-          textTask(list, here, unanswered, language),
-          ...slotTasks(list, here, language, nomination),
+          textTask(checklist, nominationUrl, unanswered, language),
+          ...slotTasks(checklist, nominationUrl, language, nomination),
           {
             title: submit,
-            ...(gaps === 0 && { href: `${here}/submit` }),
-            hint: gaps === 0 ? words.completeNext : words.gaps(open),
-            state: next === undefined && !waits ? "missing" : "waiting",
-            stateLabel: waits || gaps > 0 ? words.notYet : next ? words.mendFirst : words.complete,
+            ...(gaps === 0 && { href: `${nominationUrl}/submit` }),
+            hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
+            state: next === undefined && !needsPledge ? "missing" : "waiting",
+            stateLabel:
+              needsPledge || gaps > 0
+                ? messages.notYet
+                : next
+                  ? messages.mendFirst
+                  : messages.complete,
           },
         ]}
       />
       <div class="acts">
-        <ButtonLink href={next ?? `${here}/submit`} kind={kind}>
-          {next === undefined ? submit : words.continue}
+        <ButtonLink href={next ?? `${nominationUrl}/submit`} kind={kind}>
+          {next === undefined ? submit : messages.continue}
         </ButtonLink>
       </div>
     </section>
   );
 };
 
-/** What a guided report still asks, as long as a paper that must be there is to be made of it. */
-const openAnswers = (view: NominationView): readonly MissingAnswer[] =>
+/**
+ * Returns a guided report's missing answers while a required document still has to be generated
+ * from it.
+ */
+const pendingReportAnswers = (view: NominationView): readonly MissingAnswer[] =>
   view.nomination.report &&
-  gapsOf(view.list).some((gap) => gap.kind === "slot" && isDrawn(gap.slot))
-    ? missingInReport(view)
+  findDossierGaps(view.checklist).some((gap) => gap.kind === "slot" && isGeneratedSlot(gap.slot))
+    ? findMissingReportFields(view)
     : [];
 
 /**
- * Where to go on: what a return asks for, then the first gap; undefined when all is done. What somebody else was
- * asked to confirm comes last.
+ * Returns the URL of the next task: what a return asks for, then the first gap; undefined when all
+ * is done. Documents awaiting the head's confirmation come last.
  */
-const nextPlace = (
+const nextTaskUrl = (
   list: Checklist,
-  here: string,
+  nominationUrl: string,
   unanswered: MissingAnswer | undefined,
-  asked: boolean,
+  isHeadAsked: boolean,
 ): string | undefined => {
-  if (list.textReasons.length > 0) return `${here}/details`;
-  const toMend = list.slots.find(({ state }) => state === "fix");
-  if (toMend) return `${here}/${slotPlace(toMend)}`;
-  if (unanswered) return `${here}/${answerPlace(unanswered)}`;
-  const gaps = gapsOf(list);
-  const isAsked = (gap: Gap) => asked && gap.kind === "slot" && isDrawn(gap.slot);
-  // The points stand in the report that the head confirms.
-  const toScore = gaps.find((one) => one.kind === "text" || one.byScale);
-  const gap = toScore ?? gaps.find((one) => !isAsked(one)) ?? gaps[0];
-  return gap && `${here}/${gap.kind === "slot" ? slotPlace(gap) : "details"}`;
+  if (list.textReasons.length > 0) return `${nominationUrl}/details`;
+  const slotToFix = list.slots.find(({ state }) => state === "fix");
+  if (slotToFix) return `${nominationUrl}/${slotEditPath(slotToFix)}`;
+  if (unanswered) return `${nominationUrl}/${missingAnswerPath(unanswered)}`;
+  const gaps = findDossierGaps(list);
+  const isAsked = (gap: DossierGap) =>
+    isHeadAsked && gap.kind === "slot" && isGeneratedSlot(gap.slot);
+  // Scoring comes first, because the points are part of the report that the head confirms.
+  const toScore = gaps.find((candidate) => candidate.kind === "text" || candidate.byScale);
+  const gap = toScore ?? gaps.find((candidate) => !isAsked(candidate)) ?? gaps[0];
+  return gap && `${nominationUrl}/${gap.kind === "slot" ? slotEditPath(gap) : "details"}`;
 };
 
 const taskStates = {
@@ -98,56 +112,56 @@ const taskStates = {
   refused: "fix",
   fix: "fix",
   optional: "waiting",
-} as const satisfies Record<EntryState, Task["state"]>;
+} as const satisfies Record<ChecklistEntryState, Task["state"]>;
 
 const textTask = (
   { texts, textReasons }: Checklist,
-  here: string,
+  nominationUrl: string,
   unanswered: MissingAnswer | undefined,
   language: Language,
 ): Task => {
-  const words = dossierWords[language];
+  const messages = dossierMessages[language];
   const missing = unanswered !== undefined || texts.some(({ state }) => state === "missing");
-  const state: EntryState = textReasons.length > 0 ? "fix" : missing ? "missing" : "done";
+  const state: ChecklistEntryState = textReasons.length > 0 ? "fix" : missing ? "missing" : "done";
   return {
-    title: words.details,
-    href: `${here}/${state === "missing" && unanswered ? answerPlace(unanswered) : "details"}`,
+    title: messages.details,
+    href: `${nominationUrl}/${state === "missing" && unanswered ? missingAnswerPath(unanswered) : "details"}`,
     hint:
       textReasons.length > 0
-        ? textReasons.map(words.askedBack).join(" ")
+        ? textReasons.map(messages.askedBack).join(" ")
         : unanswered
-          ? words.unanswered(unanswered.label[language])
-          : words.detailsHint,
+          ? messages.unanswered(unanswered.label[language])
+          : messages.detailsHint,
     state: taskStates[state],
-    stateLabel: words.states[state],
+    stateLabel: messages.states[state],
   };
 };
 
 const slotTasks = (
   { slots: entries }: Checklist,
-  here: string,
+  nominationUrl: string,
   language: Language,
   nomination: Nomination,
 ): Task[] =>
   entries.map((entry) => ({
     title: slots[entry.slot][language],
-    href: `${here}/${slotPlace(entry)}`,
-    hint: hintOf(entry, language, nomination),
+    href: `${nominationUrl}/${slotEditPath(entry)}`,
+    hint: slotHint(entry, language, nomination),
     state: taskStates[entry.state],
-    stateLabel: dossierWords[language].states[entry.state],
+    stateLabel: dossierMessages[language].states[entry.state],
   }));
 
-/** Why a paper came back or was not taken; what is there, or how its place is filled. */
-const hintOf = (
+/** Returns a slot's hint: why it was returned or refused, which files it has, or how to fill it. */
+const slotHint = (
   { slot, files, reasons, refused, byScale }: SlotEntry,
   language: Language,
   nomination: Nomination,
 ): string | undefined => {
-  if (reasons.length > 0) return reasons.map(dossierWords[language].askedBack).join(" ");
+  if (reasons.length > 0) return reasons.map(dossierMessages[language].askedBack).join(" ");
   if (refused.length > 0) {
-    return refused.map(({ reason }) => refusalWords(reason, language).why).join(" ");
+    return refused.map(({ reason }) => describeFileRefusal(reason, language).why).join(" ");
   }
-  if (byScale) return scoreWords[language].task;
+  if (byScale) return scoreMessages[language].task;
   if (files.length > 0) return files.map(({ name }) => name).join(", ");
-  return isDrawn(slot) ? reportHint(nomination, language) : undefined;
+  return isGeneratedSlot(slot) ? reportStatusHint(nomination, language) : undefined;
 };

@@ -1,37 +1,37 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { PledgeFacts } from "../../campaigns/pledge-facts.page.tsx";
-import { pledgeWords } from "../../campaigns/pledge.messages.ts";
+import { PledgeSummary } from "../../campaigns/pledge-facts.page.tsx";
+import { pledgeMessages } from "../../campaigns/pledge.messages.ts";
 import { ScoreTable } from "../scores.page.tsx";
-import { totalOf } from "../scores/scores.rules.ts";
-import { scoreWords } from "../scores/scores.messages.ts";
-import { dossierWords } from "../dossier.messages.ts";
-import { nominationWords } from "./nomination.messages.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
+import { dossierMessages } from "../dossier.messages.ts";
+import { nominationMessages } from "./nomination.messages.ts";
 import type { NominationView } from "./standing.rules.ts";
-import { DossierFiles } from "../dossier-parts.page.tsx";
+import { DossierFileList } from "../dossier-parts.page.tsx";
 
-/** What the nomination says, and its papers as they are now. */
+/** Renders a nomination's current text, pledge, scores and files. */
 export const NominationFacts = ({
-  frame,
+  pageContext,
   nomination,
   season,
   owner,
-  list,
+  checklist,
   pledge,
 }: NominationView) => {
-  const { language } = frame;
-  const words = nominationWords[language];
-  const labels = dossierWords[language];
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
+  const labels = dossierMessages[language];
   const { nominee, achievements, earlierAwards } = nomination;
   const text = (value: string) => (value === "" ? <span class="muted">{labels.none}</span> : value);
-  const files = list.slots.flatMap((entry) => entry.files);
+  const files = checklist.slots.flatMap((entry) => entry.files);
   return (
     <>
       <section aria-labelledby="about">
-        <h2 id="about">{words.about}</h2>
+        <h2 id="about">{messages.about}</h2>
         <SummaryList
           rows={[
-            { label: labels.award, value: awardOf(nomination.award).name[language] },
+            { label: labels.award, value: getAward(nomination.award).name[language] },
             { label: labels.season, value: season.name },
             { label: labels.organisation, value: owner.name },
             ...(nominee.position === undefined
@@ -44,16 +44,18 @@ export const NominationFacts = ({
       </section>
       {pledge && (
         <section aria-labelledby="pledge">
-          <h2 id="pledge">{pledgeWords[language].title}</h2>
-          <PledgeFacts language={language} pledge={pledge} lines={nomination.scoreSheet?.lines} />
+          <h2 id="pledge">{pledgeMessages[language].title}</h2>
+          <PledgeSummary language={language} pledge={pledge} lines={nomination.scoreSheet?.lines} />
         </section>
       )}
       {nomination.scoreSheet && (
         <section aria-labelledby="scores">
-          <h2 id="scores">{scoreWords[language].tableTitle}</h2>
+          <h2 id="scores">{scoreMessages[language].tableTitle}</h2>
           <details>
             <summary>
-              {scoreWords[language].inAll(totalOf(nomination.scoreSheet.lines, "self") ?? "–")}
+              {scoreMessages[language].inAll(
+                sumScoreColumn(nomination.scoreSheet.lines, "self") ?? "–",
+              )}
             </summary>
             <ScoreTable
               language={language}
@@ -64,11 +66,11 @@ export const NominationFacts = ({
         </section>
       )}
       <section aria-labelledby="files">
-        <h2 id="files">{words.files}</h2>
+        <h2 id="files">{messages.files}</h2>
         {files.length === 0 ? (
-          <p class="muted">{words.noFiles}</p>
+          <p class="muted">{messages.noFiles}</p>
         ) : (
-          <DossierFiles
+          <DossierFileList
             language={language}
             files={files}
             at={`/nominations/${nomination.id}/files`}

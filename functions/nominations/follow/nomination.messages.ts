@@ -1,10 +1,10 @@
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page of one nomination: where it is, who has it, what comes next. */
-export const nominationWords = catalogue({
+/** Messages for a nomination's page: its status, its holder and the next step. */
+export const nominationMessages = defineMessages({
   vi: {
     prepare: "Chuẩn bị hồ sơ",
     draftTitle: "Hồ sơ đang ở chỗ ông/bà, chưa gửi cho ai",
@@ -109,21 +109,22 @@ export const nominationWords = catalogue({
   },
   en: {
     prepare: "Preparing the dossier",
-    draftTitle: "The dossier is with you and was not sent to anybody",
+    draftTitle: "The dossier is with you and has not been submitted",
     draftLead: (closes: string) =>
-      `Finish what is below and submit it by ${closes}. What you typed and sent is kept.`,
-    returnedTitle: "The dossier came back to be completed",
+      `Finish the items below and submit it by ${closes}. What you have entered and uploaded is saved.`,
+    returnedTitle: "The dossier was returned for completion",
     returnedLead: (stage: string) =>
       `Correct only what is marked “To correct” and submit again. It goes straight back to: ${stage}.`,
     movingTo: (place: string) => `The dossier was submitted and is on its way to ${place}.`,
     next: (stage: string) => `Next: ${stage}.`,
     nextIsLast: "This is the last stage.",
     noCluster: (year: number) =>
-      `The alliance of the province is in no emulation cluster of ${year}`,
+      `The provincial alliance is not in any emulation cluster for ${year}`,
     noClusterNext:
-      "The nomination is kept as it is. Once the appraisal desk has set up the cluster, it goes to the cluster’s leader by itself within a few hours.",
+      "The nomination is kept as it is. Once the appraisal desk has set up the cluster, it goes to the cluster’s leader automatically within a few hours.",
     seeClusters: "Set up a cluster, or add the alliance to one",
-    ownerRests: "You need do nothing. A mail will tell you the result or what is missing.",
+    ownerRests:
+      "There is nothing for you to do. You will get an email with the result or with what is missing.",
     ended: {
       decided: "A decision has been issued",
       rejected: "The nomination was not approved",
@@ -132,21 +133,21 @@ export const nominationWords = catalogue({
       lapsed: "The nomination has lapsed",
     },
     endedNext: {
-      decided: "Congratulations! Anybody can check the decision.",
+      decided: "Congratulations! Anyone can verify the decision.",
       rejected: "The dossier is kept here.",
       "not-chosen": "The dossier is kept; you may nominate again next season.",
-      withdrawn: "Nobody has to do anything. The dossier is kept here.",
+      withdrawn: "No further action is needed. The dossier is kept here.",
       lapsed: "Several due dates passed without an answer. You may start a new nomination.",
     },
     reason: "Reason",
     seeDecision: (number: string) => `See decision ${number}`,
-    returnNotice: "See the notice of return (PDF)",
+    returnNotice: "See the return notice (PDF)",
     certificate: "Download the certificate to print (PDF, A4 landscape)",
     toDo: "What to do",
     complete: "The dossier is complete and can be submitted",
-    completeNext: "The next page shows everything once more before it goes out.",
+    completeNext: "You can review everything on the next page before it is submitted.",
     gaps: (count: number) => `${count} ${count === 1 ? "part is" : "parts are"} missing`,
-    continue: "Go on",
+    continue: "Continue",
     submit: "Check and submit",
     answer: "Check and submit again",
     notYet: "Not complete yet",
@@ -155,16 +156,16 @@ export const nominationWords = catalogue({
     discard: "Discard this dossier",
     track: "Where the dossier is",
     about: "About this nomination",
-    files: "Papers in the dossier",
-    noFiles: "No papers yet.",
+    files: "Documents in the dossier",
+    noFiles: "No documents yet.",
     versions: "Submitted versions",
     versionTitle: (number: number, day: string) => `No. ${number}, ${day}`,
     history: "What happened",
-    earlier: (count: number) => `Show ${count} earlier ones`,
+    earlier: (count: number) => `Show ${count} earlier entries`,
     writing: {
       title: "Confirmed by the cooperative",
       forWriter:
-        "You write this for a cooperative, which confirms each part by mail; once it has confirmed all four, it can be submitted. What is changed later needs confirming again. You may not review it.",
+        "You are writing this for a cooperative, which confirms each part by email; once it has confirmed all four, it can be submitted. Anything changed later must be confirmed again. You may not review it.",
       forOfficer:
         "The alliance wrote this for you. It can be submitted only when you have confirmed all four parts.",
       states: { open: "To be confirmed", confirmed: "Confirmed", wrong: "Not right" },
@@ -173,46 +174,46 @@ export const nominationWords = catalogue({
     },
     desk: "Appraisal desk",
     remind: "Remind the holder",
-    reassign: "Give it to somebody else",
-    reviewByMail: "To answer about this dossier, open the link in the mail sent to you.",
+    reassign: "Reassign",
+    reviewByMail: "To review this dossier, open the link in the email sent to you.",
     said: {
-      submitted: { title: "The dossier was submitted", next: "A mail confirms it." },
+      submitted: { title: "The dossier was submitted", next: "You will get a confirmation email." },
       withdrawn: {
         title: "The nomination was withdrawn",
-        next: "The links that were mailed no longer work.",
+        next: "The emailed links no longer work.",
       },
-      saved: { title: "Saved", next: "You may close this page and go on another time." },
+      saved: { title: "Saved", next: "You can close this page and continue later." },
       sealed: {
         title: "This dossier cannot be changed now",
-        next: "What was submitted stays, so that everybody sees the same. To change it, withdraw the nomination or wait until it comes back.",
+        next: "A submitted dossier is locked, so that everyone sees the same version. To change it, withdraw the nomination or wait until it is returned.",
       },
       asked: {
         title: "The cooperative was asked",
-        next: "Its officers got a mail with a link. You will be told what they answer.",
+        next: "Its officers were emailed a link. You will be notified of their answer.",
       },
       nobody: {
-        title: "Nobody could be asked",
-        next: "The cooperative has no officer but you. Record one on the page of the cooperative, then ask again.",
+        title: "There is no one to ask",
+        next: "The cooperative has no officer other than you. Add one on the cooperative’s page, then ask again.",
       },
       headAsked: {
-        title: "A mail has gone to the head of the unit",
-        next: "Once it is answered, report and letter are in the dossier. Meanwhile you can go on with the rest.",
+        title: "An email was sent to the head of the unit",
+        next: "Once the head confirms, the report and letter are added to the dossier. You can continue with the rest in the meantime.",
       },
       confirmed: {
-        title: "Report and letter are in the dossier",
+        title: "The report and letter are in the dossier",
         next: "If the text is changed later, they have to be confirmed again.",
       },
-      reminded: { title: "A reminder was sent", next: "The new mail takes the place of the last." },
+      reminded: { title: "A reminder was sent", next: "The new email replaces the previous one." },
       changed: {
-        title: "Nothing was done just now",
-        next: "The nomination has changed since this page was opened; below is how it stands.",
+        title: "Nothing was changed",
+        next: "The nomination has changed since this page was opened; its current status is below.",
       },
     },
   },
 });
 
-/** How a decision that changed another is told of, beside an award and beside the decision. */
-export const amendmentWords = catalogue({
+/** Messages for an award that a later decision corrected, changed or revoked. */
+export const amendmentMessages = defineMessages({
   vi: {
     revokedAward: "Khen thưởng đã bị thu hồi",
     amendedBy: {
@@ -229,21 +230,23 @@ export const amendmentWords = catalogue({
   },
 });
 
-/** What has become of a nomination that ended, as it stands today. */
-export const endedToday = (
+/** Formats a closed nomination's outcome, taking a later revocation into account. */
+export const formatCurrentEnding = (
   { ending = "lapsed", amended }: Pick<ListedNomination, "amended" | "ending">,
   language: Language,
 ): string =>
   amended?.act === "revoke"
-    ? amendmentWords[language].revokedAward
-    : nominationWords[language].ended[ending];
+    ? amendmentMessages[language].revokedAward
+    : nominationMessages[language].ended[ending];
 
-/** By which later decision an award is not what it was; undefined where there is none. */
-export const amendedBy = (
+/**
+ * Formats the reference to the later decision that amended an award; undefined if there is none.
+ */
+export const formatAmendedBy = (
   { amended }: Pick<ListedNomination, "amended">,
   language: Language,
 ): string | undefined => {
   if (!amended) return undefined;
-  const { amendedBy: by, related } = amendmentWords[language];
-  return `${by[amended.act]} ${related(amended.number, shortDate(amended.date))}`;
+  const { amendedBy: by, related } = amendmentMessages[language];
+  return `${by[amended.act]} ${related(amended.number, formatShortDate(amended.date))}`;
 };

@@ -1,67 +1,73 @@
-import type { Amended } from "../../../schemas/decision.ts";
+import type { AmendmentSummary } from "../../../schemas/decision.ts";
 import type { DossierVersion } from "../../../schemas/dossier.ts";
 import type { NominationEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Language } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { freezeSeat } from "../../platform/pure/permissions.ts";
+import { findFreezeSeat } from "../../platform/pure/permissions.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
-import type { Nominations } from "../../ports/nominations.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { NominationStore } from "../../ports/nominations.ts";
 import type { Registry } from "../../ports/registry.ts";
-import { consultedIn } from "../ask/offices.rules.ts";
-import { checklist, describedAt } from "../checklist.rules.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { findReadable } from "../find-nomination.ts";
-import { pledgeFor, pledgeObstacles } from "../../campaigns/pledged.ts";
-import { questionsIn } from "../ask/questions.rules.ts";
-import { objectionsIn } from "../objections/objections.rules.ts";
-import { scaleFor } from "../scale-for.ts";
-import { factsOf } from "../confirm/writing.rules.ts";
-import { routeOf } from "../submit/routes.rules.ts";
-import { type NominationStanding, trackOf } from "./standing.rules.ts";
-import { story } from "./story.rules.ts";
+import { extractConsultations } from "../ask/offices.rules.ts";
+import { buildChecklist, textEditedAt } from "../checklist.rules.ts";
+import { isEditable } from "../editing.rules.ts";
+import { loadReadableNomination } from "../find-nomination.ts";
+import { findSignedPledge, findPledgeObstacles } from "../../campaigns/pledged.ts";
+import { extractQuestions } from "../ask/questions.rules.ts";
+import { extractAnsweredObjections } from "../objections/objections.rules.ts";
+import { loadScoringScale } from "../scale-for.ts";
+import { listConfirmableFacts } from "../confirm/writing.rules.ts";
+import { getStageRoute } from "../submit/routes.rules.ts";
+import { type NominationStatus, buildProgressTrack } from "./standing.rules.ts";
+import { buildNominationTimeline } from "./story.rules.ts";
 
-const versionsShown = 10;
+const maxVersionsShown = 10;
 
-/** A nomination that the viewer may read, with whom it is, since when, and what comes next. */
-export const readStanding =
+/**
+ * Loads everything for a nomination's status page: holder, route, checklist, versions and timeline.
+ * Throws `NotFound` unless the viewer may read it.
+ */
+export const loadNominationStatus =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       "clock" | "decisions" | "digester" | "mailRecords" | "nominations" | "registry"
     >,
   ) =>
   async (
     viewer: Viewer,
-    asked: string | undefined,
+    requestedId: string | undefined,
     language: Language,
-  ): Promise<NominationStanding> => {
-    const nomination = await findReadable(world)(viewer, asked);
-    const { nominations, registry, mailRecords, clock } = world;
+  ): Promise<NominationStatus> => {
+    const nomination = await loadReadableNomination(deps)(viewer, requestedId);
+    const { nominations, registry, mailRecords, clock } = deps;
     const { id, seasonId, ownerId, holder, award, state } = nomination;
     const now = clock.now();
-    const [season, owner, files, events, sent, versions, holders, amended] = await Promise.all([
-      registry.season(seasonId),
-      registry.organisation(ownerId),
-      nominations.files(id),
-      nominations.events(id),
-      mailRecords.about(id),
-      versionsOf(nominations, nomination),
-      holder ? registry.holdersOf(holder, dayOf(now)) : [],
-      amendedSince(world, nomination),
+    const [season, owner, files, events, allMails, versions, holders, amended] = await Promise.all([
+      registry.findSeason(seasonId),
+      registry.findOrganisation(ownerId),
+      nominations.listFiles(id),
+      nominations.listEvents(id),
+      mailRecords.listBySubject(id),
+      loadRecentVersions(nominations, nomination),
+      holder ? registry.listSeatHolders(holder, toLocalDate(now)) : [],
+      loadAmendments(deps, nomination),
     ]);
-    if (!season || !owner) throw new NotFound("season");
-    // A reminder is written long before it leaves.
-    const written = sent.filter(({ at }) => at <= now);
+    if (!season || !owner)
+      throw new NotFound(
+        `Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`,
+      );
+    // Leave out scheduled reminders, which are stored long before they are sent.
+    const pastMails = allMails.filter((mail) => mail.at <= now);
     const [names, scale, pledge, unpledged] = await Promise.all([
-      knownNames(registry)(events, holder ? [holder.organisationId] : []),
-      mayEdit(nomination) ? scaleFor(world)(nomination) : undefined,
-      pledgeFor(world)(season, owner),
-      state === "draft" ? pledgeObstacles(world)({ season, award, owner }) : [],
+      loadEventNames(registry)(events, holder ? [holder.organisationId] : []),
+      isEditable(nomination) ? loadScoringScale(deps)(nomination) : undefined,
+      findSignedPledge(deps)(season, owner),
+      state === "draft" ? findPledgeObstacles(deps)({ season, award, owner }) : [],
     ]);
     return {
       nomination,
@@ -69,64 +75,71 @@ export const readStanding =
       owner,
       pledge,
       unpledged,
-      questions: questionsIn(events),
-      consulted: consultedIn(events, now),
-      objections: objectionsIn(events),
+      questions: extractQuestions(events),
+      consulted: extractConsultations(events, now),
+      objections: extractAnsweredObjections(events),
       holder: holder && {
-        place: names.organisations.find((one) => one.id === holder.organisationId)?.name ?? "",
+        organisationName:
+          names.organisations.find((entry) => entry.id === holder.organisationId)?.name ?? "",
         person: holders[0]?.person.name,
         daysLeft:
           nomination.due === undefined ? undefined : workingDaysBetween(now, nomination.due),
       },
-      stops: trackOf(
+      trackSteps: buildProgressTrack(
         nomination,
-        routeOf(nomination, season, owner).map(({ name }) => name),
+        getStageRoute(nomination, season, owner).map(({ name }) => name),
       ),
-      list: checklist({ nomination, files, describedAt: describedAt(events), scale }),
+      checklist: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
       files,
-      facts: factsOf(nomination, files, world.digester),
+      facts: listConfirmableFacts(nomination, files, deps.digester),
       versions,
       amended,
-      frozenBy: names.people.find((one) => one.id === nomination.frozen?.by)?.name ?? "",
-      story: story(events, written, names, language, freezeSeat(viewer) !== undefined),
+      frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
+      timeline: buildNominationTimeline(
+        events,
+        pastMails,
+        names,
+        language,
+        findFreezeSeat(viewer) !== undefined,
+      ),
     };
   };
 
-/** What later decisions did to this award, in their order. */
-const amendedSince = async (
-  { decisions }: Pick<World, "decisions">,
+/** Loads the later decisions that amended this award, in order. */
+const loadAmendments = async (
+  { decisions }: Pick<Deps, "decisions">,
   { id, state, decisionId }: Nomination,
-): Promise<readonly Amended[]> => {
+): Promise<readonly AmendmentSummary[]> => {
   const decision =
     state === "closed" && decisionId !== undefined ? await decisions.find(decisionId) : undefined;
   return (decision?.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(id));
 };
 
-const versionsOf = async (
-  { dossier }: Pick<Nominations, "dossier">,
+const loadRecentVersions = async (
+  { findDossier }: Pick<NominationStore, "findDossier">,
   { id, dossierVersion }: Nomination,
 ): Promise<DossierVersion[]> => {
   const numbers = Array.from(
-    { length: Math.min(dossierVersion, versionsShown) },
-    (_, at) => dossierVersion - at,
+    { length: Math.min(dossierVersion, maxVersionsShown) },
+    (_, index) => dossierVersion - index,
   );
-  const found = await Promise.all(numbers.map((number) => dossier(id, number)));
+  const found = await Promise.all(numbers.map((number) => findDossier(id, number)));
   return found.filter((version) => version !== undefined);
 };
 
-/** Names for the ids in a timeline. */
-type KnownNames = {
+/** The people and organisations named in a timeline. */
+type EventNames = {
   readonly people: readonly Person[];
   readonly organisations: readonly Organisation[];
 };
 
-/** Looks up everybody and every body that a list of events speaks of, each once. */
-const knownNames =
-  (registry: Pick<Registry, "people" | "organisations">) =>
+/** Loads each person and organisation that the events refer to, once. */
+const loadEventNames =
+  (registry: Pick<Registry, "findPeople" | "findOrganisations">) =>
   async (
     events: readonly NominationEvent[],
     alsoOrganisations: readonly string[],
-  ): Promise<KnownNames> => {
+  ): Promise<EventNames> => {
     const personIds = new Set(
       events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])),
     );
@@ -135,8 +148,8 @@ const knownNames =
       ...(facts["organisation"] === undefined ? [] : [facts["organisation"]]),
     ]);
     const [people, organisations] = await Promise.all([
-      registry.people([...personIds]),
-      registry.organisations([...organisationIds, ...alsoOrganisations]),
+      registry.findPeople([...personIds]),
+      registry.findOrganisations([...organisationIds, ...alsoOrganisations]),
     ]);
     return { people, organisations };
   };

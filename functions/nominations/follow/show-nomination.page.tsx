@@ -1,85 +1,98 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { DossierVersion } from "../../../schemas/dossier.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { FileList, FileRow } from "../../platform/components/file-list.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StageTrack } from "../../platform/components/stage-track.tsx";
 import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
-import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { FreezeFacts } from "../freeze-facts.page.tsx";
-import { freezeOf, isFrozen, restsSince } from "../freeze.rules.ts";
-import { freezeWords } from "../freeze.messages.ts";
-import { ToAnswer } from "../questions.page.tsx";
-import { Unpledged } from "../unpledged.page.tsx";
-import { RemindedToday } from "../reminded.page.tsx";
+import { activeFreeze, isFrozen, onHoldSince } from "../freeze.rules.ts";
+import { freezeMessages } from "../freeze.messages.ts";
+import { AnswerObjectionLink } from "../questions.page.tsx";
+import { UnpledgedNotice } from "../unpledged.page.tsx";
+import { AlreadyRemindedNotice } from "../reminded.page.tsx";
 import { UnlistedNotice } from "../unlisted.page.tsx";
 import { filesOfVersion } from "../file-order.rules.ts";
-import { Questions, QuestionWaits } from "./asked.page.tsx";
-import { formIdOf, mayReassign } from "./desk-acts.rules.ts";
+import { QuestionsSection, OpenQuestionNotice } from "./asked.page.tsx";
+import { nominationFormId, canReassignStage } from "./desk-acts.rules.ts";
 import { DossierTasks } from "./dossier-tasks.page.tsx";
 import { NominationFacts } from "./nomination-facts.page.tsx";
-import { nominationWords } from "./nomination.messages.ts";
-import { Standing } from "./standing.page.tsx";
+import { nominationMessages } from "./nomination.messages.ts";
+import { StatusSummary } from "./standing.page.tsx";
 import type { NominationView } from "./standing.rules.ts";
-import type { Told } from "./story.rules.ts";
-import { WrittenFacts } from "./written-facts.page.tsx";
+import type { NominationTimelineEntry } from "./story.rules.ts";
+import { FactConfirmationSection } from "./written-facts.page.tsx";
 
-/** Where it is in one sentence, what is to do, then the whole story. */
+/** Renders a nomination's page: its status, the open tasks, then its details and timeline. */
 export const ShowNominationPage = (view: NominationView) => {
-  const { frame, nomination, season, said, is } = view;
-  const { language } = frame;
-  const words = nominationWords[language];
-  const justDone = { ...words.said, ...freezeWords[language].said };
+  const { pageContext, nomination, season, notice, is } = view;
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
+  const noticeMessages = { ...messages.said, ...freezeMessages[language].said };
   const editable = nomination.state === "draft" || nomination.state === "returned";
   return (
-    <Layout frame={frame} title={nomination.nominee.name}>
-      {said && (
+    <Layout pageContext={pageContext} title={nomination.nominee.name}>
+      {notice && (
         <Notice
-          kind={["sealed", "changed", "nobody"].includes(said) ? "warning" : "done"}
-          title={justDone[said].title}
+          kind={["sealed", "changed", "nobody"].includes(notice) ? "warning" : "done"}
+          title={noticeMessages[notice].title}
         >
-          <p>{justDone[said].next}</p>
+          <p>{noticeMessages[notice].next}</p>
         </Notice>
       )}
-      {view.remindedBefore && <RemindedToday language={language} mails={view.remindedBefore} />}
+      {view.remindedBefore && (
+        <AlreadyRemindedNotice language={language} mails={view.remindedBefore} />
+      )}
       <PageHead
         title={nomination.nominee.name}
-        over={`${awardOf(nomination.award).name[language]} · ${season.name}`}
+        caption={`${getAward(nomination.award).name[language]} · ${season.name}`}
       />
       <FrozenNotice {...view} />
       {is.owner && <UnlistedNotice language={language} unit={view.owner} />}
       {is.owner && (
-        <Unpledged language={language} obstacles={view.unpledged} mayRegister={!is.writer} begun />
+        <UnpledgedNotice
+          language={language}
+          obstacles={view.unpledged}
+          canRegister={!is.writer}
+          hasDraft
+        />
       )}
-      <QuestionWaits {...view} />
-      <Standing {...view} />
+      <OpenQuestionNotice {...view} />
+      <StatusSummary {...view} />
       {is.owner && editable && <DossierTasks {...view} />}
-      {is.owner && editable && <WrittenFacts {...view} />}
-      {is.desk && <DeskActs {...view} />}
+      {is.owner && editable && <FactConfirmationSection {...view} />}
+      {is.desk && <DeskActions {...view} />}
       <section aria-labelledby="track">
-        <h2 id="track">{words.track}</h2>
+        <h2 id="track">{messages.track}</h2>
         <StageTrack
           language={language}
-          stages={view.stops.map(({ stage, state }) => ({
-            title: stage === "prepare" ? words.prepare : stageOf(stage).title[language],
+          stages={view.trackSteps.map(({ stage, state }) => ({
+            title: stage === "prepare" ? messages.prepare : getStageRule(stage).title[language],
             state,
           }))}
         />
       </section>
-      <Questions {...view} />
+      <QuestionsSection {...view} />
       <NominationFacts {...view} />
       <SubmittedVersions {...view} />
       <section aria-labelledby="history">
-        <h2 id="history">{words.history}</h2>
-        <Timeline language={language} items={view.story.slice(0, latest).map(itemOf)} />
-        {view.story.length > latest && (
+        <h2 id="history">{messages.history}</h2>
+        <Timeline
+          language={language}
+          items={view.timeline.slice(0, maxVisibleEntries).map(toTimelineItem)}
+        />
+        {view.timeline.length > maxVisibleEntries && (
           <details>
-            <summary>{words.earlier(view.story.length - latest)}</summary>
-            <Timeline language={language} items={view.story.slice(latest).map(itemOf)} />
+            <summary>{messages.earlier(view.timeline.length - maxVisibleEntries)}</summary>
+            <Timeline
+              language={language}
+              items={view.timeline.slice(maxVisibleEntries).map(toTimelineItem)}
+            />
           </details>
         )}
       </section>
@@ -88,7 +101,7 @@ export const ShowNominationPage = (view: NominationView) => {
         (!is.writer || nomination.state === "draft") && (
           <p>
             <a href={`/nominations/${nomination.id}/withdraw`}>
-              {nomination.state === "draft" ? words.discard : words.withdraw}
+              {nomination.state === "draft" ? messages.discard : messages.withdraw}
             </a>
           </p>
         )}
@@ -96,67 +109,72 @@ export const ShowNominationPage = (view: NominationView) => {
   );
 };
 
-/** Of a long story, the end is shown and the rest folded. */
-const latest = 6;
+/** Number of newest timeline entries shown; the rest are collapsed. */
+const maxVisibleEntries = 6;
 
-const itemOf = ({ lines, ...told }: Told): TimelineItem => ({
-  ...told,
+const toTimelineItem = ({ lines, ...entry }: NominationTimelineEntry): TimelineItem => ({
+  ...entry,
   ...(lines.length > 0 && { detail: lines.join("\n") }),
 });
 
-/** That a nomination rests: what it means to its reader, and for the desk alone what it rests on. */
+/** Renders the notice that a nomination is on hold. Only the desk sees the grounds. */
 const FrozenNotice = (view: NominationView) => {
-  const { frame, nomination, is } = view;
-  const { language } = frame;
-  const frozen = freezeOf(nomination);
-  const at = restsSince(nomination);
+  const { pageContext, nomination, is } = view;
+  const { language } = pageContext;
+  const frozen = activeFreeze(nomination);
+  const at = onHoldSince(nomination);
   if (at === undefined) return null;
-  const words = freezeWords[language];
-  const since = longDate(dayOf(at), language);
-  const [fact, ...more] = is.owner ? words.notice.owner(since) : words.notice.others(since);
-  // The desk need not call itself.
-  const lines = is.desk && !is.owner ? [fact] : [fact, ...more];
+  const messages = freezeMessages[language];
+  const since = formatLongDate(toLocalDate(at), language);
+  const [fact, ...advice] = is.owner ? messages.notice.owner(since) : messages.notice.others(since);
+  // Omit the advice to call the desk when the viewer is the desk.
+  const lines = is.desk && !is.owner ? [fact] : [fact, ...advice];
   return (
     <>
-      <Notice kind="info" title={words.notice.title}>
+      <Notice kind="info" title={messages.notice.title}>
         {lines.map((line) => (
           <p>{line}</p>
         ))}
-        {is.owner && nomination.state === "returned" && <p>{words.notice.ownerReturned}</p>}
-        {is.desk && <ToAnswer language={language} nomination={nomination} />}
+        {is.owner && nomination.state === "returned" && <p>{messages.notice.ownerReturned}</p>}
+        {is.desk && <AnswerObjectionLink language={language} nomination={nomination} />}
       </Notice>
       {is.desk && frozen && <FreezeFacts language={language} frozen={frozen} by={view.frozenBy} />}
     </>
   );
 };
 
-/** What the desk may do about a nomination that somebody holds. */
-const DeskActs = ({ frame, nomination }: NominationView) => {
-  const words = nominationWords[frame.language];
+/** Renders the desk's actions on a nomination that has a holder: remind, reassign and freeze. */
+const DeskActions = ({ pageContext, nomination }: NominationView) => {
+  const messages = nominationMessages[pageContext.language];
   if (nomination.holder === undefined || nomination.state === "closed") return null;
-  const desk = `/desk/nominations/${nomination.id}`;
-  // Of votes the board knows more: whether a session is under way, whose mails are its own.
-  const remind = mayReassign(nomination) || nomination.state === "returned";
+  const deskUrl = `/desk/nominations/${nomination.id}`;
+  // Votes are reminded from the desk's board, which knows whether a session is running and sending
+  // its own emails.
+  const canRemind = canReassignStage(nomination) || nomination.state === "returned";
   return (
     <section aria-labelledby="desk">
-      <h2 id="desk">{words.desk}</h2>
+      <h2 id="desk">{messages.desk}</h2>
       <div class="acts">
-        {remind && !isFrozen(nomination) && (
-          <form method="post" action={`${desk}/remind`}>
-            <HiddenNonce frame={frame} />
-            <input type="hidden" name="form" value={formIdOf(nomination)} />
+        {canRemind && !isFrozen(nomination) && (
+          <form method="post" action={`${deskUrl}/remind`}>
+            <CsrfField pageContext={pageContext} />
+            <input type="hidden" name="form" value={nominationFormId(nomination)} />
             <input type="hidden" name="to" value={`/nominations/${nomination.id}`} />
-            <Button kind="secondary">{words.remind}</Button>
+            <Button kind="secondary">{messages.remind}</Button>
           </form>
         )}
-        {mayReassign(nomination) && (
-          <ButtonLink href={`${desk}/reassign`} kind="secondary">
-            {words.reassign}
+        {canReassignStage(nomination) && (
+          <ButtonLink href={`${deskUrl}/reassign`} kind="secondary">
+            {messages.reassign}
           </ButtonLink>
         )}
         {nomination.state !== "draft" && (
-          <ButtonLink href={`${desk}/freeze`} kind="secondary">
-            {freezeWords[frame.language].links[freezeOf(nomination) ? "lift" : "freeze"]}
+          <ButtonLink href={`${deskUrl}/freeze`} kind="secondary">
+            {
+              freezeMessages[pageContext.language].links[
+                activeFreeze(nomination) ? "lift" : "freeze"
+              ]
+            }
           </ButtonLink>
         )}
       </div>
@@ -164,27 +182,30 @@ const DeskActs = ({ frame, nomination }: NominationView) => {
   );
 };
 
-/** Earlier submissions with the files that each held; nothing while there is only one. */
+/** Renders each submitted version with its files; nothing while there is only one. */
 const SubmittedVersions = (view: NominationView) => {
-  const { frame, versions } = view;
-  const words = nominationWords[frame.language];
+  const { pageContext, versions } = view;
+  const messages = nominationMessages[pageContext.language];
   return versions.length < 2 ? null : (
     <section aria-labelledby="versions">
-      <h2 id="versions">{words.versions}</h2>
+      <h2 id="versions">{messages.versions}</h2>
       {versions.map((version) => (
         <details>
           <summary>
-            {words.versionTitle(version.number, dateAndTime(version.submittedAt, frame.language))}
+            {messages.versionTitle(
+              version.number,
+              formatDateTime(version.submittedAt, pageContext.language),
+            )}
           </summary>
-          <Files {...view} version={version} />
+          <VersionFiles {...view} version={version} />
         </details>
       ))}
     </section>
   );
 };
 
-const Files = ({
-  frame: { language },
+const VersionFiles = ({
+  pageContext: { language },
   nomination,
   files,
   version,

@@ -1,12 +1,17 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { deskSeat, ownerSeat, seatOf, writerSeat } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { remindedToday } from "../reminded-today.ts";
-import { readStanding } from "./read-standing.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import {
+  findDeskSeat,
+  findOwnerSeat,
+  findViewerSeat,
+  findWriterSeat,
+} from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadRemindersFromQuery } from "../reminded-today.ts";
+import { loadNominationStatus } from "./read-standing.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
-import type { Said } from "./standing.rules.ts";
+import type { NominationNotice } from "./standing.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -17,32 +22,32 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Where one nomination is, with whom, since when, and what comes next. */
+/** Shows a nomination's status page: its stage, its holder and the next step. */
 export const showNomination =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, params, frame, query }: SignedInVisit): Promise<Reply> => {
-    const standing = await readStanding(world)(viewer, params["id"], frame.language);
-    const { nomination } = standing;
-    const desk = deskSeat(viewer) !== undefined;
-    const isOfficer = ownerSeat(viewer, nomination) !== undefined;
-    const writer = !isOfficer && writerSeat(viewer, nomination) !== undefined;
-    return show(
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ viewer, params, pageContext, query }: SignedInRequest): Promise<Reply> => {
+    const status = await loadNominationStatus(deps)(viewer, params["id"], pageContext.language);
+    const { nomination } = status;
+    const desk = findDeskSeat(viewer) !== undefined;
+    const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
+    const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
+    return htmlReply(
       ShowNominationPage({
-        ...standing,
-        frame,
+        ...status,
+        pageContext,
         is: {
           owner: isOfficer || writer,
           writer,
           desk,
-          reviewer: seatOf(viewer, ["reviewer"], nomination.allianceId) !== undefined,
+          reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
         },
-        said: saidOf(query.get("said")),
-        remindedBefore: desk ? await remindedToday(world)(query) : undefined,
+        notice: parseNotice(query.get("said")),
+        remindedBefore: desk ? await loadRemindersFromQuery(deps)(query) : undefined,
       }),
     );
   };
 
-const known: readonly Said[] = [
+const noticeCodes: readonly NominationNotice[] = [
   "submitted",
   "withdrawn",
   "saved",
@@ -56,11 +61,12 @@ const known: readonly Said[] = [
   "headAsked",
   "confirmed",
 ];
-const saidOf = (text: string | null): Said | undefined => known.find((said) => said === text);
+const parseNotice = (text: string | null): NominationNotice | undefined =>
+  noticeCodes.find((code) => code === text);
 
 export const handler = page({
   name: "show-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, showNomination),
 });

@@ -1,15 +1,18 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { HolderLine } from "../../platform/components/holder-line.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dayOf, longDate, shortDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
 import { isFrozen } from "../freeze.rules.ts";
-import { citedPath, decisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import { amendmentWords, nominationWords } from "./nomination.messages.ts";
-import { mustAnswer, type NominationView } from "./standing.rules.ts";
+import {
+  verifyPathForCitation,
+  formatDecisionNumber,
+} from "../../../schemas/rules/decision-number.rules.ts";
+import { amendmentMessages, nominationMessages } from "./nomination.messages.ts";
+import { hasQuestionToAnswer, type NominationView } from "./standing.rules.ts";
 
-/** Where a nomination is: in one sentence, with whom, since when, until when, what comes next. */
-export const Standing = (view: NominationView) => {
+/** Renders a nomination's status: its state, holder, due date and next stage. */
+export const StatusSummary = (view: NominationView) => {
   switch (view.nomination.state) {
     case "draft":
       return <Draft {...view} />;
@@ -22,34 +25,36 @@ export const Standing = (view: NominationView) => {
   }
 };
 
-const Draft = ({ frame: { language }, season, is }: NominationView) => {
-  const words = nominationWords[language];
+const Draft = ({ pageContext: { language }, season, is }: NominationView) => {
+  const messages = nominationMessages[language];
   return is.owner ? (
     <>
       <p class="holder">
-        <strong>{words.draftTitle}</strong>
+        <strong>{messages.draftTitle}</strong>
       </p>
-      <p>{words.draftLead(longDate(season.closes, language))}</p>
+      <p>{messages.draftLead(formatLongDate(season.closes, language))}</p>
     </>
   ) : (
     <p class="holder">
-      <strong>{words.prepare}</strong>
+      <strong>{messages.prepare}</strong>
     </p>
   );
 };
 
 const Returned = (view: NominationView) => {
-  const { frame, nomination, is } = view;
-  const { language } = frame;
-  const words = nominationWords[language];
+  const { pageContext, nomination, is } = view;
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
   const stage = nomination.route[nomination.current];
   return (
     <>
-      <Notice kind="warning" title={words.returnedTitle}>
-        {is.owner && stage && <p>{words.returnedLead(stageOf(stage.name).title[language])}</p>}
+      <Notice kind="warning" title={messages.returnedTitle}>
+        {is.owner && stage && (
+          <p>{messages.returnedLead(getStageRule(stage.name).title[language])}</p>
+        )}
         <p>
           <a href={`/nominations/${nomination.id}/returns/${nomination.visit}/notice.pdf`}>
-            {words.returnNotice}
+            {messages.returnNotice}
           </a>
         </p>
       </Notice>
@@ -59,38 +64,43 @@ const Returned = (view: NominationView) => {
 };
 
 const InStage = (view: NominationView) => {
-  const { frame, nomination, season, holder, is } = view;
-  const { language } = frame;
-  const words = nominationWords[language];
+  const { pageContext, nomination, season, holder, is } = view;
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
   const following = nomination.route[nomination.current + 1];
   return (
     <>
-      {nomination.visit === 0 && holder && <p>{words.movingTo(holder.place)}</p>}
+      {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
       <Holder {...view} />
       {lacksCluster(nomination) && (
-        <Notice kind="info" title={words.noCluster(season.year)}>
-          <p>{words.noClusterNext}</p>
+        <Notice kind="info" title={messages.noCluster(season.year)}>
+          <p>{messages.noClusterNext}</p>
           {is.desk && (
             <p>
-              <a href={`/registry?year=${season.year}#clusters`}>{words.seeClusters}</a>
+              <a href={`/registry?year=${season.year}#clusters`}>{messages.seeClusters}</a>
             </p>
           )}
         </Notice>
       )}
       <p>
-        {following ? words.next(stageOf(following.name).title[language]) : words.nextIsLast}{" "}
-        {is.owner && !mustAnswer(view) && !isFrozen(nomination) && words.ownerRests}
-        {is.reviewer && !is.owner && nomination.holder?.role === "reviewer" && words.reviewByMail}
+        {following
+          ? messages.next(getStageRule(following.name).title[language])
+          : messages.nextIsLast}{" "}
+        {is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination) && messages.ownerRests}
+        {is.reviewer &&
+          !is.owner &&
+          nomination.holder?.role === "reviewer" &&
+          messages.reviewByMail}
       </p>
     </>
   );
 };
 
-const Holder = ({ frame, nomination, holder }: NominationView) =>
+const Holder = ({ pageContext, nomination, holder }: NominationView) =>
   holder ? (
     <HolderLine
-      language={frame.language}
-      place={holder.place}
+      language={pageContext.language}
+      place={holder.organisationName}
       person={holder.person}
       since={nomination.since}
       due={isFrozen(nomination) ? undefined : nomination.due}
@@ -98,35 +108,40 @@ const Holder = ({ frame, nomination, holder }: NominationView) =>
     />
   ) : null;
 
-const Closed = ({ frame: { language }, nomination, amended }: NominationView) => {
-  const words = nominationWords[language];
+const Closed = ({ pageContext: { language }, nomination, amended }: NominationView) => {
+  const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
   const number = nomination.decisionNumber;
   const revoked = amended.some(({ act }) => act === "revoke");
-  const title = revoked ? amendmentWords[language].revokedAward : words.ended[ending];
+  const title = revoked ? amendmentMessages[language].revokedAward : messages.ended[ending];
   return (
     <Notice kind={revoked ? "warning" : ending === "decided" ? "done" : "info"} title={title}>
       {nomination.endingReason !== undefined && (
         <p class="as-typed">
-          {words.reason}: {nomination.endingReason}
+          {messages.reason}: {nomination.endingReason}
         </p>
       )}
-      {!revoked && <p>{words.endedNext[ending]}</p>}
+      {!revoked && <p>{messages.endedNext[ending]}</p>}
       {number !== undefined && (
         <p>
-          <a href={citedPath(number, dayOf(nomination.since))}>{words.seeDecision(number)}</a>
+          <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>
+            {messages.seeDecision(number)}
+          </a>
         </p>
       )}
       {ending === "decided" && !revoked && (
         <p>
-          <a href={`/nominations/${nomination.id}/certificate.pdf`}>{words.certificate}</a>
+          <a href={`/nominations/${nomination.id}/certificate.pdf`}>{messages.certificate}</a>
         </p>
       )}
-      {amended.map((one) => (
+      {amended.map((amendment) => (
         <p>
-          {amendmentWords[language].amendedBy[one.act]}{" "}
-          <a href={citedPath(decisionNumber(one.number), one.date)}>
-            {amendmentWords[language].related(decisionNumber(one.number), shortDate(one.date))}
+          {amendmentMessages[language].amendedBy[amendment.act]}{" "}
+          <a href={verifyPathForCitation(formatDecisionNumber(amendment.number), amendment.date)}>
+            {amendmentMessages[language].related(
+              formatDecisionNumber(amendment.number),
+              formatShortDate(amendment.date),
+            )}
           </a>
           .
         </p>

@@ -1,56 +1,59 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Amended } from "../../../schemas/decision.ts";
+import type { AmendmentSummary } from "../../../schemas/decision.ts";
 import type { DossierFile, DossierVersion } from "../../../schemas/dossier.ts";
 import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import type { Consulted } from "../ask/offices.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { OfficeConsultation } from "../ask/offices.rules.ts";
 import type { Checklist } from "../checklist.rules.ts";
 import type { AnsweredObjection } from "../objections/objections.rules.ts";
 import type { Question } from "../ask/questions.rules.ts";
-import type { Obstacle } from "../start/eligibility.rules.ts";
-import type { Fact } from "../confirm/writing.rules.ts";
-import type { Told } from "./story.rules.ts";
+import type { NominationObstacle } from "../start/eligibility.rules.ts";
+import type { ConfirmableFact } from "../confirm/writing.rules.ts";
+import type { NominationTimelineEntry } from "./story.rules.ts";
 
-/** Where one nomination is, and everything that led there. */
-export type NominationStanding = {
+/** A nomination's current status, with its related records and timeline. */
+export type NominationStatus = {
   readonly nomination: Nomination;
   readonly season: Season;
   readonly owner: Organisation;
-  /** What the owner pledged for the year. */
+  /** The owner's pledge for the year. */
   readonly pledge: Pledge | undefined;
-  /** Why a draft waits for a pledge; nothing where none is asked for. */
-  readonly unpledged: readonly Obstacle[];
-  /** What the owner was asked while the clock ran. */
+  /** Why a draft is waiting for a pledge; empty if none is needed. */
+  readonly unpledged: readonly NominationObstacle[];
+  /** Questions to the nominating unit. */
   readonly questions: readonly Question[];
-  /** What other offices were asked about the nominee. */
-  readonly consulted: readonly Consulted[];
-  /** What the public had against it, answered by the desk. */
+  /** Questions to outside offices about the nominee. */
+  readonly consulted: readonly OfficeConsultation[];
+  /** Public objections that the desk has answered. */
   readonly objections: readonly AnsweredObjection[];
   readonly holder:
     | {
-        readonly place: string;
+        readonly organisationName: string;
         readonly person: string | undefined;
         readonly daysLeft: number | undefined;
       }
     | undefined;
-  /** Who keeps it where it is; empty when nobody does. */
+  /** Name of the person who froze the nomination; empty if it is not frozen. */
   readonly frozenBy: string;
-  readonly stops: readonly Stop[];
-  readonly list: Checklist;
+  readonly trackSteps: readonly TrackStep[];
+  readonly checklist: Checklist;
   readonly files: readonly DossierFile[];
-  /** What the cooperative says to what was written for it; none of what it wrote itself. */
-  readonly facts: readonly Fact[];
+  /**
+   * Confirmation status of a dossier written on the cooperative's behalf; empty if the cooperative
+   * wrote it.
+   */
+  readonly facts: readonly ConfirmableFact[];
   readonly versions: readonly DossierVersion[];
-  /** What later decisions did to the award that was granted. */
-  readonly amended: readonly Amended[];
-  readonly story: readonly Told[];
+  /** Later decisions that amended the award. */
+  readonly amended: readonly AmendmentSummary[];
+  readonly timeline: readonly NominationTimelineEntry[];
 };
 
-/** What was just done, said once on the page that follows. */
-export type Said =
+/** The action just completed, passed as `?said=` and shown as a notice on the nomination's page. */
+export type NominationNotice =
   | "submitted"
   | "withdrawn"
   | "saved"
@@ -64,48 +67,54 @@ export type Said =
   | "headAsked"
   | "confirmed";
 
-/** Everything that the page of a nomination shows. */
-export type NominationView = NominationStanding & {
-  readonly frame: Frame;
-  /** As what the viewer may read it: `owner` also where the viewer writes it for the cooperative. */
+/** The view model of a nomination's page. */
+export type NominationView = NominationStatus & {
+  readonly pageContext: PageContext;
+  /**
+   * The viewer's roles towards the nomination. `owner` is also true for a person who writes it on
+   * the cooperative's behalf.
+   */
   readonly is: Readonly<Record<"owner" | "writer" | "desk" | "reviewer", boolean>>;
-  readonly said: Said | undefined;
-  /** By which mails of today those were reminded whom the desk has just wanted to remind. */
+  readonly notice: NominationNotice | undefined;
+  /** Reminders already sent today to the people whom the desk just tried to remind. */
   readonly remindedBefore: readonly MailRecord[] | undefined;
 };
 
-/** Whether a question waits for the officer who looks at the nomination. */
-export const mustAnswer = ({ nomination, questions, is }: NominationView): boolean =>
+/** Checks whether the viewer is an officer with an unanswered question on this nomination. */
+export const hasQuestionToAnswer = ({ nomination, questions, is }: NominationView): boolean =>
   is.owner &&
   !is.writer &&
   nomination.state !== "closed" &&
   questions.some(({ answer }) => !answer);
 
-/** One stop on the way of a nomination; `prepare` is the cooperative's own. */
-type Stop = {
+/** One step of a nomination's progress track. `prepare` is the cooperative's own preparation. */
+type TrackStep = {
   readonly stage: StageName | "prepare";
   readonly state: "done" | "current" | "todo" | "stopped";
 };
 
-/** Where a nomination is on its route: a planned one while it is still a draft. */
-export const trackOf = (
+/**
+ * Builds the progress track of a nomination along its route, which for a draft is the planned
+ * route.
+ */
+export const buildProgressTrack = (
   { state, ending, current, dossierVersion }: Nomination,
   route: readonly StageName[],
-): readonly Stop[] => {
+): readonly TrackStep[] => {
   const submitted = dossierVersion > 0;
-  const prepare = (): Stop["state"] => {
+  const prepareState = (): TrackStep["state"] => {
     if (state === "draft" || state === "returned") return "current";
     return submitted ? "done" : "stopped";
   };
-  const stop = (at: number): Stop["state"] => {
+  const stageState = (index: number): TrackStep["state"] => {
     if (ending === "decided") return "done";
     if (!submitted) return "todo";
-    if (at < current) return "done";
-    if (at > current) return "todo";
+    if (index < current) return "done";
+    if (index > current) return "todo";
     return state === "closed" ? "stopped" : state === "returned" ? "todo" : "current";
   };
   return [
-    { stage: "prepare", state: prepare() },
-    ...route.map((stage, at) => ({ stage, state: stop(at) })),
+    { stage: "prepare", state: prepareState() },
+    ...route.map((stage, index) => ({ stage, state: stageState(index) })),
   ];
 };

@@ -1,41 +1,46 @@
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { type Task, TaskList } from "../../platform/components/task-list.tsx";
-import type { Fact } from "../confirm/writing.rules.ts";
-import { writingWords } from "../confirm/writing.messages.ts";
-import { nominationWords } from "./nomination.messages.ts";
+import type { ConfirmableFact } from "../confirm/writing.rules.ts";
+import { writingMessages } from "../confirm/writing.messages.ts";
+import { nominationMessages } from "./nomination.messages.ts";
 import type { NominationView } from "./standing.rules.ts";
 
 const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const satisfies Record<
-  Fact["state"],
+  ConfirmableFact["state"],
   Task["state"]
 >;
 
-/** What a cooperative says to what was written for it, and the button that asks for it, or leads to it. */
-export const WrittenFacts = ({ frame, nomination, facts, is }: NominationView) => {
-  const { language } = frame;
-  const words = nominationWords[language].writing;
-  const there = `/nominations/${nomination.id}/confirm`;
-  const open = facts.some(({ state }) => state !== "confirmed");
+/**
+ * Renders the confirmation status of a dossier written on a cooperative's behalf, with a button to
+ * request or give confirmation.
+ */
+export const FactConfirmationSection = ({ pageContext, nomination, facts, is }: NominationView) => {
+  const { language } = pageContext;
+  const messages = nominationMessages[language].writing;
+  const confirmUrl = `/nominations/${nomination.id}/confirm`;
+  const hasUnconfirmed = facts.some(({ state }) => state !== "confirmed");
   if (facts.length === 0) return null;
   return (
     <section aria-labelledby="written">
-      <h2 id="written">{words.title}</h2>
-      <p>{is.writer ? words.forWriter : words.forOfficer}</p>
+      <h2 id="written">{messages.title}</h2>
+      <p>{is.writer ? messages.forWriter : messages.forOfficer}</p>
       <TaskList
         language={language}
         items={facts.map(({ name, state, wrong }) => ({
-          title: writingWords[language].facts[name],
+          title: writingMessages[language].facts[name],
           hint: wrong,
           state: states[state],
-          stateLabel: words.states[state],
+          stateLabel: messages.states[state],
         }))}
       />
-      {open && !is.writer && <ButtonLink href={there}>{words.confirm}</ButtonLink>}
-      {open && is.writer && (
-        <form method="post" action={there}>
-          <HiddenNonce frame={frame} />
-          <Button kind="secondary">{words.ask}</Button>
+      {hasUnconfirmed && !is.writer && (
+        <ButtonLink href={confirmUrl}>{messages.confirm}</ButtonLink>
+      )}
+      {hasUnconfirmed && is.writer && (
+        <form method="post" action={confirmUrl}>
+          <CsrfField pageContext={pageContext} />
+          <Button kind="secondary">{messages.ask}</Button>
         </form>
       )}
     </section>

@@ -1,46 +1,58 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Nominee } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry.ts";
 
 type Grant = Pick<Decision, "award" | "year">;
-type Honoured = { readonly nominee: Pick<Nominee, "kind"> };
+type Awardee = { readonly nominee: Pick<Nominee, "kind"> };
 
-/** The act of a decision: `tặng Cờ thi đua … năm 2022`, `tặng danh hiệu “Lao động tiên tiến” …`. */
-export const granted = ({ award, year }: Grant, season: SeasonKind): string => {
-  const { name, conferred, once } = awardOf(award);
-  const what = conferred === "title" ? `danh hiệu “${name.vi}”` : name.vi;
-  return season === "annual" && !once ? `tặng ${what} năm ${year}` : `tặng ${what}`;
+/**
+ * Formats the Vietnamese phrase that grants an award: `tặng Cờ thi đua … năm 2022`, `tặng danh hiệu
+ * “Lao động tiên tiến” …`.
+ */
+export const formatGrantPhrase = ({ award, year }: Grant, season: SeasonKind): string => {
+  const { name, conferred, once } = getAward(award);
+  const awardPhrase = conferred === "title" ? `danh hiệu “${name.vi}”` : name.vi;
+  return season === "annual" && !once ? `tặng ${awardPhrase} năm ${year}` : `tặng ${awardPhrase}`;
 };
 
-/** What a decision is about, as it stands under its name. */
-export const subjectOf = (grant: Grant, season: SeasonKind): string =>
-  `Về việc ${granted(grant, season)}`;
+/** Formats a decision's subject line, `Về việc tặng …`. */
+export const formatGrantSubject = (grant: Grant, season: SeasonKind): string =>
+  `Về việc ${formatGrantPhrase(grant, season)}`;
 
-/** `03 tập thể và 12 cá nhân`, as papers count them; `3 collectives and 12 individuals`. */
-export const counted = (awardees: readonly Honoured[], language: Language = "vi"): string =>
-  kindsOf(awardees)
-    .map(({ count, word, english }) =>
+/**
+ * Formats the number of awardees by kind: `03 tập thể và 12 cá nhân`, or `3 collectives and 12
+ * individuals`.
+ */
+export const formatAwardeeCount = (
+  awardees: readonly Awardee[],
+  language: Language = "vi",
+): string =>
+  countByKind(awardees)
+    .map(({ count, vietnamese, english }) =>
       language === "vi"
-        ? `${String(count).padStart(2, "0")} ${word}`
+        ? `${String(count).padStart(2, "0")} ${vietnamese}`
         : `${count} ${english}${count === 1 ? "" : "s"}`,
     )
     .join(language === "vi" ? " và " : " and ");
 
-/** `tập thể, cá nhân`, as far as there are any. */
-export const honoured = (awardees: readonly Honoured[]): string =>
-  kindsOf(awardees)
-    .map(({ word }) => word)
+/** Formats the kinds of awardee present, in Vietnamese: `tập thể, cá nhân`. */
+export const formatAwardeeKinds = (awardees: readonly Awardee[]): string =>
+  countByKind(awardees)
+    .map(({ vietnamese }) => vietnamese)
     .join(", ");
 
-/** What the awardees are honoured for: in the words of their award, or of the season's occasion. */
-export const merits = ({ award, year }: Grant, season: SeasonKind): string => {
-  const { merits: said, once } = awardOf(award);
-  if (once) return said;
+/**
+ * Formats, in Vietnamese, what the awardees are honoured for, based on the award and the kind of
+ * season.
+ */
+export const formatMerits = ({ award, year }: Grant, season: SeasonKind): string => {
+  const { merits: awardMerits, once } = getAward(award);
+  if (once) return awardMerits;
   switch (season) {
     case "annual":
-      return `${said} năm ${year}`;
+      return `${awardMerits} năm ${year}`;
     case "thematic":
       return "đã có thành tích xuất sắc trong phong trào thi đua chuyên đề";
     case "ad-hoc":
@@ -48,11 +60,11 @@ export const merits = ({ award, year }: Grant, season: SeasonKind): string => {
   }
 };
 
-const kindsOf = (awardees: readonly Honoured[]) =>
+const countByKind = (awardees: readonly Awardee[]) =>
   (["collective", "individual"] as const)
     .map((kind) => ({
       count: awardees.filter(({ nominee }) => nominee.kind === kind).length,
-      word: kind === "collective" ? "tập thể" : "cá nhân",
+      vietnamese: kind === "collective" ? "tập thể" : "cá nhân",
       english: kind,
     }))
     .filter(({ count }) => count > 0);

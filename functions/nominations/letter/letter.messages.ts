@@ -1,5 +1,5 @@
-/** Fixed words of letters between bodies; always Vietnamese, whatever the language of the page. */
-export const letterWords = {
+/** Fixed text of official letters. Always Vietnamese, whatever the page language. */
+export const letterMessages = {
   address: (to: string) => `Kính gửi: ${to}`,
   file: "Lưu: VT, hồ sơ",
   confirmed: (at: string, email: string) =>

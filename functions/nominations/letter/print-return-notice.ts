@@ -4,59 +4,67 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { fileSlug } from "../../platform/pure/file-name.ts";
-import { pdf, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import type { Nominations } from "../../ports/nominations.ts";
+import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { pdfReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { NominationStore } from "../../ports/nominations.ts";
 import type { Registry } from "../../ports/registry.ts";
-import { findReadable } from "../find-nomination.ts";
-import { returnNotice } from "./return-notice.rules.ts";
+import { loadReadableNomination } from "../find-nomination.ts";
+import { buildReturnNotice } from "./return-notice.rules.ts";
 
 const dependencies = [providers.nominations, providers.drawLetter, providers.registry];
 
-/** The notice of one return of a dossier, drawn from its records whenever it is asked for. */
+/** Generates the PDF notice for one return of a dossier, on demand from the stored records. */
 export const printReturnNotice =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({
     viewer,
     params,
-    frame,
-  }: Pick<SignedInVisit, "viewer" | "params" | "frame">): Promise<Reply> => {
-    const nomination = await findReadable(world)(viewer, params["id"]);
-    const visit = /^\d{1,3}$/.test(params["visit"] ?? "") ? Number(params["visit"]) : 0;
-    const paper = await paperOf(world, nomination, visit, frame.mock ? "mock" : "configured");
-    if (!paper) throw new NotFound("notice");
-    const bytes = await world.drawLetter(paper);
-    const name = fileSlug(`thong bao tra ho so ${paper.date ?? ""}`);
-    return pdf(bytes, `${name}.pdf`);
+    pageContext,
+  }: Pick<SignedInRequest, "viewer" | "params" | "pageContext">): Promise<Reply> => {
+    const nomination = await loadReadableNomination(deps)(viewer, params["id"]);
+    const stageSeq = /^\d{1,3}$/.test(params["visit"] ?? "") ? Number(params["visit"]) : 0;
+    const notice = await loadReturnNotice(
+      deps,
+      nomination,
+      stageSeq,
+      pageContext.mock ? "mock" : "configured",
+    );
+    if (!notice)
+      throw new NotFound(`Nomination ${nomination.id} has no return notice for stage ${stageSeq}`);
+    const bytes = await deps.drawLetter(notice);
+    const name = toFileSlug(`thong bao tra ho so ${notice.date ?? ""}`);
+    return pdfReply(bytes, `${name}.pdf`);
   };
 
-const paperOf = async (
-  { nominations, registry }: Pick<World, "nominations" | "registry">,
+const loadReturnNotice = async (
+  { nominations, registry }: Pick<Deps, "nominations" | "registry">,
   nomination: Nomination,
-  visit: number,
+  stageSeq: number,
   mode: "mock" | "configured",
 ) => {
   const { id, seasonId, ownerId, allianceId, clusterId } = nomination;
-  if (visit < 2) return undefined;
+  if (stageSeq < 2) return undefined;
   const [returned, revision] = await Promise.all([
-    nominations.stage(id, visit - 1),
-    nominations.stage(id, visit),
+    nominations.findStage(id, stageSeq - 1),
+    nominations.findStage(id, stageSeq),
   ]);
   if (revision?.kind !== "revision" || returned?.answeredAt === undefined) return undefined;
-  const [season, owner, alliance, judged, reviewer] = await Promise.all([
-    registry.season(seasonId),
-    registry.organisation(ownerId),
-    registry.organisation(allianceId),
-    versionAt(nominations, nomination, returned.answeredAt),
-    reviewerOf(registry, returned),
+  const [season, owner, alliance, reviewedVersion, reviewer] = await Promise.all([
+    registry.findSeason(seasonId),
+    registry.findOrganisation(ownerId),
+    registry.findOrganisation(allianceId),
+    loadVersionAt(nominations, nomination, returned.answeredAt),
+    loadReviewerName(registry, returned),
   ]);
-  if (!season || !owner || !alliance || !judged) return undefined;
+  if (!season || !owner || !alliance || !reviewedVersion) return undefined;
   const cluster =
-    clusterId === undefined ? undefined : (await registry.cluster(clusterId, season.year))?.name;
-  return returnNotice({
+    clusterId === undefined
+      ? undefined
+      : (await registry.findCluster(clusterId, season.year))?.name;
+  return buildReturnNotice({
     nomination,
     season,
     owner,
@@ -64,33 +72,33 @@ const paperOf = async (
     cluster,
     returned,
     revision,
-    judged,
+    reviewedVersion,
     reviewer,
     mode,
   });
 };
 
-/** The version that stood at a moment: later ones were submitted after it. */
-const versionAt = async (
-  { dossier }: Pick<Nominations, "dossier">,
+/** Loads the dossier version that was current at a given time. */
+const loadVersionAt = async (
+  { findDossier }: Pick<NominationStore, "findDossier">,
   { id, dossierVersion }: Nomination,
   at: Instant,
 ): Promise<DossierVersion | undefined> => {
   const versions = await Promise.all(
-    Array.from({ length: dossierVersion }, (_, before) => dossier(id, before + 1)),
+    Array.from({ length: dossierVersion }, (_, index) => findDossier(id, index + 1)),
   );
   return versions.findLast((version) => version && version.submittedAt <= at);
 };
 
-const reviewerOf = async (
-  { person }: Pick<Registry, "person">,
+const loadReviewerName = async (
+  { findPerson }: Pick<Registry, "findPerson">,
   { answeredBy }: StageRecord,
 ): Promise<string | undefined> =>
-  answeredBy?.kind === "person" ? (await person(answeredBy.personId))?.name : undefined;
+  answeredBy?.kind === "person" ? (await findPerson(answeredBy.personId))?.name : undefined;
 
 export const handler = page({
   name: "print-return-notice",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, printReturnNotice),
 });

@@ -1,72 +1,79 @@
-import { noticeForms } from "../../../schemas/catalogue/letter-forms.ts";
+import { returnNoticeTemplates } from "../../../schemas/catalogue/letter-forms.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
-import { revisionWorkingDays, stageOf } from "../../../schemas/catalogue/stages.ts";
+import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { DossierVersion } from "../../../schemas/dossier.ts";
-import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
+import type { LetterDocument } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination, ReturnReason } from "../../../schemas/nomination.ts";
-import type { PaperMode } from "../../../schemas/papers/paper.ts";
+import type { DocumentMode } from "../../../schemas/papers/paper.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { dayInWords, dayOf } from "../../../schemas/values/dates.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
-import { granted } from "./grant.rules.ts";
-import { letterWords } from "./letter.messages.ts";
+import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { formatGrantPhrase } from "./grant.rules.ts";
+import { letterMessages } from "./letter.messages.ts";
 
-/** What a notice of return is made of: records that do not change any more. */
-type ReturnFacts = {
+/** The immutable records from which a return notice is built. */
+type ReturnNoticeInput = {
   readonly nomination: Nomination;
   readonly season: Pick<Season, "kind" | "year">;
   readonly owner: Pick<Organisation, "name">;
   readonly alliance: Pick<Organisation, "name" | "province">;
-  /** Name of the cluster; only a return by its vote needs it. */
+  /** Name of the cluster; needed only for a return by its vote. */
   readonly cluster: string | undefined;
-  /** The stage that returned, with its answer. */
+  /** The stage that returned the dossier, with its answer. */
   readonly returned: StageRecord;
-  /** The wait for the cooperative that followed. */
+  /** The revision stage that followed. */
   readonly revision: Pick<StageRecord, "openedAt">;
-  /** The dossier as it was judged. */
-  readonly judged: Pick<DossierVersion, "number" | "nomineeName" | "submittedAt">;
-  /** Who reviewed; nobody where a body voted. */
+  /** The dossier version that was reviewed. */
+  readonly reviewedVersion: Pick<DossierVersion, "number" | "nomineeName" | "submittedAt">;
+  /** The reviewer's name; undefined when a body voted. */
   readonly reviewer: string | undefined;
-  readonly mode: Exclude<PaperMode, "draft">;
+  readonly mode: Exclude<DocumentMode, "draft">;
 };
 
-const words = letterWords.notice;
+const messages = letterMessages.notice;
 
 /**
- * Why a dossier came back, as a paper. The due date is the one of that day, so that a later
- * prolongation does not change a notice that was given; its number is the issuing body's own.
+ * Builds the official notice of why a dossier was returned; undefined if the stage did not return
+ * it. It uses the original due date, so a later extension does not change an issued notice. The
+ * issuing body fills in the number.
  */
-export const returnNotice = (facts: ReturnFacts): LetterPaper | undefined => {
-  const { nomination, season, owner, returned, judged, mode } = facts;
+export const buildReturnNotice = (facts: ReturnNoticeInput): LetterDocument | undefined => {
+  const { nomination, season, owner, returned, reviewedVersion, mode } = facts;
   const { answer, answeredAt, stage } = returned;
   if (answer?.outcome !== "returned" || answeredAt === undefined) return undefined;
-  const form = noticeForms[stage];
-  const grant = granted({ award: nomination.award, year: season.year }, season.kind);
-  const due = dayOf(dueAfter(facts.revision.openedAt, revisionWorkingDays));
-  const sent = dayInWords(dayOf(judged.submittedAt));
+  const form = returnNoticeTemplates[stage];
+  const grant = formatGrantPhrase({ award: nomination.award, year: season.year }, season.kind);
+  const due = toLocalDate(dueAfterWorkingDays(facts.revision.openedAt, revisionWorkingDays));
+  const submittedOn = formatOfficialDate(toLocalDate(reviewedVersion.submittedAt));
   return {
     mode,
     ...(form.parent !== undefined && { parent: [form.parent] }),
-    issuer: form.issuer ? [...form.issuer] : [issuerOf(facts).toLocaleUpperCase("vi")],
+    issuer: form.issuer ? [...form.issuer] : [issuerName(facts).toLocaleUpperCase("vi")],
     number: null,
     code: form.code,
     place: form.place ?? facts.alliance.province,
-    date: dayOf(answeredAt),
-    kind: words.kind,
-    subject: words.subject(grant, judged.nomineeName),
-    address: letterWords.address(owner.name),
+    date: toLocalDate(answeredAt),
+    kind: messages.kind,
+    subject: messages.subject(grant, reviewedVersion.nomineeName),
+    address: letterMessages.address(owner.name),
     bases: [],
     parts: [
       {
         paragraphs: [
-          words.opening(judged.number, sent, grant, judged.nomineeName, stageOf(stage).title.vi),
+          messages.opening(
+            reviewedVersion.number,
+            submittedOn,
+            grant,
+            reviewedVersion.nomineeName,
+            getStageRule(stage).title.vi,
+          ),
         ],
-        table: { columns: [...words.columns], rows: answer.reasons.map(rowOf) },
+        table: { columns: [...messages.columns], rows: answer.reasons.map(reasonRow) },
       },
-      { paragraphs: [words.due(owner.name, dayInWords(due)), words.late] },
+      { paragraphs: [messages.due(owner.name, formatOfficialDate(due)), messages.late] },
     ],
-    recipients: [letterWords.asAddressed, letterWords.file],
+    recipients: [letterMessages.asAddressed, letterMessages.file],
     signature: {
       ...(form.instead !== undefined && { instead: form.instead }),
       title: form.title,
@@ -75,10 +82,10 @@ export const returnNotice = (facts: ReturnFacts): LetterPaper | undefined => {
   };
 };
 
-const issuerOf = ({ returned, cluster, alliance }: ReturnFacts): string =>
+const issuerName = ({ returned, cluster, alliance }: ReturnNoticeInput): string =>
   returned.stage === "cluster-vote" && cluster !== undefined ? cluster : alliance.name;
 
-const rowOf = ({ slot, reason }: ReturnReason): string[] => [
-  slot === undefined ? words.text : slots[slot].vi,
+const reasonRow = ({ slot, reason }: ReturnReason): string[] => [
+  slot === undefined ? messages.text : slots[slot].vi,
   reason,
 ];

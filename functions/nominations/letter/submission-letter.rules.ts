@@ -1,104 +1,109 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { submissionForms } from "../../../schemas/catalogue/letter-forms.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { submissionLetterTemplates } from "../../../schemas/catalogue/letter-forms.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
-import type { Confirmed } from "../../../schemas/dossier.ts";
-import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
+import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
+import type { LetterDocument } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { dayOf, momentInWords } from "../../../schemas/values/dates.ts";
-import { granted } from "./grant.rules.ts";
-import { regulationBases } from "./bases.rules.ts";
-import { letterWords } from "./letter.messages.ts";
+import { toLocalDate, formatOfficialDateTime } from "../../../schemas/values/dates.ts";
+import { formatGrantPhrase } from "./grant.rules.ts";
+import { standardLegalBases } from "./bases.rules.ts";
+import { letterMessages } from "./letter.messages.ts";
 
-/** What the cooperative's letter is made of. */
-export type SubmissionFacts = {
+/** The data from which a cooperative's submission letter and achievement report are built. */
+export type SubmissionDocumentInput = {
   readonly nomination: Nomination;
   readonly season: Pick<Season, "kind" | "name" | "year">;
   readonly owner: Pick<Organisation, "id" | "joining" | "kind" | "name">;
-  /** Name of the alliance that appraises. */
+  /** Name of the appraising alliance. */
   readonly alliance: string;
-  /** The day whose regulations it cites. */
+  /** The letter cites the regulations in force on this day. */
   readonly day: LocalDate;
-  /** Who answers for it; until then it is signed by hand. */
-  readonly confirmed?: Confirmed | undefined;
-  /** What the system confirms is a sample where its seal is one. */
-  readonly mode?: LetterPaper["mode"];
+  /** The head's confirmation. Without it, the document is signed by hand. */
+  readonly confirmed?: DocumentConfirmation | undefined;
+  /** In mock mode, where the seal is a sample, the confirmed document is a sample too. */
+  readonly mode?: LetterDocument["mode"];
 };
 
-const words = letterWords.submission;
+const messages = letterMessages.submission;
 
-/** Number, day and signature of a cooperative's paper: by hand, or as its head has confirmed it. */
-export const signedBy = (
-  { code, title }: (typeof submissionForms)[Organisation["kind"]],
-  confirmed: Confirmed | undefined,
-): Pick<LetterPaper, "code" | "date" | "number" | "signature"> =>
+/**
+ * Builds the number, date and signature block of a cooperative's document: blank for signing by
+ * hand, or showing the head's confirmation.
+ */
+export const buildSignatureFields = (
+  { code, title }: (typeof submissionLetterTemplates)[Organisation["kind"]],
+  confirmed: DocumentConfirmation | undefined,
+): Pick<LetterDocument, "code" | "date" | "number" | "signature"> =>
   confirmed === undefined
-    ? { number: null, code, date: null, signature: { title, hint: words.hint, name: "" } }
+    ? { number: null, code, date: null, signature: { title, hint: messages.hint, name: "" } }
     : {
         number: null,
-        date: dayOf(confirmed.at),
+        date: toLocalDate(confirmed.at),
         signature: {
           title,
           name: confirmed.by,
-          hint: letterWords.confirmed(momentInWords(confirmed.at), confirmed.email),
+          hint: letterMessages.confirmed(formatOfficialDateTime(confirmed.at), confirmed.email),
         },
       };
 
-/** The letter by which a cooperative proposes, from what it typed. */
-export const submissionLetter = (facts: SubmissionFacts): LetterPaper => {
+/** Builds the letter with which a cooperative submits a nomination. */
+export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDocument => {
   const { nomination, season, owner, alliance, day } = facts;
   const { award, nominee } = nomination;
-  const form = submissionForms[owner.kind];
-  const to = owner.id === nomination.allianceId ? words.national : alliance;
-  const grant = granted({ award, year: season.year }, season.kind);
-  const papers = awardOf(award).required.filter((slot) => slot !== "submission-letter");
+  const form = submissionLetterTemplates[owner.kind];
+  const to = owner.id === nomination.allianceId ? messages.national : alliance;
+  const grant = formatGrantPhrase({ award, year: season.year }, season.kind);
+  const attachments = getAward(award).required.filter((slot) => slot !== "submission-letter");
   return {
     mode: facts.mode ?? "configured",
     issuer: [owner.name.toLocaleUpperCase("vi")],
     place: nomination.province,
-    kind: words.kind,
-    subject: words.subject(grant),
-    address: letterWords.address(to),
-    bases: regulationBases(day),
+    kind: messages.kind,
+    subject: messages.subject(grant),
+    address: letterMessages.address(to),
+    bases: standardLegalBases(day),
     parts: [
-      { paragraphs: [words.opening(owner.name, to, grant, nominee.name)] },
-      { heading: words.nominee, paragraphs: [nomineeLine(facts)] },
-      { heading: words.merits, paragraphs: meritLines(nomination) },
-      { heading: words.earlier, paragraphs: linesOf(nomination.earlierAwards) },
+      { paragraphs: [messages.opening(owner.name, to, grant, nominee.name)] },
+      { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
+      { heading: messages.merits, paragraphs: meritLines(nomination) },
+      { heading: messages.earlier, paragraphs: toLetterParagraphs(nomination.earlierAwards) },
       {
-        heading: words.papers,
-        paragraphs: [`${papers.map((slot) => slots[slot].vi).join("; ")}.`],
+        heading: messages.papers,
+        paragraphs: [`${attachments.map((slot) => slots[slot].vi).join("; ")}.`],
       },
-      { paragraphs: [words.closing(owner.name)] },
+      { paragraphs: [messages.closing(owner.name)] },
     ],
-    recipients: [letterWords.asAddressed, letterWords.file],
-    ...signedBy(form, facts.confirmed),
+    recipients: [letterMessages.asAddressed, letterMessages.file],
+    ...buildSignatureFields(form, facts.confirmed),
   };
 };
 
-/** What stands out; the rest is in the report that comes with the letter. */
+/** Returns the main achievements only; the rest are in the attached report. */
 const meritLines = ({ achievements, report }: Nomination): string[] => {
-  const chief = report?.texts["achievements"] ?? "";
-  return chief === "" || chief === achievements
-    ? linesOf(achievements)
-    : [...linesOf(chief), words.more];
+  const mainAchievements = report?.texts["achievements"] ?? "";
+  return mainAchievements === "" || mainAchievements === achievements
+    ? toLetterParagraphs(achievements)
+    : [...toLetterParagraphs(mainAchievements), messages.more];
 };
 
-/** Who is proposed, with position, unit and province. */
-export const nomineeLine = ({
+/** Formats the nominee's name, position, unit and province as one line. */
+export const formatNomineeLine = ({
   nomination: { nominee, province },
   owner,
-}: Pick<SubmissionFacts, "nomination" | "owner">): string =>
+}: Pick<SubmissionDocumentInput, "nomination" | "owner">): string =>
   [nominee.name, nominee.position, nominee.name === owner.name ? undefined : owner.name, province]
     .filter((part) => part !== undefined && part !== "")
     .join(", ");
 
-/** The lines of a text as paragraphs; that there is none, where there is none. */
-export const linesOf = (prose: string): string[] => {
+/**
+ * Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty.
+ */
+export const toLetterParagraphs = (prose: string): string[] => {
   const lines = prose
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "");
-  return lines.length > 0 ? lines : [words.none];
+  return lines.length > 0 ? lines : [messages.none];
 };

@@ -1,160 +1,170 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { amendedBy, endedToday } from "../follow/nomination.messages.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { formatAmendedBy, formatCurrentEnding } from "../follow/nomination.messages.ts";
 import { isFrozen } from "../freeze.rules.ts";
-import { freezeWords } from "../freeze.messages.ts";
+import { freezeMessages } from "../freeze.messages.ts";
 import { UnlistedNotice } from "../unlisted.page.tsx";
-import { listWords } from "./list.messages.ts";
-import { type Registration, Registrations } from "./registrations.page.tsx";
-import { firstOfLists, listWith, type WorkOrder } from "./work-order.rules.ts";
+import { listMessages } from "./list.messages.ts";
+import { type UnitRegistration, RegistrationNotices } from "./registrations.page.tsx";
+import { collapseLists, currentListId, type NominationGroups } from "./work-order.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** Of the viewer's own organisations; absent for whoever nominates nobody. */
-  readonly mine: WorkOrder | undefined;
-  /** At the viewer's provincial alliance; absent for whoever reviews nothing. */
+  readonly pageContext: PageContext;
+  /** Nominations of the viewer's own organisations; undefined unless the viewer is an officer. */
+  readonly mine: NominationGroups | undefined;
+  /**
+   * Nominations pending at the viewer's provincial alliance; undefined unless the viewer is a
+   * reviewer.
+   */
   readonly waiting: readonly Nomination[] | undefined;
-  /** Drafts that the viewer writes for cooperatives. */
+  /** Drafts that the viewer writes on behalf of cooperatives. */
   readonly written: readonly Nomination[];
   readonly seasons: readonly Season[];
-  readonly registrations: readonly Registration[];
+  readonly registrations: readonly UnitRegistration[];
   readonly organisations: readonly Organisation[];
-  /** Those for which the viewer nominates. */
-  readonly own: readonly Organisation[];
-  readonly older: string | undefined;
-  readonly later: boolean;
+  /** Organisations for which the viewer is an officer. */
+  readonly ownOrganisations: readonly Organisation[];
+  readonly nextCursor: string | undefined;
+  readonly isLaterPage: boolean;
 };
 
-/** What needs the viewer first, then what others have, then what is over. */
+/**
+ * Renders the viewer's nominations: those needing action, then those in progress, then closed ones.
+ */
 export const ListNominationsPage = (props: Props) => {
-  const { frame, mine, waiting, older, later } = props;
-  const words = listWords[frame.language];
-  const title = mine ? words.title : words.allianceTitle;
+  const { pageContext, mine, waiting, nextCursor, isLaterPage } = props;
+  const messages = listMessages[pageContext.language];
+  const title = mine ? messages.title : messages.allianceTitle;
   const signed = props.registrations.filter(({ state }) => state === "signed");
   const invited = props.registrations.filter(({ state }) => state !== "signed");
   return (
-    <Layout frame={frame} title={title}>
-      <PageHead title={title} {...(mine && { lead: leadOf(mine, props) })} />
-      {props.own.map((unit) => (
-        <UnlistedNotice language={frame.language} unit={unit} />
+    <Layout pageContext={pageContext} title={title}>
+      <PageHead title={title} {...(mine && { lead: leadText(mine, props) })} />
+      {props.ownOrganisations.map((unit) => (
+        <UnlistedNotice language={pageContext.language} unit={unit} />
       ))}
-      <Registrations {...props} registrations={invited} />
-      {mine && <Part {...props} title={words.toDo} id="to-do" nominations={mine.toDo} />}
+      <RegistrationNotices {...props} registrations={invited} />
+      {mine && <Section {...props} title={messages.toDo} id="to-do" nominations={mine.toDo} />}
       {mine && !isEmpty(mine) && (
         <p>
           <ButtonLink href="/nominations/new" kind={mine.toDo.length > 0 ? "secondary" : "primary"}>
-            {words.start}
+            {messages.start}
           </ButtonLink>
         </p>
       )}
       {waiting && (
         <section aria-labelledby="waiting">
-          <h2 id="waiting">{words.waiting}</h2>
-          <p class="hint">{waiting.length > 0 ? words.waitingHint : words.noneWaiting}</p>
+          <h2 id="waiting">{messages.waiting}</h2>
+          <p class="hint">{waiting.length > 0 ? messages.waitingHint : messages.noneWaiting}</p>
           <Rows {...props} nominations={waiting} />
         </section>
       )}
-      <Part {...props} title={words.written} id="written" nominations={props.written} />
+      <Section {...props} title={messages.written} id="written" nominations={props.written} />
       {mine && isEmpty(mine) && (
         <>
-          <Notice kind="info" title={words.none}>
-            <p>{words.noneNext}</p>
+          <Notice kind="info" title={messages.none}>
+            <p>{messages.noneNext}</p>
           </Notice>
-          <ButtonLink href="/nominations/new">{words.start}</ButtonLink>
+          <ButtonLink href="/nominations/new">{messages.start}</ButtonLink>
         </>
       )}
       {mine && (
-        <Part {...props} title={words.underWay} id="under-way" nominations={mine.underWay} />
+        <Section {...props} title={messages.underWay} id="under-way" nominations={mine.underWay} />
       )}
-      {mine && <Part {...props} title={words.ended} id="ended" nominations={mine.ended} />}
-      <Registrations {...props} registrations={signed} />
+      {mine && <Section {...props} title={messages.ended} id="ended" nominations={mine.ended} />}
+      <RegistrationNotices {...props} registrations={signed} />
       <div class="acts">
-        {older !== undefined && (
-          <a href={`/nominations?after=${encodeURIComponent(older)}`}>{words.older}</a>
+        {nextCursor !== undefined && (
+          <a href={`/nominations?after=${encodeURIComponent(nextCursor)}`}>{messages.older}</a>
         )}
-        {later && <a href="/nominations">{words.newest}</a>}
+        {isLaterPage && <a href="/nominations">{messages.newest}</a>}
       </div>
-      {props.own.filter(wasAwarded(mine)).map(({ id, name }) => (
+      {props.ownOrganisations.filter(wasAwarded(mine)).map(({ id, name }) => (
         <p>
-          <a href={`/units/${id}/awards`}>{words.awards(name)}</a>
+          <a href={`/units/${id}/awards`}>{messages.awards(name)}</a>
         </p>
       ))}
     </Layout>
   );
 };
 
-const isEmpty = ({ toDo, underWay, ended }: WorkOrder) =>
+const isEmpty = ({ toDo, underWay, ended }: NominationGroups) =>
   toDo.length + underWay.length + ended.length === 0;
 
 const wasAwarded =
-  (mine: WorkOrder | undefined) =>
+  (mine: NominationGroups | undefined) =>
   ({ id }: Organisation): boolean =>
     mine?.ended.some(({ ownerId, ending }) => ownerId === id && ending === "decided") ?? false;
 
-const leadOf = ({ toDo }: WorkOrder, { frame: { language } }: Props) =>
+const leadText = ({ toDo }: NominationGroups, { pageContext: { language } }: Props) =>
   toDo.length > 0
-    ? listWords[language].leadTodo(firstOfLists(toDo).length)
-    : listWords[language].leadNothing;
+    ? listMessages[language].leadTodo(collapseLists(toDo).length)
+    : listMessages[language].leadNothing;
 
-type Part = Props & {
+type Section = Props & {
   readonly title: string;
   readonly id: string;
   readonly nominations: readonly Nomination[];
 };
 
-const Part = ({ title, id, ...props }: Part) =>
+const Section = ({ title, id, ...props }: Section) =>
   props.nominations.length === 0 ? null : (
     <section aria-labelledby={id}>
       <h2 id={id}>{title}</h2>
-      <Rows {...props} nominations={firstOfLists(props.nominations)} byList />
+      <Rows {...props} nominations={collapseLists(props.nominations)} byList />
     </section>
   );
 
 type Rows = Props & {
   readonly nominations: readonly Nomination[];
-  /** Whether those who share a list share a row. */
+  /** Whether nominations from the same people list share one row. */
   readonly byList?: true;
 };
 
 const Rows = (props: Rows) => (
   <TaskList
-    language={props.frame.language}
-    items={props.nominations.map((nomination) => taskOf(nomination, props))}
+    language={props.pageContext.language}
+    items={props.nominations.map((nomination) => toTask(nomination, props))}
   />
 );
 
-const taskOf = (nomination: Nomination, { frame, seasons, organisations, byList }: Rows): Task => {
-  const { language } = frame;
-  const words = listWords[language];
+const toTask = (
+  nomination: Nomination,
+  { pageContext, seasons, organisations, byList }: Rows,
+): Task => {
+  const { language } = pageContext;
+  const messages = listMessages[language];
   const { state, nominee, award, holder, due, ending, amended } = nomination;
   const season = seasons.find(({ id }) => id === nomination.seasonId);
-  const place = organisations.find(({ id }) => id === holder?.organisationId)?.name;
+  const holderName = organisations.find(({ id }) => id === holder?.organisationId)?.name;
   const facts = [
-    awardOf(award).name[language],
-    state === "in-stage" && place !== undefined ? words.at(place) : season?.name,
-    due === undefined || state === "closed" ? undefined : words.due(shortDate(dayOf(due))),
-    amendedBy(nomination, language),
+    getAward(award).name[language],
+    state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
+    due === undefined || state === "closed"
+      ? undefined
+      : messages.due(formatShortDate(toLocalDate(due))),
+    formatAmendedBy(nomination, language),
   ];
-  const listId = byList && listWith(nomination);
+  const listId = byList && currentListId(nomination);
   return {
-    title: listId === undefined ? nominee.name : words.listOf(nominee.name),
+    title: listId === undefined ? nominee.name : messages.listOf(nominee.name),
     href: listId === undefined ? `/nominations/${nomination.id}` : `/nominations/lists/${listId}`,
     hint: facts.filter((fact) => fact !== undefined).join(" · "),
     ...(state === "closed"
       ? {
           state: ending === "decided" && amended?.act !== "revoke" ? "done" : "waiting",
-          stateLabel: endedToday(nomination, language),
+          stateLabel: formatCurrentEnding(nomination, language),
         }
       : {
           state: state === "returned" ? "fix" : state === "draft" ? "missing" : "waiting",
-          stateLabel: isFrozen(nomination) ? freezeWords[language].mark : words.states[state],
+          stateLabel: isFrozen(nomination) ? freezeMessages[language].mark : messages.states[state],
         }),
   };
 };

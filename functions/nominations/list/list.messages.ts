@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the list of nominations. */
-export const listWords = catalogue({
+/** Messages for the list of nominations. */
+export const listMessages = defineMessages({
   vi: {
     title: "Hồ sơ của tôi",
     allianceTitle: "Hồ sơ của tỉnh",
@@ -35,25 +35,25 @@ export const listWords = catalogue({
     title: "My nominations",
     allianceTitle: "The province’s nominations",
     leadTodo: (count: number) =>
-      `${count} ${count === 1 ? "thing needs" : "things need"} you to go on.`,
-    leadNothing: "Nothing needs you at present.",
+      `${count} ${count === 1 ? "item needs" : "items need"} your attention.`,
+    leadNothing: "Nothing needs your attention at present.",
     start: "New nomination",
     toDo: "For you to do",
     underWay: "Under way",
     ended: "Ended",
     waiting: "Waiting for the province",
-    waitingHint: "Answer by the link in the mail sent to you.",
+    waitingHint: "Answer through the link in the email sent to you.",
     written: "Written for cooperatives",
-    noneWaiting: "Nothing waits for the province.",
+    noneWaiting: "Nothing is waiting for the province.",
     none: "No nominations yet",
-    noneNext: "Begin below; it takes a few minutes and can be interrupted.",
+    noneNext: "Start below; it takes a few minutes, and you can stop and continue later.",
     states: { draft: "Draft", returned: "To correct", "in-stage": "Under way" },
     due: (day: string) => `due ${day}`,
     at: (place: string) => `now with ${place}`,
-    listOf: (name) => `The list of ${name} and others`,
+    listOf: (name) => `List: ${name} and others`,
     awards: (unit) => `Awards of ${unit}, to print for a bank or a buyer`,
     older: "Older ones",
-    newest: "To the beginning of the list",
+    newest: "Back to the start of the list",
     registerTitle: (year: number, unit: string) => `Register for the campaign of ${year}: ${unit}`,
     registerUntil: (day: string) =>
       `Until the end of ${day}. A unit that has not signed the pledge cannot be nominated for the flag or a title of the year.`,

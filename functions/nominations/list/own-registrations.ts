@@ -1,26 +1,29 @@
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import type { World } from "../../ports/deps.ts";
-import { registration } from "../../campaigns/pledge.rules.ts";
-import type { Registration } from "./registrations.page.tsx";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { registrationState } from "../../campaigns/pledge.rules.ts";
+import type { UnitRegistration } from "./registrations.page.tsx";
 
-/** For which campaigns of this year or later these units register now, or have registered. */
-export const ownRegistrations =
-  ({ registry, clock }: Pick<World, "clock" | "registry">) =>
-  async (unitIds: readonly string[]): Promise<readonly Registration[]> => {
+/**
+ * Loads the campaigns of this year or later for which the given units can register now or have
+ * registered.
+ */
+export const loadUnitRegistrations =
+  ({ registry, clock }: Pick<Deps, "clock" | "registry">) =>
+  async (unitIds: readonly string[]): Promise<readonly UnitRegistration[]> => {
     if (unitIds.length === 0) return [];
-    const today = dayOf(clock.now());
-    const years = (await registry.campaignYears()).filter(
+    const today = toLocalDate(clock.now());
+    const years = (await registry.listCampaignYears()).filter(
       ({ year }) => year >= Number(today.slice(0, 4)),
     );
-    const all = await fewAtOnce(years, async (year) => {
-      const pledges = await registry.pledges(year, unitIds);
-      return unitIds.flatMap((unitId): Registration[] => {
+    const perYear = await mapInBatches(years, async (year) => {
+      const pledges = await registry.findPledges(year, unitIds);
+      return unitIds.flatMap((unitId): UnitRegistration[] => {
         const pledge = pledges.find(({ organisationId }) => organisationId === unitId);
         if (pledge?.signed) return [{ year, unitId, state: "signed" }];
-        const state = registration(year, pledge, today);
+        const state = registrationState(year, pledge, today);
         return state === "over" ? [] : [{ year, unitId, state }];
       });
     });
-    return all.flat();
+    return perYear.flat();
   };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of what the public has against a nominee, for whoever reads the nomination. */
-export const objectionWords = catalogue({
+/** Messages for public objections, as shown on a nomination. */
+export const objectionMessages = defineMessages({
   vi: {
     title: "Lấy ý kiến công khai",
     published: (from: string, until: string) =>
@@ -19,13 +19,13 @@ export const objectionWords = catalogue({
   en: {
     title: "Open to objections",
     published: (from: string, until: string) =>
-      `The nominee is published from ${from} until the end of ${until}; until then anybody may object.`,
-    see: "See who is published",
+      `The nominee is published from ${from} until the end of ${until}; until then anyone may object.`,
+    see: "See the published nominees",
     toAnswer: "Answer the objection",
     findings: {
       unfounded: "Looked into: unfounded",
       founded: "Looked into: founded",
-      vague: "Names no facts",
+      vague: "No specific facts given",
     },
     objection: (number: number) => `Objection ${number}`,
     answeredBy: (name: string, at: string) => `Answered by ${name}, ${at}`,

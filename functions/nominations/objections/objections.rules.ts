@@ -2,40 +2,45 @@ import type { NominationEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
-/** Whether anybody may read who is nominated, and object, at a moment. */
+/** Checks whether a nominee is currently published, and so open to public objections. */
 export const isPublished = (
   { state, published }: Pick<Nomination, "published" | "state">,
   now: Instant,
 ): boolean => state !== "closed" && published !== undefined && now <= published.until;
 
-/** What an objection came to. One that names no facts can be answered at a look. */
-export const findings = ["unfounded", "founded", "vague"] as const;
-export type Finding = (typeof findings)[number];
+/**
+ * The possible findings on an objection. A `vague` one names no facts and needs no investigation.
+ */
+export const objectionFindings = ["unfounded", "founded", "vague"] as const;
+/** The desk's finding on a public objection. */
+export type ObjectionFinding = (typeof objectionFindings)[number];
 
-/** One of them, if a text is one. */
-export const findingIn = (text: string | null | undefined): Finding | undefined =>
-  findings.find((one) => one === text);
+/** Parses the finding on an objection; undefined for any other text. */
+export const parseFinding = (text: string | null | undefined): ObjectionFinding | undefined =>
+  objectionFindings.find((finding) => finding === text);
 
-/** An objection with its answer, as everybody reads it who may read the nomination. */
+/** An objection with the desk's answer, as shown to everyone who may read the nomination. */
 export type AnsweredObjection = {
   readonly number: number;
-  readonly finding: Finding;
-  /** Nothing of one that names no facts. */
+  readonly finding: ObjectionFinding;
+  /** Undefined for an objection that names no facts. */
   readonly text: string | undefined;
   readonly answer: string;
   readonly from: string;
   readonly at: Instant;
 };
 
-/** The objections to a nomination that were answered, out of its story. */
-export const objectionsIn = (events: readonly NominationEvent[]): readonly AnsweredObjection[] =>
+/** Extracts the answered objections from a nomination's events. */
+export const extractAnsweredObjections = (
+  events: readonly NominationEvent[],
+): readonly AnsweredObjection[] =>
   events
     .filter(({ kind }) => kind === "objection-answered")
     .map(({ facts, at }) => ({
       number: Number(facts["to"]),
       at,
       from: facts["from"] ?? "",
-      finding: findingIn(facts["finding"]) ?? "vague",
+      finding: parseFinding(facts["finding"]) ?? "vague",
       text: facts["objection"],
       answer: facts["answer"] ?? "",
     }));

@@ -1,79 +1,88 @@
-import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
+import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type ShapeName, StateTag } from "../../platform/components/state-tag.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { type EntryState, papersMissing, type SlotEntry } from "../checklist.rules.ts";
-import { dossierWords } from "../dossier.messages.ts";
-import { reportWords } from "../report/report.messages.ts";
-import type { Awaited } from "./files.rules.ts";
-import { scoreWords } from "../scores/scores.messages.ts";
-import { filesWords } from "./files.messages.ts";
+import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import {
+  type ChecklistEntryState,
+  countMissingDocuments,
+  type SlotEntry,
+} from "../checklist.rules.ts";
+import { dossierMessages } from "../dossier.messages.ts";
+import { reportMessages } from "../report/report.messages.ts";
+import type { UploadStatus } from "./files.rules.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
+import { filesMessages } from "./files.messages.ts";
 import { SlotFiles } from "./slot-files.page.tsx";
-import { type SlotForm, SlotUploads } from "./slot-uploads.page.tsx";
+import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
 
-/** Whose papers they are: those of one dossier, or those that stand for a whole list. */
-export type PapersOf = {
+/** The headings and links of an upload page, which serves either one dossier or a people list. */
+export type UploadPageInfo = {
   readonly over: string;
   readonly lead: string;
-  /** Where they are handed in. */
-  readonly here: string;
+  /** URL of the upload page. */
+  readonly uploadUrl: string;
   readonly back: { readonly href: string; readonly label: string };
-  /** Where the system makes report and letter of the text, and how these stand. */
+  /** Link to the generated report and letter, labelled with their status. */
   readonly report?: { readonly href: string; readonly label: string };
 };
 
 type Props = {
-  readonly frame: Frame;
-  readonly of: PapersOf;
+  readonly pageContext: PageContext;
+  readonly pageInfo: UploadPageInfo;
   readonly slots: readonly SlotEntry[];
-  readonly forms: readonly SlotForm[];
-  readonly awaited: Awaited | undefined;
-  /** Where to look again in a moment, while a file is being checked. */
+  readonly forms: readonly SlotUploadForm[];
+  readonly uploadStatus: UploadStatus | undefined;
+  /** URL to reload shortly, while a file is being checked. */
   readonly refresh?: string;
   readonly removed: boolean;
 };
 
-/** Every paper of the dossier: what is there, what is missing, what was refused and why. */
+/**
+ * Renders the upload page: each document slot with its files, and what is missing or was refused.
+ */
 export const CollectFilesPage = (props: Props) => {
-  const { frame, of, awaited, refresh, removed } = props;
-  const { language } = frame;
-  const words = filesWords[language];
-  const missing = papersMissing(props.slots);
-  const toMend = props.slots.filter(
+  const { pageContext, pageInfo, uploadStatus, refresh, removed } = props;
+  const { language } = pageContext;
+  const messages = filesMessages[language];
+  const missing = countMissingDocuments(props.slots);
+  const toFix = props.slots.filter(
     ({ state, filled }) => state === "fix" || (state === "refused" && filled),
   ).length;
-  const pending = awaited !== undefined && awaited.outcome !== "received";
+  const pending = uploadStatus !== undefined && uploadStatus.outcome !== "received";
   return (
     <Layout
-      frame={frame}
-      title={words.title}
+      pageContext={pageContext}
+      title={messages.title}
       script="upload"
       {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
     >
-      <AwaitedNotice language={language} awaited={awaited} />
-      {removed && <Notice kind="done" title={words.removed} />}
-      <PageHead title={words.title} over={of.over} lead={of.lead} />
+      <UploadStatusNotice language={language} uploadStatus={uploadStatus} />
+      {removed && <Notice kind="done" title={messages.removed} />}
+      <PageHead title={messages.title} caption={pageInfo.over} lead={pageInfo.lead} />
       <p>
         <strong>
           {missing > 0
-            ? words.stillMissing(missing)
-            : toMend > 0
-              ? words.stillToMend(toMend)
+            ? messages.stillMissing(missing)
+            : toFix > 0
+              ? messages.stillToFix(toFix)
               : pending
-                ? words.checking
-                : words.complete}
+                ? messages.checking
+                : messages.complete}
         </strong>
       </p>
       {props.slots.map((entry) => (
         <SlotSection {...props} entry={entry} />
       ))}
       <div class="acts">
-        <ButtonLink href={of.back.href} kind={missing + toMend === 0 ? "primary" : "secondary"}>
-          {of.back.label}
+        <ButtonLink
+          href={pageInfo.back.href}
+          kind={missing + toFix === 0 ? "primary" : "secondary"}
+        >
+          {pageInfo.back.label}
         </ButtonLink>
       </div>
     </Layout>
@@ -81,13 +90,15 @@ export const CollectFilesPage = (props: Props) => {
 };
 
 const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry }) => {
-  const { frame, of, forms, awaited } = props;
-  const { language } = frame;
+  const { pageContext, pageInfo, forms, uploadStatus } = props;
+  const { language } = pageContext;
   const { slot, files } = entry;
   const confirmed = files[0]?.confirmed;
-  // While a file is checked the page renews itself, and would lose what was being chosen.
-  const noFile = awaited?.outcome === "checking" || entry.byScale || confirmed !== undefined;
-  const offered = noFile ? undefined : forms.filter((form) => form.slot === slot);
+  // Hide the forms while a file is being checked: the page reloads itself and would lose the
+  // selection.
+  const hideForms =
+    uploadStatus?.outcome === "checking" || entry.byScale || confirmed !== undefined;
+  const slotForms = hideForms ? undefined : forms.filter((form) => form.slot === slot);
   return (
     <section class="slot-of-dossier" id={slot} aria-labelledby={`${slot}-title`}>
       <div class="slot-head">
@@ -95,31 +106,46 @@ const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry })
         <EntryTag
           language={language}
           state={entry.state}
-          checking={awaited?.outcome === "checking" && awaited.slot === slot}
+          checking={uploadStatus?.outcome === "checking" && uploadStatus.slot === slot}
         />
       </div>
-      <SlotFiles frame={frame} here={of.here} entry={entry} forms={offered} />
-      {isDrawn(slot) && files.length === 0 && of.report !== undefined && (
+      <SlotFiles
+        pageContext={pageContext}
+        uploadUrl={pageInfo.uploadUrl}
+        entry={entry}
+        forms={slotForms}
+      />
+      {isGeneratedSlot(slot) && files.length === 0 && pageInfo.report !== undefined && (
         <p>
-          <a href={of.report.href}>{of.report.label}</a>
+          <a href={pageInfo.report.href}>{pageInfo.report.label}</a>
         </p>
       )}
       {entry.byScale && (
         <p>
-          <a href={`${of.back.href}/scores`}>{scoreWords[language].title}</a>
+          <a href={`${pageInfo.back.href}/scores`}>{scoreMessages[language].title}</a>
         </p>
       )}
       {confirmed && (
         <p class="hint">
-          {reportWords[language].confirmedBy(confirmed.by, dateAndTime(confirmed.at, language))}
+          {reportMessages[language].confirmedBy(
+            confirmed.by,
+            formatDateTime(confirmed.at, language),
+          )}
         </p>
       )}
-      {offered && <SlotUploads language={language} here={of.here} entry={entry} forms={offered} />}
+      {slotForms && (
+        <SlotUploads
+          language={language}
+          uploadUrl={pageInfo.uploadUrl}
+          entry={entry}
+          forms={slotForms}
+        />
+      )}
     </section>
   );
 };
 
-const shapes: Readonly<Record<EntryState, ShapeName>> = {
+const shapes: Readonly<Record<ChecklistEntryState, IconName>> = {
   done: "tick",
   missing: "ring",
   asked: "half",
@@ -130,55 +156,58 @@ const shapes: Readonly<Record<EntryState, ShapeName>> = {
 
 type EntryTagProps = {
   readonly language: Language;
-  readonly state: EntryState;
-  /** A file for it was just sent. */
+  readonly state: ChecklistEntryState;
+  /** A file for this slot was just uploaded and is being checked. */
   readonly checking: boolean;
 };
 
-/** Where one part of a dossier stands. */
+/** Renders the status tag of a document slot. */
 const EntryTag = ({ language, state, checking }: EntryTagProps) =>
   checking ? (
-    <StateTag shape="info" text={dossierWords[language].checking} />
+    <StateTag shape="info" text={dossierMessages[language].checking} />
   ) : (
-    <StateTag shape={shapes[state]} text={dossierWords[language].states[state]} />
+    <StateTag shape={shapes[state]} text={dossierMessages[language].states[state]} />
   );
 
-type AwaitedNoticeProps = { readonly language: Language; readonly awaited: Awaited | undefined };
+type UploadStatusNoticeProps = {
+  readonly language: Language;
+  readonly uploadStatus: UploadStatus | undefined;
+};
 
-/** What became of the file that was just sent. A refusal is said at its own place in the list. */
-const AwaitedNotice = ({ language, awaited }: AwaitedNoticeProps) => {
-  const words = filesWords[language];
-  switch (awaited?.outcome) {
+/** Renders the status of the latest upload. The reason for a refusal is shown at its slot. */
+const UploadStatusNotice = ({ language, uploadStatus }: UploadStatusNoticeProps) => {
+  const messages = filesMessages[language];
+  switch (uploadStatus?.outcome) {
     case undefined:
       return null;
     case "received": {
-      const refused = awaited.files.find(({ state }) => state === "refused");
-      const link = <a href={`#${awaited.slot}`}>{slots[awaited.slot][language]}</a>;
+      const refused = uploadStatus.files.find(({ state }) => state === "refused");
+      const link = <a href={`#${uploadStatus.slot}`}>{slots[uploadStatus.slot][language]}</a>;
       return refused ? (
-        <Notice kind="problem" title={words.refused(refused.name)}>
+        <Notice kind="problem" title={messages.refused(refused.name)}>
           <p>{link}</p>
         </Notice>
       ) : (
-        <Notice kind="done" title={words.received}>
+        <Notice kind="done" title={messages.received}>
           <p>
-            {link}: {awaited.files.map(({ name }) => name).join(", ")}
+            {link}: {uploadStatus.files.map(({ name }) => name).join(", ")}
           </p>
-          <p>{words.receivedNext}</p>
+          <p>{messages.receivedNext}</p>
         </Notice>
       );
     }
     case "checking":
       return (
-        <Notice kind="info" title={words.checking}>
+        <Notice kind="info" title={messages.checking}>
           <p>
-            {slots[awaited.slot][language]}. {words.checkingNext}
+            {slots[uploadStatus.slot][language]}. {messages.checkingNext}
           </p>
         </Notice>
       );
     case "slow":
       return (
-        <Notice kind="warning" title={words.slow}>
-          <p>{words.slowNext}</p>
+        <Notice kind="warning" title={messages.slow}>
+          <p>{messages.slowNext}</p>
         </Notice>
       );
   }

@@ -1,22 +1,22 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
-import { slotEntries } from "../checklist.rules.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { reportHint } from "../report/report.messages.ts";
-import { scaleFor } from "../scale-for.ts";
-import { afterEdit, editFiles } from "./files.rules.ts";
-import { filesWords } from "./files.messages.ts";
-import { showPapers } from "./show-papers.ts";
+import { buildSlotEntries } from "../checklist.rules.ts";
+import { isEditable } from "../editing.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { reportStatusHint } from "../report/report.messages.ts";
+import { loadScoringScale } from "../scale-for.ts";
+import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
+import { filesMessages } from "./files.messages.ts";
+import { showUploadPage } from "./show-papers.ts";
 
 const dependencies = [
   providers.clock,
@@ -26,61 +26,67 @@ const dependencies = [
   providers.registry,
 ];
 
-/** The papers of a dossier: one form for each, posting straight to the store; a POST removes or moves a file. */
+/**
+ * Shows a dossier's upload page, whose forms post directly to S3. A POST to this page removes or
+ * moves a file.
+ */
 export const collectFiles =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { nomination, seat } = await findEditable(world)(visit.viewer, visit.params["id"]);
-    if (!mayEdit(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
-    return visit.method === "POST"
-      ? applyEdit(world, visit, nomination, seat)
-      : showFiles(world, visit, nomination);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { nomination, seat } = await loadNominationForAuthor(deps)(
+      request.viewer,
+      request.params["id"],
+    );
+    if (!isEditable(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
+    return request.method === "POST"
+      ? applyEdit(deps, request, nomination, seat)
+      : showFiles(deps, request, nomination);
   };
 
 const applyEdit = async (
-  { nominations, clock }: Pick<World, "clock" | "nominations">,
-  { form }: SignedInVisit,
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  { form }: SignedInRequest,
   { id }: Nomination,
   seat: PersonRole,
 ): Promise<Reply> => {
   let files: readonly DossierFile[] = [];
   const at = clock.now();
   await changeDraft({ nominations })(id, async (nomination) => {
-    files = await nominations.files(id);
-    const edit = editFiles(form, files);
+    files = await nominations.listFiles(id);
+    const edit = parseFileEdit(form, files);
     if (!edit) return undefined;
     const { kind, file, changed } = edit;
     const facts = { slot: file.slot, name: file.name, file: file.id };
     return {
       after: { ...nomination, updatedAt: at },
       files: changed,
-      events: [{ kind, at, actor: actorIn(seat), facts }],
+      events: [{ kind, at, actor: actorFromSeat(seat), facts }],
     };
   });
-  return seeOther(`/nominations/${id}/files${afterEdit(form, files)}`);
+  return seeOther(`/nominations/${id}/files${fileEditRedirectSuffix(form, files)}`);
 };
 
 const showFiles = async (
-  world: Pick<World, "files" | "nominations" | "publicUrl" | "registry">,
-  visit: SignedInVisit,
+  deps: Pick<Deps, "files" | "nominations" | "publicUrl" | "registry">,
+  request: SignedInRequest,
   nomination: Nomination,
 ): Promise<Reply> => {
-  const { language } = visit.frame;
+  const { language } = request.pageContext;
   const [files, scale] = await Promise.all([
-    world.nominations.files(nomination.id),
-    scaleFor(world)(nomination),
+    deps.nominations.listFiles(nomination.id),
+    loadScoringScale(deps)(nomination),
   ]);
-  const there = `/nominations/${nomination.id}`;
-  return showPapers(world)(visit, {
+  const nominationUrl = `/nominations/${nomination.id}`;
+  return showUploadPage(deps)(request, {
     id: nomination.id,
     files,
-    slots: slotEntries(nomination, files, scale),
-    of: {
-      over: `${nomination.nominee.name} · ${awardOf(nomination.award).name[language]}`,
-      lead: filesWords[language].lead,
-      here: `${there}/files`,
-      back: { href: there, label: filesWords[language].done },
-      report: { href: `${there}/report`, label: reportHint(nomination, language) },
+    slots: buildSlotEntries(nomination, files, scale),
+    pageInfo: {
+      over: `${nomination.nominee.name} · ${getAward(nomination.award).name[language]}`,
+      lead: filesMessages[language].lead,
+      uploadUrl: `${nominationUrl}/files`,
+      back: { href: nominationUrl, label: filesMessages[language].done },
+      report: { href: `${nominationUrl}/report`, label: reportStatusHint(nomination, language) },
     },
   });
 };
@@ -88,6 +94,6 @@ const showFiles = async (
 export const handler = page({
   name: "collect-files",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, collectFiles),
 });

@@ -1,40 +1,40 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { findPeopleList } from "../find-people-list.ts";
-import { listPapers } from "../by-sheet/people-list.rules.ts";
-import { afterEdit, editFiles } from "./files.rules.ts";
-import { filesWords } from "./files.messages.ts";
-import { showPapers } from "./show-papers.ts";
+import { loadOwnPeopleList } from "../find-people-list.ts";
+import { sharedDocumentSlots } from "../by-sheet/people-list.rules.ts";
+import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
+import { filesMessages } from "./files.messages.ts";
+import { showUploadPage } from "./show-papers.ts";
 
 const dependencies = [providers.files, providers.peopleLists, providers.publicUrl];
 
-/** The papers that are sent once for a whole list of people, until it is submitted. */
+/** Shows and edits the documents shared by a whole people list, until the list is submitted. */
 export const collectListFiles =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { list } = await findPeopleList(world)(visit.viewer, visit.params["list"]);
-    const there = `/nominations/lists/${list.id}`;
-    if (list.state === "submitted") return seeOther(there);
-    const files = await world.peopleLists.files(list.id);
-    if (visit.method === "POST") {
-      const edit = editFiles(visit.form, files);
-      if (edit) await world.peopleLists.save(list, edit.changed);
-      return seeOther(`${there}/files${afterEdit(visit.form, files)}`);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { list } = await loadOwnPeopleList(deps)(request.viewer, request.params["list"]);
+    const listUrl = `/nominations/lists/${list.id}`;
+    if (list.state === "submitted") return seeOther(listUrl);
+    const files = await deps.peopleLists.listFiles(list.id);
+    if (request.method === "POST") {
+      const edit = parseFileEdit(request.form, files);
+      if (edit) await deps.peopleLists.save(list, edit.changed);
+      return seeOther(`${listUrl}/files${fileEditRedirectSuffix(request.form, files)}`);
     }
-    const { language } = visit.frame;
-    const words = filesWords[language];
-    return showPapers(world)(visit, {
+    const { language } = request.pageContext;
+    const messages = filesMessages[language];
+    return showUploadPage(deps)(request, {
       id: list.id,
       files,
-      slots: listPapers(list, files),
-      of: {
-        over: `${words.forAll(list.people)} · ${awardOf(list.award).name[language]}`,
-        lead: words.leadForAll,
-        here: `${there}/files`,
-        back: { href: there, label: words.backToList },
+      slots: sharedDocumentSlots(list, files),
+      pageInfo: {
+        over: `${messages.forAll(list.people)} · ${getAward(list.award).name[language]}`,
+        lead: messages.leadForAll,
+        uploadUrl: `${listUrl}/files`,
+        back: { href: listUrl, label: messages.backToList },
       },
     });
   };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page where the papers of a dossier are handed in. */
-export const filesWords = catalogue({
+/** Messages for the page on which a dossier's documents are uploaded. */
+export const filesMessages = defineMessages({
   vi: {
     title: "Giấy tờ của hồ sơ",
     lead: "Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Giấy có nhiều trang thì gửi đủ các trang, tối đa 20 tệp. Gửi xong tệp nào, tệp đó được lưu ngay.",
@@ -37,7 +37,7 @@ export const filesWords = catalogue({
     removed: "Đã bỏ tệp khỏi hồ sơ",
     complete: "Đã đủ giấy tờ bắt buộc",
     stillMissing: (count: number) => `Còn thiếu ${count} giấy tờ bắt buộc`,
-    stillToMend: (count: number) => `Còn ${count} giấy tờ cần sửa`,
+    stillToFix: (count: number) => `Còn ${count} giấy tờ cần sửa`,
     done: "Xong, về hồ sơ",
     forAll: (people: number) => `Dùng chung cho ${people} người`,
     leadForAll:
@@ -45,13 +45,13 @@ export const filesWords = catalogue({
     backToList: "Xong, về danh sách",
   },
   en: {
-    title: "Papers of the dossier",
-    lead: "A clear photograph, PDF or Word (.docx) will do, up to 20 MB each. If a paper has several pages, send them all, in up to 20 files. What is sent is kept at once.",
+    title: "Documents in the dossier",
+    lead: "A clear photograph, PDF or Word file (.docx) will do, up to 20 MB each. If a document has several pages, send them all, in up to 20 files. Files are saved as soon as you send them.",
     choose: (slot: string) => `Choose a file: ${slot}`,
     send: "Send the file",
     replace: "Send another file in its place",
     replaceOne: "Replace",
-    replaceAll: "Replace the whole paper",
+    replaceAll: "Replace the whole document",
     replaceAllHint: (count) =>
       `The new version replaces ${count === 1 ? "the file" : `the ${count} files`} above. If only a page is missing, choose “Add pages”.`,
     chooseReplacement: (name) => `Choose a replacement for: ${name}`,
@@ -63,28 +63,29 @@ export const filesWords = catalogue({
     tooMany: (room) =>
       `There is room for only ${room} more, so nothing was sent. Choose fewer files, or combine the pages into one PDF.`,
     dossierFull: (count) =>
-      `The dossier has its ${count} files. Take one out, or combine the pages of a paper into one PDF.`,
-    receivedNext: "If the paper has more pages, add them; the pages you sent stay.",
+      `The dossier has reached its limit of ${count} files. Remove one, or combine the pages of a document into one PDF.`,
+    receivedNext: "If the document has more pages, add them; the pages you have sent are kept.",
     more: "Send one more file",
     signedByHand: "Send a copy signed by hand",
-    full: (count: number) => `There are ${count} files. To send another, take one out.`,
-    remove: "Take this file out",
+    full: (count: number) => `There are already ${count} files. To send another, remove one.`,
+    remove: "Remove this file",
     dismiss: "Understood, hide this",
-    refused: (name: string) => `The file “${name}” was not taken`,
+    refused: (name: string) => `The file “${name}” was not accepted`,
     checking: "Checking the file you sent",
-    checkingNext: "This takes a few seconds. The page renews itself.",
-    slow: "The check takes longer than usual",
-    slowNext: "The file has arrived and will be checked. Load this page again in a minute.",
-    received: "The file was taken",
-    removed: "The file was taken out of the dossier",
-    complete: "All required papers are there",
+    checkingNext: "This takes a few seconds. The page refreshes automatically.",
+    slow: "The check is taking longer than usual",
+    slowNext: "The file has arrived and will be checked. Reload this page in a minute.",
+    received: "The file was accepted",
+    removed: "The file was removed from the dossier",
+    complete: "All required documents are present",
     stillMissing: (count: number) =>
-      `${count} required ${count === 1 ? "paper is" : "papers are"} missing`,
-    stillToMend: (count) => `${count} ${count === 1 ? "paper has" : "papers have"} to be corrected`,
+      `${count} required ${count === 1 ? "document is" : "documents are"} missing`,
+    stillToFix: (count) =>
+      `${count} ${count === 1 ? "document has" : "documents have"} to be corrected`,
     done: "Done, back to the dossier",
     forAll: (people) => `For all ${people} people`,
     leadForAll:
-      "Send each paper once, with the names of everybody on the list; it stands in the dossier of each. A clear photograph, PDF or Word (.docx) will do, up to 20 MB each. If a paper has several pages, send them all, in up to 20 files.",
+      "Send each document once, with the names of everyone on the list; it is added to each person’s dossier. A clear photograph, PDF or Word file (.docx) will do, up to 20 MB each. If a document has several pages, send them all, in up to 20 files.",
     backToList: "Done, back to the list",
   },
 });

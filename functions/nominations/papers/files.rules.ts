@@ -1,21 +1,21 @@
 import { isSlot, type Slot } from "../../../schemas/catalogue/slots.ts";
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Changed } from "../editing.rules.ts";
-import { intoSlot, movePage } from "./pages.rules.ts";
+import type { NominationUpdate } from "../editing.rules.ts";
+import { insertIntoSlot, movePage } from "./pages.rules.ts";
 
-/** A changed nomination with its files. */
-export type FilesChanged = Changed & { readonly files: readonly DossierFile[] };
+/** A nomination update together with the file records to save. */
+export type NominationFilesUpdate = NominationUpdate & { readonly files: readonly DossierFile[] };
 
-/** Puts a checked file into its slot of a nomination. */
-export const receiveFile = (
+/** Builds the nomination update, file records and event that add a checked file to its slot. */
+export const addCheckedFile = (
   nomination: Nomination,
   files: readonly DossierFile[],
   file: DossierFile,
   replaces?: string,
-): FilesChanged => ({
+): NominationFilesUpdate => ({
   after: { ...nomination, updatedAt: file.receivedAt },
-  files: intoSlot(files, file, replaces),
+  files: insertIntoSlot(files, file, replaces),
   events: [
     {
       kind: file.state === "accepted" ? "file-accepted" : "file-refused",
@@ -31,65 +31,81 @@ export const receiveFile = (
   ],
 });
 
-/** What a form on the documents page changes. */
+/** A move or removal requested on the upload page, with the file records that it changes. */
 type FileEdit = {
   readonly kind: "file-moved" | "file-removed";
   readonly file: DossierFile;
   readonly changed: readonly DossierFile[];
 };
 
-/** Reads `remove={id}` or `move={id}&to={page}`; undefined when nothing changes, as on a repeat. */
-export const editFiles = (
+/**
+ * Parses `remove={id}` or `move={id}&to={page}` into an edit; undefined when nothing changes, as on
+ * a repeated request.
+ */
+export const parseFileEdit = (
   form: URLSearchParams,
   files: readonly DossierFile[],
 ): FileEdit | undefined => {
   const id = form.get("move") ?? form.get("remove");
-  const file = files.find((one) => one.id === id && !one.removed);
+  const file = files.find((candidate) => candidate.id === id && !candidate.removed);
   if (!file) return undefined;
-  // The record stays, because earlier versions of the dossier show the file.
+  // Soft delete, because earlier versions of the dossier still show the file.
   if (!form.has("move"))
     return { kind: "file-removed", file, changed: [{ ...file, removed: true }] };
   const changed = movePage(files, file, Number(form.get("to")));
   return changed.length === 0 ? undefined : { kind: "file-moved", file, changed };
 };
 
-/** The query and fragment of the page that follows such a form. After a move it shows the same slot. */
-export const afterEdit = (form: URLSearchParams, files: readonly DossierFile[]): string => {
+/**
+ * Returns the query or fragment to redirect to after a file edit. After a move, it points at the
+ * same slot.
+ */
+export const fileEditRedirectSuffix = (
+  form: URLSearchParams,
+  files: readonly DossierFile[],
+): string => {
   if (!form.has("move")) return "?said=removed";
   const slot = files.find(({ id }) => id === form.get("move"))?.slot;
   return slot === undefined ? "" : `#${slot}`;
 };
 
-/** The files that were just sent: all checked by now, still being checked, or late. */
-export type Awaited =
+/**
+ * The status of the latest upload: checked (`received`), still `checking`, or too `slow` to keep
+ * polling.
+ */
+export type UploadStatus =
   | { readonly outcome: "received"; readonly slot: Slot; readonly files: readonly DossierFile[] }
   | { readonly outcome: "checking"; readonly slot: Slot; readonly nextQuery: string }
   | { readonly outcome: "slow"; readonly slot: Slot };
 
-/** How often a page looks by itself before it leaves looking to the person. */
-const mostLooks = 10;
+/** How many times the page reloads itself before asking the user to reload. */
+const maxPolls = 10;
 
-const sent = (files: readonly DossierFile[], slot: Slot) =>
+const filesInSlot = (files: readonly DossierFile[], slot: Slot) =>
   files.filter((file) => file.slot === slot);
 
-/** The address that a form returns to: it says how many files of the slot were known before. */
-export const awaiting = (slot: Slot, files: readonly DossierFile[]): string =>
-  `sent=${slot}&had=${sent(files, slot).length}&look=1`;
+/**
+ * Builds the query string that an upload form returns to. It records how many files the slot had
+ * before.
+ */
+export const uploadReturnQuery = (slot: Slot, files: readonly DossierFile[]): string =>
+  `sent=${slot}&had=${filesInSlot(files, slot).length}&look=1`;
 
-/** What became of the file that an address speaks of; undefined when it speaks of none. */
-export const awaitedFile = (
+/** Returns the status of the upload described in a query string; undefined if it describes none. */
+export const getUploadStatus = (
   query: URLSearchParams,
   files: readonly DossierFile[],
-): Awaited | undefined => {
+): UploadStatus | undefined => {
   const slot = query.get("sent") ?? "";
-  const had = Number(query.get("had"));
-  const look = Number(query.get("look"));
-  if (!isSlot(slot) || !Number.isInteger(had) || !Number.isInteger(look)) return undefined;
-  // The page's script says how many files it sent, when that is more than one.
+  const previousCount = Number(query.get("had"));
+  const pollNumber = Number(query.get("look"));
+  if (!isSlot(slot) || !Number.isInteger(previousCount) || !Number.isInteger(pollNumber))
+    return undefined;
+  // The page's script sets `count` when it uploads more than one file.
   const count = Math.max(1, Number(query.get("count")) || 1);
-  const arrived = sent(files, slot).slice(Math.max(0, had));
+  const arrived = filesInSlot(files, slot).slice(Math.max(0, previousCount));
   if (arrived.length >= count) return { outcome: "received", slot, files: arrived.slice(-count) };
-  if (look >= mostLooks) return { outcome: "slow", slot };
-  const nextQuery = `sent=${slot}&had=${had}&look=${look + 1}${count > 1 ? `&count=${count}` : ""}`;
+  if (pollNumber >= maxPolls) return { outcome: "slow", slot };
+  const nextQuery = `sent=${slot}&had=${previousCount}&look=${pollNumber + 1}${count > 1 ? `&count=${count}` : ""}`;
   return { outcome: "checking", slot, nextQuery };
 };

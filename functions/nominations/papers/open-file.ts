@@ -1,10 +1,10 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { findReadable } from "../find-nomination.ts";
-import { openSealedFile } from "../open-sealed-file.ts";
+import { loadReadableNomination } from "../find-nomination.ts";
+import { redirectToSubmittedFile } from "../open-sealed-file.ts";
 
 const dependencies = [
   providers.digester,
@@ -13,26 +13,31 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Leads to exactly the checked bytes of a file, for those who may read its nomination. */
+/**
+ * Redirects a viewer who may read a nomination to the exact object version of a file that passed
+ * its check.
+ */
 export const openFile =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, params }: SignedInVisit): Promise<Reply> => {
-    const nomination = await findReadable(world)(viewer, params["id"]);
-    const all = await world.nominations.files(nomination.id);
-    const files = all.filter((file) => file.state === "accepted");
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ viewer, params }: SignedInRequest): Promise<Reply> => {
+    const nomination = await loadReadableNomination(deps)(viewer, params["id"]);
+    const allFiles = await deps.nominations.listFiles(nomination.id);
+    const files = allFiles.filter((file) => file.state === "accepted");
     const file = files.find(({ id }) => id === params["file"]);
-    if (!file) throw new NotFound("file");
+    if (!file)
+      throw new NotFound(`The requested file was not found in nomination ${nomination.id}`);
     for (let number = nomination.dossierVersion; number > 0; number -= 1) {
-      const dossier = await world.nominations.dossier(nomination.id, number);
-      const sealed = files.filter(({ id }) => dossier?.fileIds.includes(id) === true);
-      if (sealed.includes(file)) return openSealedFile(world)(dossier, sealed, file.id);
+      const dossier = await deps.nominations.findDossier(nomination.id, number);
+      const versionFiles = files.filter(({ id }) => dossier?.fileIds.includes(id) === true);
+      if (versionFiles.includes(file))
+        return redirectToSubmittedFile(deps)(dossier, versionFiles, file.id);
     }
-    return seeOther(await world.files.viewUrl(file));
+    return seeOther(await deps.files.createViewUrl(file));
   };
 
 export const handler = page({
   name: "open-file",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, openFile),
 });

@@ -1,21 +1,22 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { findPeopleList } from "../find-people-list.ts";
+import { loadOwnPeopleList } from "../find-people-list.ts";
 
 const dependencies = [providers.files, providers.peopleLists];
 
-/** Leads to exactly the checked bytes of a paper that stands for a whole list. */
+/** Redirects to the exact checked object version of a people list's shared document. */
 const openListFile =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, params }: SignedInVisit): Promise<Reply> => {
-    const { list } = await findPeopleList(world)(viewer, params["list"]);
-    const all = await world.peopleLists.files(list.id);
-    const file = all.find(({ id }) => id === params["file"]);
-    if (file?.state !== "accepted") throw new NotFound("file");
-    return seeOther(await world.files.viewUrl(file));
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ viewer, params }: SignedInRequest): Promise<Reply> => {
+    const { list } = await loadOwnPeopleList(deps)(viewer, params["list"]);
+    const listFiles = await deps.peopleLists.listFiles(list.id);
+    const file = listFiles.find(({ id }) => id === params["file"]);
+    if (file?.state !== "accepted")
+      throw new NotFound(`The requested file was not found in people list ${list.id}`);
+    return seeOther(await deps.files.createViewUrl(file));
   };
 
 export const handler = page({

@@ -4,41 +4,45 @@ import {
   type DossierFile,
   maxFilesPerDocument,
   maxFilesPerDossier,
-  mostEvidence,
+  maxEvidenceFiles,
 } from "../../../schemas/dossier.ts";
 import { currentFiles } from "../file-order.rules.ts";
 
-/** How many files one slot may hold. */
-export const maxFilesIn = (slot: Slot): number =>
-  slot === "evidence" ? mostEvidence : maxFilesPerDocument;
+/** Returns the maximum number of files in a document slot. */
+export const maxFilesInSlot = (slot: Slot): number =>
+  slot === "evidence" ? maxEvidenceFiles : maxFilesPerDocument;
 
 const pagesOf = (files: readonly DossierFile[], slot: Slot): AcceptedFile[] =>
   currentFiles(files).filter((file) => file.slot === slot);
 
-/** How many more files a slot takes, once those that `replaces` names are gone. */
-export const roomIn = (files: readonly DossierFile[], slot: Slot, replaces?: string): number => {
+/** Returns how many more files a slot accepts, counting those named by `replaces` as removed. */
+export const remainingSlotCapacity = (
+  files: readonly DossierFile[],
+  slot: Slot,
+  replaces?: string,
+): number => {
   const pages = pagesOf(files, slot);
-  const leaving = pages.filter(({ id }) => replaces === "all" || replaces === id).length;
+  const replacedCount = pages.filter(({ id }) => replaces === "all" || replaces === id).length;
   const free = Math.min(
-    maxFilesIn(slot) - pages.length,
+    maxFilesInSlot(slot) - pages.length,
     maxFilesPerDossier - currentFiles(files).length,
   );
-  return free + leaving;
+  return free + replacedCount;
 };
 
-/** The refusal reason for a file that would exceed a limit. */
-export const exceededLimit = (
+/** Returns the refusal reason if a file would exceed the slot's or the dossier's limit. */
+export const exceededFileLimit = (
   files: readonly DossierFile[],
   file: AcceptedFile,
   replaces?: string,
 ): "dossier-full" | "too-many-files" | undefined => {
   const pages = pagesOf(files, file.slot);
   if (pages.some((page) => isReplacedBy(page, file, replaces))) return undefined;
-  if (pages.length >= maxFilesIn(file.slot)) return "too-many-files";
+  if (pages.length >= maxFilesInSlot(file.slot)) return "too-many-files";
   return currentFiles(files).length >= maxFilesPerDossier ? "dossier-full" : undefined;
 };
 
-const sameBatch = (a: DossierFile, b: DossierFile): boolean =>
+const isSameBatch = (a: DossierFile, b: DossierFile): boolean =>
   a.batch !== undefined && a.batch.formId === b.batch?.formId;
 
 /**
@@ -47,20 +51,20 @@ const sameBatch = (a: DossierFile, b: DossierFile): boolean =>
  */
 const isReplacedBy = (page: AcceptedFile, file: AcceptedFile, replaces?: string): boolean =>
   replaces === page.id ||
-  (replaces === "all" && !sameBatch(page, file)) ||
+  (replaces === "all" && !isSameBatch(page, file)) ||
   (page.sha256 === file.sha256 && page.name === file.name) ||
   page.confirmed !== undefined;
 
 /**
- * A new attempt clears the refusals of earlier ones. The refusal of one page stays while the other
- * pages of its batch arrive, and so does that of a piece of evidence.
+ * A new attempt clears the refusals of earlier ones. A page's refusal remains while the other pages
+ * of its batch arrive, as does any refusal in the evidence slot.
  */
 const clearsRefusal = (file: DossierFile, older: DossierFile): boolean =>
   older.state === "refused" &&
   !older.removed &&
   older.slot === file.slot &&
   older.slot !== "evidence" &&
-  (!sameBatch(older, file) || older.batch?.index === file.batch?.index);
+  (!isSameBatch(older, file) || older.batch?.index === file.batch?.index);
 
 /** Numbers pages from 1 and returns those whose record changes. */
 const renumber = (pages: readonly AcceptedFile[], added?: AcceptedFile): AcceptedFile[] =>
@@ -77,17 +81,18 @@ const insertionIndex = (
     pages.findIndex(({ id }) => id === replaces),
     replaces === "all" ? -1 : pages.findIndex((page) => isReplacedBy(page, file)),
     pages.findIndex(
-      (page) => sameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0),
+      (page) => isSameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0),
     ),
   ];
   return candidates.find((index) => index >= 0) ?? pages.length;
 };
 
 /**
- * The records to write when a checked file enters its slot. It becomes the last page, unless it
- * replaces one or a later page of its batch was checked first. A refused file replaces no page.
+ * Returns the records to write when a checked file enters its slot. It becomes the last page,
+ * unless it replaces one or a later page of its batch was checked first. A refused file replaces no
+ * page.
  */
-export const intoSlot = (
+export const insertIntoSlot = (
   files: readonly DossierFile[],
   file: DossierFile,
   replaces?: string,
@@ -104,7 +109,10 @@ export const intoSlot = (
 
 const asRemoved = (file: DossierFile): DossierFile => ({ ...file, removed: true });
 
-/** The records to write so that a file becomes page `to` (from 1); none if it is, or if there is no such page. */
+/**
+ * Returns the records to write so that a file becomes page `to` (from 1); none if it already is, or
+ * if there is no such page.
+ */
 export const movePage = (
   files: readonly DossierFile[],
   file: DossierFile,

@@ -1,15 +1,19 @@
-import { maxFilesPerDocument, maxFilesPerDossier, mostEvidence } from "../../../schemas/dossier.ts";
-import type { RefusalReason } from "../../../schemas/inspection.ts";
+import {
+  maxFilesPerDocument,
+  maxFilesPerDossier,
+  maxEvidenceFiles,
+} from "../../../schemas/dossier.ts";
+import type { FileRefusalReason } from "../../../schemas/inspection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Why a file was not taken: what is wrong with it, and what to do. */
+/** Why a file was refused, and what the user can do about it. */
 type Refusal = { readonly why: string; readonly next: string };
 type Reasons = Readonly<
-  Record<RefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", Refusal>
+  Record<FileRefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", Refusal>
 >;
 
-const reasons = catalogue<Reasons>({
+const reasons = defineMessages<Reasons>({
   vi: {
     empty: { why: "Tệp trống.", next: "Mở tệp trên máy xem có nội dung không, rồi gửi lại." },
     "too-large": {
@@ -89,7 +93,7 @@ const reasons = catalogue<Reasons>({
       next: "Quét hoặc chụp tờ ý kiến đã ký, rồi gửi PDF hoặc ảnh (JPG, PNG).",
     },
     "too-many-files": {
-      why: `Mục này đã đủ số tệp tối đa (${maxFilesPerDocument} tệp cho một giấy, ${mostEvidence} tệp minh chứng).`,
+      why: `Mục này đã đủ số tệp tối đa (${maxFilesPerDocument} tệp cho một giấy, ${maxEvidenceFiles} tệp minh chứng).`,
       next: "Bỏ bớt một tệp cũ rồi gửi lại tệp này.",
     },
     "dossier-full": {
@@ -98,17 +102,17 @@ const reasons = catalogue<Reasons>({
     },
   },
   en: {
-    empty: { why: "The file is empty.", next: "Open it to see what is in it, then send it again." },
+    empty: { why: "The file is empty.", next: "Open it to check its content, then send it again." },
     "too-large": {
       why: "The file is larger than 20 MB.",
       next: "Scan it at lower quality, or split it into several files.",
     },
     "unknown-type": {
-      why: "This kind of file is not taken.",
-      next: "Send PDF, Word (.docx) or a photograph (JPG, PNG).",
+      why: "This type of file is not accepted.",
+      next: "Send a PDF, a Word file (.docx) or a photograph (JPG, PNG).",
     },
     "type-mismatch": {
-      why: "The name says one kind of file, the content is another.",
+      why: "The file’s content does not match its extension.",
       next: "Open it, save it as PDF and send the PDF.",
     },
     "legacy-word": {
@@ -117,22 +121,22 @@ const reasons = catalogue<Reasons>({
     },
     damaged: {
       why: "The file is damaged and cannot be opened.",
-      next: "Try to open it. If it opens, print it to PDF and send that; if not, photograph the paper.",
+      next: "Try to open it. If it opens, print it to PDF and send that; if not, photograph the document.",
     },
     encrypted: {
-      why: "The file has a password.",
+      why: "The file is password-protected.",
       next: "Remove the password, or print to PDF without one, and send it again.",
     },
     "active-content": {
-      why: "The file holds something that runs by itself, or an embedded file.",
+      why: "The file contains active content or an embedded file.",
       next: "Open it, choose Print → Save as PDF and send the new file.",
     },
     macros: {
-      why: "The Word file holds macros.",
+      why: "The Word file contains macros.",
       next: "Save it as PDF or as .docx without macros and send that.",
     },
     "external-link": {
-      why: "The Word file loads something from elsewhere when it is opened.",
+      why: "The Word file loads external content when it is opened.",
       next: "Save it as PDF and send the PDF.",
     },
     "too-many-pages": {
@@ -141,62 +145,65 @@ const reasons = catalogue<Reasons>({
     },
     "too-many-pixels": {
       why: "The picture is too large.",
-      next: "Take it again at the telephone’s usual resolution.",
+      next: "Take it again at your phone’s normal resolution.",
     },
     "decompression-bomb": {
-      why: "What is packed inside the file is unusually large.",
+      why: "The file’s compressed content is unusually large.",
       next: "Open it, print it to PDF and send the PDF.",
     },
     "unsafe-path": {
-      why: "The Word file holds unusual parts.",
+      why: "The Word file contains unusual parts.",
       next: "Open it in Word, save it as PDF and send that.",
     },
     polyglot: {
-      why: "The file also holds content of another kind.",
+      why: "The file also contains content of another type.",
       next: "Open it, print it to PDF and send the PDF.",
     },
     doctype: {
-      why: "The Word file holds an unsafe declaration.",
+      why: "The Word file contains an unsafe declaration.",
       next: "Open it in Word, save it as PDF and send that.",
     },
     "timed-out": {
       why: "The file is too complicated to check in time.",
-      next: "Print it to PDF or photograph the paper and send that.",
+      next: "Print it to PDF or photograph the document and send that.",
     },
     malware: {
       why: "The virus scanner found something harmful in the file, so it was not opened.",
-      next: "Check your own machine for viruses, then scan or photograph the paper again and send that.",
+      next: "Check your device for viruses, then scan or photograph the document again and send that.",
     },
     "not-scanned": {
       why: "The file could not be scanned for viruses, often because of a password.",
-      next: "Take the password off or print it to PDF, then send it again.",
+      next: "Remove the password or print it to PDF, then send it again.",
     },
     "not-a-scan": {
       why: "This is a Word file, not a scan of the signed opinion.",
-      next: "Scan or photograph the signed paper and send PDF or a picture (JPG, PNG).",
+      next: "Scan or photograph the signed document and send a PDF or a picture (JPG, PNG).",
     },
     "too-many-files": {
-      why: `There are as many files here as there may be (${maxFilesPerDocument} for a paper, ${mostEvidence} of evidence).`,
-      next: "Take out an older one, then send this one again.",
+      why: `The file limit has been reached (${maxFilesPerDocument} per document, ${maxEvidenceFiles} for evidence).`,
+      next: "Remove an older one, then send this one again.",
     },
     "dossier-full": {
       why: `The dossier already has ${maxFilesPerDossier} files.`,
-      next: "Take a file out, or combine the pages of a paper into one PDF, then send it again.",
+      next: "Remove a file, or combine the pages of a document into one PDF, then send it again.",
     },
   },
 });
 
-const isReason = (code: string, known: Reasons): code is keyof Reasons =>
-  Object.hasOwn(known, code);
+const isReason = (code: string, catalog: Reasons): code is keyof Reasons =>
+  Object.hasOwn(catalog, code);
 
-/** The refusal of a file in plain words, by its code. */
-export const refusalWords = (
+/**
+ * Returns the explanation and advice for a file refusal code. An unknown code is reported as a
+ * damaged file.
+ */
+export const describeFileRefusal = (
   code: string,
   language: Language,
   details: readonly string[] = [],
 ): Refusal => {
-  const known = reasons[language];
-  const { why, next } = isReason(code, known) ? known[code] : known.damaged;
-  const named = details.length > 0 && (code === "active-content" || code === "external-link");
-  return { why: named ? `${why.slice(0, -1)} (${details.join(", ")}).` : why, next };
+  const catalog = reasons[language];
+  const { why, next } = isReason(code, catalog) ? catalog[code] : catalog.damaged;
+  const hasDetails = details.length > 0 && (code === "active-content" || code === "external-link");
+  return { why: hasDetails ? `${why.slice(0, -1)} (${details.join(", ")}).` : why, next };
 };

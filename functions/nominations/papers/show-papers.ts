@@ -1,37 +1,39 @@
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { SignedInVisit } from "../../platform/page.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import type { SignedInRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { SlotEntry } from "../checklist.rules.ts";
-import { CollectFilesPage, type PapersOf } from "./collect-files.page.tsx";
-import { awaitedFile, awaiting } from "./files.rules.ts";
-import { roomIn } from "./pages.rules.ts";
-import type { SlotForm } from "./slot-uploads.page.tsx";
+import { CollectFilesPage, type UploadPageInfo } from "./collect-files.page.tsx";
+import { getUploadStatus, uploadReturnQuery } from "./files.rules.ts";
+import { remainingSlotCapacity } from "./pages.rules.ts";
+import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 
-type Papers = {
-  /** The nomination or list for which the store takes them. */
+type UploadTarget = {
+  /** Id of the nomination or people list that the uploads belong to. */
   readonly id: Id;
-  readonly of: PapersOf;
+  readonly pageInfo: UploadPageInfo;
   readonly files: readonly DossierFile[];
   readonly slots: readonly SlotEntry[];
 };
 
-/** Shows papers with a form for each, and looks again while one that was sent is being checked. */
-export const showPapers =
-  (world: Pick<World, "files" | "publicUrl">) =>
-  async ({ frame, query }: SignedInVisit, papers: Papers): Promise<Reply> => {
-    const { of, files, slots } = papers;
-    const awaited = awaitedFile(query, files);
-    return show(
+/**
+ * Renders the upload page with signed forms, and makes it poll while an upload is being checked.
+ */
+export const showUploadPage =
+  (deps: Pick<Deps, "files" | "publicUrl">) =>
+  async ({ pageContext, query }: SignedInRequest, uploadTarget: UploadTarget): Promise<Reply> => {
+    const { pageInfo, files, slots } = uploadTarget;
+    const uploadStatus = getUploadStatus(query, files);
+    return htmlReply(
       CollectFilesPage({
-        frame,
-        of,
+        pageContext,
+        pageInfo,
         slots,
-        awaited,
-        forms: await formsFor(world, papers, query.get("replace")),
-        ...(awaited?.outcome === "checking" && {
-          refresh: `${of.here}?${awaited.nextQuery}`,
+        uploadStatus,
+        forms: await signUploadForms(deps, uploadTarget, query.get("replace")),
+        ...(uploadStatus?.outcome === "checking" && {
+          refresh: `${pageInfo.uploadUrl}?${uploadStatus.nextQuery}`,
         }),
         removed: query.get("said") === "removed",
       }),
@@ -39,35 +41,40 @@ export const showPapers =
   };
 
 /**
- * Signs the upload forms; this calls no service. A form that replaces is made only where the user
- * asked for it (`?replace={file id or slot}`) or the document was returned, which keeps the page small.
+ * Signs the upload forms, without any network call. A replacement form is created only if the user
+ * asked for it (`?replace={file id or slot}`) or the document was returned, which keeps the page
+ * small.
  */
-const formsFor = (
-  world: Pick<World, "files" | "publicUrl">,
-  { id, of, files, slots }: Papers,
+const signUploadForms = (
+  deps: Pick<Deps, "files" | "publicUrl">,
+  { id, pageInfo, files, slots }: UploadTarget,
   toReplace: string | null,
-): Promise<SlotForm[]> =>
+): Promise<SlotUploadForm[]> =>
   Promise.all(
     slots.flatMap((entry) => {
       const { slot } = entry;
-      const returnTo = `${world.publicUrl}${of.here}?${awaiting(slot, files)}`;
-      return [replacedIn(entry, toReplace) ?? [], undefined]
+      const returnTo = `${deps.publicUrl}${pageInfo.uploadUrl}?${uploadReturnQuery(slot, files)}`;
+      return [replacementTarget(entry, toReplace) ?? [], undefined]
         .flat()
-        .map((replaces) => ({ slot, replaces, room: roomIn(files, slot, replaces) }))
-        .filter(({ room }) => room > 0)
+        .map((replaces) => ({
+          slot,
+          replaces,
+          capacity: remainingSlotCapacity(files, slot, replaces),
+        }))
+        .filter(({ capacity }) => capacity > 0)
         .map(async (target) => ({
           ...target,
-          form: await world.files.uploadForm(id, slot, returnTo, target.replaces),
+          form: await deps.files.createUploadForm(id, slot, returnTo, target.replaces),
         }));
     }),
   );
 
-const replacedIn = (
+const replacementTarget = (
   { slot, files, several, state }: SlotEntry,
   toReplace: string | null,
 ): string | undefined => {
   const page = files.find(({ id }) => id === toReplace);
   if (page) return page.id;
-  const whole = toReplace === slot || state === "fix";
-  return whole && !several && files.length > 0 ? "all" : undefined;
+  const replacesAll = toReplace === slot || state === "fix";
+  return replacesAll && !several && files.length > 0 ? "all" : undefined;
 };

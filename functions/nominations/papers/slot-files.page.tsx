@@ -1,33 +1,33 @@
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { FileList, FileRow } from "../../platform/components/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { UploadForm } from "../../platform/components/upload-form.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { RefusedFile, SlotEntry } from "../checklist.rules.ts";
-import { ReturnedFor } from "../dossier-parts.page.tsx";
-import { filesWords } from "./files.messages.ts";
-import { refusalWords } from "./refusals.messages.ts";
-import type { SlotForm } from "./slot-uploads.page.tsx";
+import { ReturnReasonsNotice } from "../dossier-parts.page.tsx";
+import { filesMessages } from "./files.messages.ts";
+import { describeFileRefusal } from "./refusals.messages.ts";
+import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 
 type Props = {
-  readonly frame: Frame;
-  /** Where the papers are handed in; each is seen below. */
-  readonly here: string;
+  readonly pageContext: PageContext;
+  /** URL of the upload page, and base URL of its files. */
+  readonly uploadUrl: string;
   readonly entry: SlotEntry;
-  /** Undefined while the slot takes no uploads. */
-  readonly forms: readonly SlotForm[] | undefined;
+  /** Undefined while the slot accepts no uploads. */
+  readonly forms: readonly SlotUploadForm[] | undefined;
 };
 
-/** The files of one slot, the last refusal with its reason, and what a return asks for. */
+/** Renders a slot's files, its refused uploads with their reasons, and any return reasons. */
 export const SlotFiles = (props: Props) => {
-  const { frame, here, entry } = props;
-  const { language } = frame;
+  const { pageContext, uploadUrl, entry } = props;
+  const { language } = pageContext;
   return (
     <>
-      <ReturnedFor language={language} reasons={entry.reasons} />
+      <ReturnReasonsNotice language={language} reasons={entry.reasons} />
       {entry.refused.map((file) => (
-        <Refusal frame={frame} here={here} file={file} />
+        <RefusalNotice pageContext={pageContext} uploadUrl={uploadUrl} file={file} />
       ))}
       {entry.files.length > 0 && (
         <FileList>
@@ -40,60 +40,66 @@ export const SlotFiles = (props: Props) => {
   );
 };
 
-const PageRow = ({ frame, here, entry, forms, file }: Props & { readonly file: AcceptedFile }) => {
-  const { language } = frame;
-  const words = filesWords[language];
+const PageRow = ({
+  pageContext,
+  uploadUrl,
+  entry,
+  forms,
+  file,
+}: Props & { readonly file: AcceptedFile }) => {
+  const { language } = pageContext;
+  const messages = filesMessages[language];
   const count = entry.files.length;
   const number = entry.files.indexOf(file) + 1;
   const isPage =
     !entry.several && entry.files.every(({ mediaType }) => mediaType.startsWith("image/"));
   const replacement = forms?.find(({ replaces }) => replaces === file.id);
-  const row = { frame, here, file };
+  const row = { pageContext, uploadUrl, file };
   return (
     <FileRow
       language={language}
       id={file.id}
       name={file.name}
-      href={`${here}/${file.id}`}
-      slot={count > 1 ? (isPage ? words.pageOf : words.fileOf)(number, count) : undefined}
+      href={`${uploadUrl}/${file.id}`}
+      slot={count > 1 ? (isPage ? messages.pageOf : messages.fileOf)(number, count) : undefined}
       bytes={file.size}
       pages={file.pages ?? undefined}
       thumbnail={file.thumbnail}
     >
       <div class="file-acts">
-        {number > 1 && <Move {...row} to={number - 1} act={words.moveUp} />}
-        {number < count && <Move {...row} to={number + 1} act={words.moveDown} />}
+        {number > 1 && <MoveButton {...row} to={number - 1} act={messages.moveUp} />}
+        {number < count && <MoveButton {...row} to={number + 1} act={messages.moveDown} />}
         {forms && !replacement && (
-          <a href={`${here}?replace=${file.id}#${file.id}`}>
-            {words.replaceOne}
+          <a href={`${uploadUrl}?replace=${file.id}#${file.id}`}>
+            {messages.replaceOne}
             <span class="hidden"> – {file.name}</span>
           </a>
         )}
-        <Remove {...row} act={words.remove} />
+        <RemoveButton {...row} act={messages.remove} />
       </div>
       {replacement && (
         <UploadForm
           language={language}
           name="replacement"
-          label={words.chooseReplacement(file.name)}
+          label={messages.chooseReplacement(file.name)}
           form={replacement.form}
-          act={words.replace}
+          submitLabel={messages.replace}
         />
       )}
     </FileRow>
   );
 };
 
-/** Names the target position, not a direction, so that sending it twice moves the page once. */
-const Move = ({
-  frame,
-  here,
+/** Posts the target position, not a direction, so that a double submit moves the page once. */
+const MoveButton = ({
+  pageContext,
+  uploadUrl,
   file,
   to,
   act,
-}: OfFile & { readonly to: number; readonly act: string }) => (
-  <form method="post" action={here}>
-    <HiddenNonce frame={frame} />
+}: FileActionProps & { readonly to: number; readonly act: string }) => (
+  <form method="post" action={uploadUrl}>
+    <CsrfField pageContext={pageContext} />
     <input type="hidden" name="move" value={file.id} />
     <input type="hidden" name="to" value={to} />
     <button class="plain" type="submit">
@@ -103,28 +109,33 @@ const Move = ({
   </form>
 );
 
-type OfFile = {
-  readonly frame: Frame;
-  readonly here: string;
+type FileActionProps = {
+  readonly pageContext: PageContext;
+  readonly uploadUrl: string;
   readonly file: { readonly id: string; readonly name: string };
 };
 
-const Refusal = ({ file, ...props }: OfFile & { readonly file: RefusedFile }) => {
-  const { language } = props.frame;
-  const { why, next } = refusalWords(file.reason, language, file.details);
+const RefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
+  const { language } = props.pageContext;
+  const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (
-    <Notice kind="problem" title={filesWords[language].refused(file.name)}>
+    <Notice kind="problem" title={filesMessages[language].refused(file.name)}>
       <p>
         {why} {next}
       </p>
-      <Remove {...props} file={file} act={filesWords[language].dismiss} />
+      <RemoveButton {...props} file={file} act={filesMessages[language].dismiss} />
     </Notice>
   );
 };
 
-const Remove = ({ frame, here, file, act }: OfFile & { readonly act: string }) => (
-  <form method="post" action={here}>
-    <HiddenNonce frame={frame} />
+const RemoveButton = ({
+  pageContext,
+  uploadUrl,
+  file,
+  act,
+}: FileActionProps & { readonly act: string }) => (
+  <form method="post" action={uploadUrl}>
+    <CsrfField pageContext={pageContext} />
     <input type="hidden" name="remove" value={file.id} />
     <button class="plain" type="submit">
       {act}

@@ -1,6 +1,6 @@
-import type { Confirmed } from "../../../schemas/dossier.ts";
-import { type DrawnSlot, drawnSlots } from "../../../schemas/catalogue/slots.ts";
-import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
+import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
+import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
+import type { LetterDocument } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
@@ -8,119 +8,127 @@ import { RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { askedHead } from "../checklist.rules.ts";
-import { answerPlace, type MissingAnswer } from "../describe/report.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { pendingHeadName } from "../checklist.rules.ts";
+import { missingAnswerPath, type MissingAnswer } from "../describe/report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
-import type { HeadError, TypedHead } from "./read-head.rules.ts";
-import { reportWords } from "./report.messages.ts";
+import type { UnitHeadError, UnitHeadInput } from "./read-head.rules.ts";
+import { reportMessages } from "./report.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly owner: Pick<Organisation, "name">;
-  readonly mayConfirm: boolean;
+  readonly canConfirm: boolean;
   readonly missing: readonly MissingAnswer[];
-  /** The unit has yet to score itself. */
+  /** The unit has not scored itself yet. */
   readonly unscored: boolean;
-  readonly papers: Readonly<Record<DrawnSlot, LetterPaper>>;
-  /** Digest of what is shown. */
+  readonly documents: Readonly<Record<GeneratedSlot, LetterDocument>>;
+  /** Hash of the displayed text. */
   readonly seen: string;
-  readonly open: readonly DrawnSlot[];
-  readonly confirmed: Confirmed | undefined;
+  readonly open: readonly GeneratedSlot[];
+  readonly confirmed: DocumentConfirmation | undefined;
   readonly reopened: boolean;
-  /** The mail to the head did not arrive. */
-  readonly cameBack: boolean;
+  /** The email to the head bounced. */
+  readonly bounced: boolean;
   readonly changed: boolean;
-  readonly typed: TypedHead;
-  readonly errors: readonly HeadError[];
+  readonly formInput: UnitHeadInput;
+  readonly errors: readonly UnitHeadError[];
 };
 
-/** The papers that were made of the answers, and the one question that is left: who answers for them. */
+/**
+ * Renders the generated report and letter, and asks who is the head of the unit that confirms them.
+ */
 export const AskHeadPage = (props: Props) => {
-  const { frame, nomination, missing, unscored, open, errors } = props;
-  const { language } = frame;
-  const words = reportWords[language];
-  const here = `/nominations/${nomination.id}`;
+  const { pageContext, nomination, missing, unscored, open, errors } = props;
+  const { language } = pageContext;
+  const messages = reportMessages[language];
+  const nominationUrl = `/nominations/${nomination.id}`;
   const [unanswered] = missing;
-  const toScore = open.length > 0 && !unanswered && unscored;
-  const toConfirm = open.length > 0 && !unanswered && !unscored;
-  const waits = askedHead(nomination) !== undefined && !props.cameBack && errors.length === 0;
-  const mistakes = errors.map(({ field, word }) => ({ field, message: words.errors[word] }));
+  const needsScores = open.length > 0 && !unanswered && unscored;
+  const needsConfirmation = open.length > 0 && !unanswered && !unscored;
+  const isAwaitingHead =
+    pendingHeadName(nomination) !== undefined && !props.bounced && errors.length === 0;
+  const fieldErrors = errors.map(({ field, messageKey }) => ({
+    field,
+    message: messages.errors[messageKey],
+  }));
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <Standing {...props} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <ConfirmationStatus {...props} />
       <PageHead
-        title={words.title}
-        over={nomination.nominee.name}
-        {...(toConfirm && !waits && { lead: words.ready })}
+        title={messages.title}
+        caption={nomination.nominee.name}
+        {...(needsConfirmation && !isAwaitingHead && { lead: messages.ready })}
       />
-      {toScore && (
+      {needsScores && (
         <>
-          <Notice kind="info" title={words.scoreTitle}>
-            <p>{words.score}</p>
+          <Notice kind="info" title={messages.scoreTitle}>
+            <p>{messages.score}</p>
           </Notice>
           <div class="acts">
-            <ButtonLink href={`${here}/scores`}>{words.toScore}</ButtonLink>
-            <a href={here}>{words.back}</a>
+            <ButtonLink href={`${nominationUrl}/scores`}>{messages.toScore}</ButtonLink>
+            <a href={nominationUrl}>{messages.back}</a>
           </div>
         </>
       )}
-      {toConfirm && !waits && <WhoIsHead {...props} mistakes={mistakes} />}
-      {toConfirm && waits && (
+      {needsConfirmation && !isAwaitingHead && <HeadForm {...props} fieldErrors={fieldErrors} />}
+      {needsConfirmation && isAwaitingHead && (
         <>
           <div class="acts">
-            <ButtonLink href={here}>{words.back}</ButtonLink>
+            <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
           </div>
           <details>
-            <summary>{words.askAgain}</summary>
-            <WhoIsHead {...props} mistakes={mistakes} />
+            <summary>{messages.askAgain}</summary>
+            <HeadForm {...props} fieldErrors={fieldErrors} />
           </details>
         </>
       )}
       {open.length === 0 && (
         <div class="acts">
-          <ButtonLink href={here}>{words.back}</ButtonLink>
+          <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
         </div>
       )}
       {open.length > 0 && unanswered && (
         <div class="acts">
-          <ButtonLink href={`${here}/${answerPlace(unanswered)}`}>{words.fill}</ButtonLink>
-          <a href={here}>{words.back}</a>
+          <ButtonLink href={`${nominationUrl}/${missingAnswerPath(unanswered)}`}>
+            {messages.fill}
+          </ButtonLink>
+          <a href={nominationUrl}>{messages.back}</a>
         </div>
       )}
       {missing.length === 0 && (
-        <section aria-label={words.title}>
-          {drawnSlots.map((slot) => (
+        <section aria-label={messages.title}>
+          {generatedSlots.map((slot) => (
             <details>
-              <summary>{words.read[slot]}</summary>
-              <LetterText paper={props.papers[slot]} />
+              <summary>{messages.read[slot]}</summary>
+              <LetterText paper={props.documents[slot]} />
             </details>
           ))}
           <p>
-            <a href={`${here}/details`}>{words.change}</a>
+            <a href={`${nominationUrl}/details`}>{messages.change}</a>
           </p>
         </section>
       )}
-      {toConfirm && (
+      {needsConfirmation && (
         <details>
-          <summary>{words.own}</summary>
-          <p>{words.ownLead}</p>
+          <summary>{messages.own}</summary>
+          <p>{messages.ownLead}</p>
           <ul>
-            {drawnSlots.map((slot) => (
+            {generatedSlots.map((slot) => (
               <li>
-                <a href={`${here}/report?print=${slot}`}>{words.download[slot]}</a>
+                <a href={`${nominationUrl}/report?print=${slot}`}>{messages.download[slot]}</a>
               </li>
             ))}
             <li>
-              <a href={`${here}/files#submission-letter`}>{words.upload}</a>
+              <a href={`${nominationUrl}/files#submission-letter`}>{messages.upload}</a>
             </li>
           </ul>
         </details>
@@ -129,19 +137,20 @@ export const AskHeadPage = (props: Props) => {
   );
 };
 
-/** What became of the papers so far. */
-const Standing = (props: Props) => {
-  const { frame, nomination, missing, open, confirmed, reopened, changed } = props;
-  const { language } = frame;
-  const words = reportWords[language];
+/** Renders the confirmation status of the report and letter. */
+const ConfirmationStatus = (props: Props) => {
+  const { pageContext, nomination, missing, open, confirmed, reopened, changed } = props;
+  const { language } = pageContext;
+  const messages = reportMessages[language];
   const { head } = nomination;
-  const asked = askedHead(nomination);
+  const headName = pendingHeadName(nomination);
   if (open.length === 0) {
     return (
-      <Notice kind="done" title={words.doneTitle}>
+      <Notice kind="done" title={messages.doneTitle}>
         {confirmed && (
           <p>
-            {words.confirmedBy(confirmed.by, dateAndTime(confirmed.at, language))} {words.reopens}
+            {messages.confirmedBy(confirmed.by, formatDateTime(confirmed.at, language))}{" "}
+            {messages.reopens}
           </p>
         )}
       </Notice>
@@ -150,17 +159,17 @@ const Standing = (props: Props) => {
   return (
     <>
       {changed && (
-        <Notice kind="warning" title={words.link.changedTitle}>
-          <p>{words.link.changed}</p>
+        <Notice kind="warning" title={messages.link.changedTitle}>
+          <p>{messages.link.changed}</p>
         </Notice>
       )}
-      {reopened && asked === undefined && (
-        <Notice kind="warning" title={words.reopenedTitle}>
-          <p>{words.reopened}</p>
+      {reopened && headName === undefined && (
+        <Notice kind="warning" title={messages.reopenedTitle}>
+          <p>{messages.reopened}</p>
         </Notice>
       )}
       {missing.length > 0 && (
-        <Notice kind="info" title={words.missingTitle}>
+        <Notice kind="info" title={messages.missingTitle}>
           <ul>
             {missing.map(({ part, key, label }) => (
               <li>
@@ -170,79 +179,79 @@ const Standing = (props: Props) => {
               </li>
             ))}
           </ul>
-          <p>{words.missing}</p>
+          <p>{messages.missing}</p>
         </Notice>
       )}
       {missing.length === 0 &&
         head &&
-        asked !== undefined &&
-        (props.cameBack ? (
-          <Notice kind="warning" title={words.cameBackTitle(head.email)}>
-            <p>{words.cameBack}</p>
+        headName !== undefined &&
+        (props.bounced ? (
+          <Notice kind="warning" title={messages.bouncedTitle(head.email)}>
+            <p>{messages.bounced}</p>
           </Notice>
         ) : (
-          <Notice kind="info" title={words.askedTitle(asked)}>
-            <p>{words.asked(head.email)}</p>
+          <Notice kind="info" title={messages.askedTitle(headName)}>
+            <p>{messages.asked(head.email)}</p>
           </Notice>
         ))}
     </>
   );
 };
 
-type WhoProps = Props & { readonly mistakes: readonly FieldError[] };
+type HeadFormProps = Props & { readonly fieldErrors: readonly FieldError[] };
 
-const WhoIsHead = (props: WhoProps) => {
-  const { frame, nomination, owner, mayConfirm, typed, seen, mistakes } = props;
-  const { language } = frame;
-  const words = reportWords[language];
+const HeadForm = (props: HeadFormProps) => {
+  const { pageContext, nomination, owner, canConfirm, formInput, seen, fieldErrors } = props;
+  const { language } = pageContext;
+  const messages = reportMessages[language];
   return (
     <form method="post" action={`/nominations/${nomination.id}/report`} class="confirm">
-      <HiddenNonce frame={frame} />
+      <CsrfField pageContext={pageContext} />
       <input type="hidden" name="seen" value={seen} />
       <input type="hidden" name="shown" value={String(nomination.version)} />
-      {mayConfirm ? (
+      {canConfirm ? (
         <RadioGroup
           language={language}
           name="who"
-          label={words.who(owner.name)}
-          value={typed.who}
-          errors={mistakes}
+          label={messages.who(owner.name)}
+          value={formInput.who}
+          errors={fieldErrors}
           options={[
-            { value: "me", label: words.me },
-            { value: "other", label: words.other, more: <OtherHead {...props} /> },
+            { value: "me", label: messages.me },
+            { value: "other", label: messages.other, more: <OtherHeadFields {...props} /> },
           ]}
         />
       ) : (
         <>
           <input type="hidden" name="who" value="other" />
-          <OtherHead {...props} />
+          <OtherHeadFields {...props} />
         </>
       )}
-      <Button>{words.act}</Button>
+      <Button>{messages.act}</Button>
     </form>
   );
 };
 
-const OtherHead = ({ frame: { language }, typed, mistakes }: WhoProps) => {
-  const words = reportWords[language];
+const OtherHeadFields = ({ pageContext: { language }, formInput, fieldErrors }: HeadFormProps) => {
+  const messages = reportMessages[language];
   return (
     <>
       <TextField
         language={language}
         name="headName"
-        label={words.name}
-        value={typed.name}
-        errors={mistakes}
+        label={messages.name}
+        value={formInput.name}
+        errors={fieldErrors}
         maxlength={120}
       />
       <TextField
         language={language}
         name="headEmail"
         type="email"
-        label={words.email}
-        hint={words.emailHint}
-        value={typed.email}
-        errors={mistakes}
+        label={messages.email}
+        hint={messages.emailHint}
+        value={formInput.email}
+        errors={fieldErrors}
         maxlength={200}
       />
     </>

@@ -1,34 +1,39 @@
-import { drawnSlots } from "../../../schemas/catalogue/slots.ts";
+import { generatedSlots } from "../../../schemas/catalogue/slots.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { actorIn, ownerSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { actorFromSeat, findOwnerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { scaleFor } from "../scale-for.ts";
-import { totalOf } from "../scores/scores.rules.ts";
+import { isEditable } from "../editing.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { loadScoringScale } from "../scale-for.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { AskHeadPage } from "./ask-head.page.tsx";
-import { keepPapers } from "./keep-papers.ts";
-import { printPaper } from "./print-paper.ts";
-import { type HeadError, headErrors, type TypedHead, typedHead } from "./read-head.rules.ts";
-import { readPaperFacts } from "./read-papers.ts";
+import { storeConfirmedDocuments } from "./keep-papers.ts";
+import { printUnsignedDocument } from "./print-paper.ts";
 import {
-  cameBack,
-  confirmedPapers,
-  isReopened,
-  missingInReport,
-  openSlots,
-  papersOf,
-  textOf,
+  type UnitHeadError,
+  validateUnitHead,
+  type UnitHeadInput,
+  parseUnitHeadForm,
+} from "./read-head.rules.ts";
+import { loadDocumentInput } from "./read-papers.ts";
+import {
+  hasHeadMailBounced,
+  confirmedDocuments,
+  needsReconfirmation,
+  findMissingReportFields,
+  emptyGeneratedSlots,
+  buildSubmissionDocuments,
+  hashReportContent,
 } from "./report-papers.rules.ts";
-import { reportAsked } from "./report.mails.ts";
+import { reportAskedMail } from "./report.mails.ts";
 
 const dependencies = [
   providers.clock,
@@ -45,110 +50,112 @@ const dependencies = [
   providers.registry,
 ];
 
-type Asking = DepsFrom<typeof dependencies>;
+type AskHeadDeps = DepsFrom<typeof dependencies>;
 
 /**
- * The report and the letter as they will be, and who answers for them: the officer, who confirms them here, or the
- * head of the unit, who is mailed a link.
+ * Shows the generated report and letter (GET). On POST, either the officer confirms them as head of
+ * the unit, or the head is emailed a link to confirm.
  */
 export const askHead =
-  (world: Asking) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { viewer, params, method, form, query } = visit;
-    const { nomination, seat } = await findEditable(world)(viewer, params["id"]);
-    const there = `/nominations/${nomination.id}`;
-    if (!mayEdit(nomination)) return seeOther(`${there}?said=sealed`);
-    const toPrint = drawnSlots.find((slot) => slot === query.get("print"));
-    if (toPrint) return printPaper(world)(nomination, toPrint);
-    const mayConfirm = ownerSeat(viewer, nomination) !== undefined;
-    if (method === "GET") return showPapers(world, visit, nomination, { mayConfirm });
+  (deps: AskHeadDeps) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { viewer, params, method, form, query } = request;
+    const { nomination, seat } = await loadNominationForAuthor(deps)(viewer, params["id"]);
+    const nominationUrl = `/nominations/${nomination.id}`;
+    if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
+    const toPrint = generatedSlots.find((slot) => slot === query.get("print"));
+    if (toPrint) return printUnsignedDocument(deps)(nomination, toPrint);
+    const canConfirm = findOwnerSeat(viewer, nomination) !== undefined;
+    if (method === "GET") return showDocuments(deps, request, nomination, { canConfirm });
 
-    const typed = typedHead(form);
-    const facts = await readPaperFacts(world)(nomination);
-    const errors = headErrors(typed, viewer.person, facts.owner);
-    const missing = missingInReport(facts);
-    const unfinished = missing.length > 0 || (await isUnscored(world, nomination));
-    if (errors.length > 0 || unfinished || (typed.who === "me" && !mayConfirm)) {
-      return showPapers(world, visit, nomination, { mayConfirm, typed, errors });
+    const formInput = parseUnitHeadForm(form);
+    const facts = await loadDocumentInput(deps)(nomination);
+    const errors = validateUnitHead(formInput, viewer.person, facts.owner);
+    const missing = findMissingReportFields(facts);
+    const isIncomplete = missing.length > 0 || (await isUnscored(deps, nomination));
+    if (errors.length > 0 || isIncomplete || (formInput.who === "me" && !canConfirm)) {
+      return showDocuments(deps, request, nomination, { canConfirm, formInput, errors });
     }
-    if (typed.who === "other") {
-      const head = { name: typed.name, email: typed.email, askedBy: viewer.person.name };
-      await askOther(world, nomination, seat, { head, shown: shownIn(form) });
-      return seeOther(`${there}?said=headAsked`);
+    if (formInput.who === "other") {
+      const head = { name: formInput.name, email: formInput.email, askedBy: viewer.person.name };
+      await requestHeadConfirmation(deps, nomination, seat, {
+        head,
+        shownVersion: parseShownVersion(form),
+      });
+      return seeOther(`${nominationUrl}?said=headAsked`);
     }
     const { name: by, email } = viewer.person;
-    const done = await keepPapers(world)(nomination, {
+    const result = await storeConfirmedDocuments(deps)(nomination, {
       seen: form.get("seen") ?? "",
-      actor: actorIn(seat),
-      confirmed: { by, email, at: world.clock.now() },
+      actor: actorFromSeat(seat),
+      confirmed: { by, email, at: deps.clock.now() },
     });
-    return done.outcome === "changed"
-      ? showPapers(world, visit, done.nomination, { mayConfirm, typed, changed: true })
-      : seeOther(`${there}?said=${done.outcome === "kept" ? "confirmed" : "sealed"}`);
+    return result.outcome === "changed"
+      ? showDocuments(deps, request, result.nomination, { canConfirm, formInput, changed: true })
+      : seeOther(`${nominationUrl}?said=${result.outcome === "kept" ? "confirmed" : "sealed"}`);
   };
 
-/** Whether a unit has yet to give itself points that its cluster's scale asks for. */
-const isUnscored = async (
-  world: Pick<World, "registry">,
-  nomination: Nomination,
-): Promise<boolean> =>
-  totalOf(nomination.scoreSheet?.lines ?? [], "self") === undefined &&
-  (await scaleFor(world)(nomination)) !== undefined;
+/** Checks whether the unit still has to score itself on its cluster's scale. */
+const isUnscored = async (deps: Pick<Deps, "registry">, nomination: Nomination): Promise<boolean> =>
+  sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self") === undefined &&
+  (await loadScoringScale(deps)(nomination)) !== undefined;
 
-/** The version of the nomination that the form was shown for. */
-const shownIn = (form: URLSearchParams): number =>
+/** Parses the nomination version that the form was rendered for. */
+const parseShownVersion = (form: URLSearchParams): number =>
   Number(/^\d{1,9}$/u.exec(form.get("shown") ?? "")?.[0] ?? 0);
 
-const secondsToConfirm = 60 * 86_400;
+const linkLifetimeSeconds = 60 * 86_400;
 
 type Head = NonNullable<Nomination["head"]>;
 
 /**
- * Remembers who is asked, ends the link of whoever was asked before, and mails a new one. The same form sent twice,
- * which showed the nomination in one version, is one asking.
+ * Stores the head to ask, voids the link of any previous head, and emails a new link. Submitting
+ * the same form twice sends one request.
  */
-const askOther = async (
-  world: Asking,
-  { id, head: before }: Nomination,
+const requestHeadConfirmation = async (
+  deps: AskHeadDeps,
+  { id, head: previousHead }: Nomination,
   seat: PersonRole,
-  { head, shown }: { readonly head: Head; readonly shown: number },
+  { head, shownVersion }: { readonly head: Head; readonly shownVersion: number },
 ): Promise<void> => {
-  const at = world.clock.now();
+  const at = deps.clock.now();
   const { name, email } = head;
-  const changed = await changeDraft(world)(id, (now) =>
+  const changed = await changeDraft(deps)(id, (current) =>
     Promise.resolve(
-      now.version !== shown && now.head?.email === email
+      current.version !== shownVersion && current.head?.email === email
         ? undefined
         : {
-            after: { ...now, head, updatedAt: at },
-            events: [{ kind: "report-asked", at, actor: actorIn(seat), facts: { head: name } }],
+            after: { ...current, head, updatedAt: at },
+            events: [
+              { kind: "report-asked", at, actor: actorFromSeat(seat), facts: { head: name } },
+            ],
           },
     ),
   );
   if (changed.outcome === "sealed") return;
-  if (before && before.email !== email) {
-    await world.links.void(id, "superseded", { purpose: "report" });
+  if (previousHead && previousHead.email !== email) {
+    await deps.links.revoke(id, "superseded", { purpose: "report" });
   }
-  await world.mailer.send(await askingMail(world, changed.nomination, head, shown));
+  await deps.mailer.send(await buildHeadMail(deps, changed.nomination, head, shownVersion));
 };
 
-const askingMail = async (
-  world: Asking,
+const buildHeadMail = async (
+  deps: AskHeadDeps,
   nomination: Nomination,
   head: Head,
-  shown: number,
+  shownVersion: number,
 ): Promise<Mail> => {
-  const { season, owner } = await readPaperFacts(world)(nomination);
+  const { season, owner } = await loadDocumentInput(deps)(nomination);
   const { name, email, askedBy: by } = head;
-  const personId = `head-${world.digester(email.toLowerCase()).slice(0, 16)}`;
-  const mail = reportAsked(
+  const personId = `head-${deps.digester(email.toLowerCase()).slice(0, 16)}`;
+  const mail = reportAskedMail(
     {
       nomination,
-      publicUrl: world.publicUrl,
+      publicUrl: deps.publicUrl,
       to: { id: personId, name, email },
       season: { name: season.name },
     },
-    { by, unit: owner.name, occasion: String(shown) },
+    { by, unit: owner.name, occasion: String(shownVersion) },
   );
   return {
     ...mail,
@@ -160,50 +167,54 @@ const askingMail = async (
       organisationId: nomination.ownerId,
       personId,
       email,
-      expires: after(world.clock.now(), secondsToConfirm),
+      expires: addSeconds(deps.clock.now(), linkLifetimeSeconds),
     },
   };
 };
 
-type Shown = {
-  /** Whoever writes for another unit asks its head. */
-  readonly mayConfirm: boolean;
-  readonly typed?: TypedHead;
-  readonly errors?: readonly HeadError[];
+type FormState = {
+  /** False for a person writing on another unit's behalf, who must ask its head. */
+  readonly canConfirm: boolean;
+  readonly formInput?: UnitHeadInput;
+  readonly errors?: readonly UnitHeadError[];
   readonly changed?: boolean;
 };
 
-const showPapers = async (
-  world: Asking,
-  { frame }: SignedInVisit,
+const showDocuments = async (
+  deps: AskHeadDeps,
+  { pageContext }: SignedInRequest,
   nomination: Nomination,
-  { mayConfirm, typed, errors = [], changed = false }: Shown,
+  { canConfirm, formInput, errors = [], changed = false }: FormState,
 ): Promise<Reply> => {
-  const [facts, unscored, all, events, { items }] = await Promise.all([
-    readPaperFacts(world)(nomination),
-    isUnscored(world, nomination),
-    world.nominations.files(nomination.id),
-    world.nominations.events(nomination.id),
-    world.nominations.ofOwner(nomination.ownerId),
+  const [facts, unscored, dossierFiles, events, { items }] = await Promise.all([
+    loadDocumentInput(deps)(nomination),
+    isUnscored(deps, nomination),
+    deps.nominations.listFiles(nomination.id),
+    deps.nominations.listEvents(nomination.id),
+    deps.nominations.listByOwner(nomination.ownerId),
   ]);
-  const known = nomination.head ?? items.find(({ head }) => head)?.head;
-  return show(
+  const lastHead = nomination.head ?? items.find(({ head }) => head)?.head;
+  return htmlReply(
     AskHeadPage({
-      frame,
+      pageContext,
       nomination,
-      mayConfirm,
+      canConfirm,
       errors,
       changed,
       owner: facts.owner,
-      missing: missingInReport(facts),
+      missing: findMissingReportFields(facts),
       unscored,
-      papers: papersOf(facts),
-      seen: textOf(nomination, world.digester),
-      open: openSlots(all),
-      confirmed: confirmedPapers(all)[0]?.confirmed,
-      reopened: isReopened(all),
-      cameBack: cameBack(events),
-      typed: typed ?? { who: known && "other", name: known?.name ?? "", email: known?.email ?? "" },
+      documents: buildSubmissionDocuments(facts),
+      seen: hashReportContent(nomination, deps.digester),
+      open: emptyGeneratedSlots(dossierFiles),
+      confirmed: confirmedDocuments(dossierFiles)[0]?.confirmed,
+      reopened: needsReconfirmation(dossierFiles),
+      bounced: hasHeadMailBounced(events),
+      formInput: formInput ?? {
+        who: lastHead && "other",
+        name: lastHead?.name ?? "",
+        email: lastHead?.email ?? "",
+      },
     }),
     changed ? 409 : errors.length > 0 ? 422 : 200,
   );
@@ -212,6 +223,6 @@ const showPapers = async (
 export const handler = page({
   name: "ask-head",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, askHead),
 });

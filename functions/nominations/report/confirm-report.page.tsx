@@ -1,69 +1,72 @@
-import { type DrawnSlot, drawnSlots } from "../../../schemas/catalogue/slots.ts";
-import type { LetterPaper } from "../../../schemas/papers/letter-paper.ts";
+import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
+import type { LetterDocument } from "../../../schemas/papers/letter-paper.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
-import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { Consent } from "../../platform/pure/consent.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { LetterText } from "./letter-text.page.tsx";
-import { reportWords } from "./report.messages.ts";
+import { reportMessages } from "./report.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly unit: string;
-  /** Who wrote it. */
-  readonly by: string;
-  readonly papers: Readonly<Record<DrawnSlot, LetterPaper>>;
-  /** Digest of what is shown. */
+  /** Name of the person who prepared the documents. */
+  readonly preparedBy: string;
+  readonly documents: Readonly<Record<GeneratedSlot, LetterDocument>>;
+  /** Hash of the displayed text. */
   readonly seen: string;
-  readonly standing: "done" | "open" | "sealed" | "unfinished";
+  readonly status: "done" | "open" | "sealed" | "unfinished";
   readonly changed: boolean;
   readonly consent: Consent;
 };
 
-/** Both papers in full for the head of the unit, and the choice to confirm them. */
+/** Renders the full report and letter for the head of the unit, with the form to confirm them. */
 export const ConfirmReportPage = (props: Props) => {
-  const { frame, unit, by, papers, seen, standing, changed, consent } = props;
-  const words = reportWords[frame.language].link;
+  const { pageContext, unit, preparedBy, documents, seen, status, changed, consent } = props;
+  const messages = reportMessages[pageContext.language].link;
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={frame.language} errors={consentErrors(consent, frame.language)} />
-      {standing === "done" && (
-        <Notice kind="done" title={words.doneTitle}>
-          <p>{words.done(by)}</p>
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary
+        language={pageContext.language}
+        errors={consentErrors(consent, pageContext.language)}
+      />
+      {status === "done" && (
+        <Notice kind="done" title={messages.doneTitle}>
+          <p>{messages.done(preparedBy)}</p>
         </Notice>
       )}
-      {standing === "sealed" && (
-        <Notice kind="info" title={words.sealedTitle}>
-          <p>{words.sealed}</p>
+      {status === "sealed" && (
+        <Notice kind="info" title={messages.sealedTitle}>
+          <p>{messages.sealed}</p>
         </Notice>
       )}
-      {standing === "unfinished" && (
-        <Notice kind="info" title={words.unfinishedTitle}>
-          <p>{words.unfinished(by)}</p>
+      {status === "unfinished" && (
+        <Notice kind="info" title={messages.unfinishedTitle}>
+          <p>{messages.unfinished(preparedBy)}</p>
         </Notice>
       )}
       {changed && (
-        <Notice kind="warning" title={words.changedTitle}>
-          <p>{words.changed}</p>
+        <Notice kind="warning" title={messages.changedTitle}>
+          <p>{messages.changed}</p>
         </Notice>
       )}
       <PageHead
-        title={standing === "open" ? words.title : unit}
-        {...(standing === "open" && { lead: words.lead(by, unit) })}
+        title={status === "open" ? messages.title : unit}
+        {...(status === "open" && { lead: messages.lead(preparedBy, unit) })}
       />
-      {drawnSlots.map((slot) => (
-        <LetterText paper={papers[slot]} />
+      {generatedSlots.map((slot) => (
+        <LetterText paper={documents[slot]} />
       ))}
-      {standing === "open" && (
-        <form method="post" action={pathOf(frame)} class="confirm">
-          <HiddenNonce frame={frame} />
+      {status === "open" && (
+        <form method="post" action={pagePathname(pageContext)} class="confirm">
+          <CsrfField pageContext={pageContext} />
           <input type="hidden" name="seen" value={seen} />
-          <p>{words.wrong(by)}</p>
-          <ConsentField language={frame.language} label={words.choice} consent={consent} />
-          <Button kind="agree">{words.act}</Button>
+          <p>{messages.wrong(preparedBy)}</p>
+          <ConsentField language={pageContext.language} label={messages.choice} consent={consent} />
+          <Button kind="agree">{messages.act}</Button>
         </form>
       )}
     </Layout>

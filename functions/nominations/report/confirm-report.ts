@@ -1,20 +1,25 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { readConsent } from "../../platform/pure/consent.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { toOfficers } from "../tell-people.ts";
+import { isEditable } from "../editing.rules.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { buildMailsForOfficers } from "../tell-people.ts";
 import { ConfirmReportPage } from "./confirm-report.page.tsx";
-import { keepPapers } from "./keep-papers.ts";
-import { readPaperFacts } from "./read-papers.ts";
-import { missingInReport, openSlots, papersOf, textOf } from "./report-papers.rules.ts";
-import { reportConfirmed } from "./report.mails.ts";
+import { storeConfirmedDocuments } from "./keep-papers.ts";
+import { loadDocumentInput } from "./read-papers.ts";
+import {
+  findMissingReportFields,
+  emptyGeneratedSlots,
+  buildSubmissionDocuments,
+  hashReportContent,
+} from "./report-papers.rules.ts";
+import { reportConfirmedMail } from "./report.mails.ts";
 
 const dependencies = [
   providers.clock,
@@ -31,83 +36,91 @@ const dependencies = [
   providers.registry,
 ];
 
-type Confirming = DepsFrom<typeof dependencies>;
+type ConfirmReportDeps = DepsFrom<typeof dependencies>;
 
-/** The report and the letter by the link mailed to the head of the unit: read on GET, confirmed on POST. */
+/**
+ * Lets the head of a unit read (GET) and confirm (POST) the report and letter through an emailed
+ * link.
+ */
 export const confirmReport =
-  (world: Confirming) =>
+  (deps: ConfirmReportDeps) =>
   async ({
-    frame,
+    pageContext,
     method,
     form,
     token,
-  }: Pick<Visit, "frame" | "method" | "form"> & { readonly token: string }): Promise<Reply> => {
-    const followed = await followLink(world)(token, "report");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { link } = followed;
-    const nomination = await world.nominations.find(link.subjectId);
-    if (!nomination?.head) throw new NotFound("report");
+  }: Pick<PageRequest, "pageContext" | "method" | "form"> & {
+    readonly token: string;
+  }): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "report");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { link } = resolved;
+    const nomination = await deps.nominations.find(link.subjectId);
+    if (!nomination?.head)
+      throw new NotFound(`Nomination ${link.subjectId} was not found or names no head of unit`);
     if (nomination.state === "closed" || nomination.head.email !== link.email) {
-      return showDeadLink(world)(frame, "superseded");
+      return showDeadLink(deps)(pageContext, "superseded");
     }
-    if (method === "GET") return showReport(world, frame, nomination);
-    const facts = await readPaperFacts(world)(nomination);
-    if (mayEdit(nomination) && missingInReport(facts).length === 0) {
-      if (readConsent(form) === "missing") return showReport(world, frame, nomination, "unticked");
+    if (method === "GET") return showReport(deps, pageContext, nomination);
+    const facts = await loadDocumentInput(deps)(nomination);
+    if (isEditable(nomination) && findMissingReportFields(facts).length === 0) {
+      if (readConsent(form) === "missing")
+        return showReport(deps, pageContext, nomination, "unticked");
       const { name: by, email } = nomination.head;
-      const done = await keepPapers(world)(nomination, {
+      const result = await storeConfirmedDocuments(deps)(nomination, {
         seen: form.get("seen") ?? "",
         actor: { kind: "body", name: by },
-        confirmed: { by, email, at: world.clock.now() },
+        confirmed: { by, email, at: deps.clock.now() },
       });
-      if (done.outcome === "changed") return showReport(world, frame, done.nomination, "changed");
-      if (done.outcome === "kept") await tellOfficers(world, done.nomination, by);
+      if (result.outcome === "changed")
+        return showReport(deps, pageContext, result.nomination, "changed");
+      if (result.outcome === "kept") await notifyOfficers(deps, result.nomination, by);
     }
-    return seeOther(pathOf(frame));
+    return seeOther(pagePathname(pageContext));
   };
 
-/** The same word given twice is the same mail. */
-const tellOfficers = async (
-  world: Confirming,
+/** The email's id includes the text's hash, so confirming the same text twice sends one email. */
+const notifyOfficers = async (
+  deps: ConfirmReportDeps,
   nomination: Nomination,
   by: string,
 ): Promise<void> => {
-  const occasion = textOf(nomination, world.digester).slice(0, 16);
-  const mails = await toOfficers(world)(nomination, (facts) =>
-    reportConfirmed(facts, { by, occasion }),
+  const occasion = hashReportContent(nomination, deps.digester).slice(0, 16);
+  const mails = await buildMailsForOfficers(deps)(nomination, (facts) =>
+    reportConfirmedMail(facts, { by, occasion }),
   );
-  await world.mailer.send(...mails);
+  await deps.mailer.send(...mails);
 };
 
 const showReport = async (
-  world: Confirming,
-  frame: Visit["frame"],
+  deps: ConfirmReportDeps,
+  pageContext: PageRequest["pageContext"],
   nomination: Nomination,
   refusal?: "changed" | "unticked",
 ): Promise<Reply> => {
-  const [facts, all] = await Promise.all([
-    readPaperFacts(world)(nomination),
-    world.nominations.files(nomination.id),
+  const [facts, dossierFiles] = await Promise.all([
+    loadDocumentInput(deps)(nomination),
+    deps.nominations.listFiles(nomination.id),
   ]);
-  const standing = !mayEdit(nomination)
+  const status = !isEditable(nomination)
     ? "sealed"
-    : openSlots(all).length === 0
+    : emptyGeneratedSlots(dossierFiles).length === 0
       ? "done"
-      : missingInReport(facts).length > 0
+      : findMissingReportFields(facts).length > 0
         ? "unfinished"
         : "open";
   const changed = refusal === "changed";
-  const unticked = refusal === "unticked" && standing === "open";
-  return show(
+  const unticked = refusal === "unticked" && status === "open";
+  return htmlReply(
     ConfirmReportPage({
-      frame,
-      standing,
+      pageContext,
+      status,
       changed,
-      papers: papersOf(facts),
+      documents: buildSubmissionDocuments(facts),
       consent: unticked ? "missing" : "asked",
       unit: facts.owner.name,
-      by: nomination.head?.askedBy ?? "",
-      seen: textOf(nomination, world.digester),
+      preparedBy: nomination.head?.askedBy ?? "",
+      seen: hashReportContent(nomination, deps.digester),
     }),
     changed ? 409 : unticked ? 422 : 200,
   );

@@ -1,16 +1,21 @@
-import type { DrawnSlot } from "../../../schemas/catalogue/slots.ts";
-import type { AcceptedFile, Confirmed } from "../../../schemas/dossier.ts";
+import type { GeneratedSlot } from "../../../schemas/catalogue/slots.ts";
+import type { AcceptedFile, DocumentConfirmation } from "../../../schemas/dossier.ts";
 import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
-import { receiveFile } from "../papers/files.rules.ts";
-import { readPaperFacts } from "./read-papers.ts";
-import { openSlots, paperName, papersOf, textOf } from "./report-papers.rules.ts";
+import { addCheckedFile } from "../papers/files.rules.ts";
+import { loadDocumentInput } from "./read-papers.ts";
+import {
+  emptyGeneratedSlots,
+  generatedFileName,
+  buildSubmissionDocuments,
+  hashReportContent,
+} from "./report-papers.rules.ts";
 
-/** What it takes to draw papers and put them into a dossier. */
-export type KeepingPapers = Pick<
-  World,
+/** Dependencies for generating the report and letter and storing them in a dossier. */
+export type StoreDocumentsDeps = Pick<
+  Deps,
   | "clock"
   | "digester"
   | "drawLetter"
@@ -22,39 +27,42 @@ export type KeepingPapers = Pick<
   | "registry"
 >;
 
-/** `changed`: the text is another one than was read. */
-type Kept = "changed" | "kept" | "sealed";
+/**
+ * `kept`: the documents are stored. `changed`: the text differs from what the head read. `sealed`:
+ * the dossier is no longer editable.
+ */
+type StoreOutcome = "changed" | "kept" | "sealed";
 
 /**
- * Draws the report and the letter as their head has confirmed them, and puts them into their slots where these
- * are open. So the same word given twice makes no other papers.
+ * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are
+ * empty. Idempotent: confirming twice creates no further files.
  */
-export const keepPapers =
-  (world: KeepingPapers) =>
+export const storeConfirmedDocuments =
+  (deps: StoreDocumentsDeps) =>
   async (
     nomination: Nomination,
-    { seen, confirmed, actor }: Confirming,
-  ): Promise<{ readonly outcome: Kept; readonly nomination: Nomination }> => {
-    const { digester, nominations } = world;
-    if (textOf(nomination, digester) !== seen) return { outcome: "changed", nomination };
-    const open = openSlots(await nominations.files(nomination.id));
-    const drawn = await drawnPapers(world, nomination, { confirmed, open });
-    const done = await changeDraft(world)(nomination.id, async (now) => {
-      const files = await nominations.files(now.id);
-      const wanted = openSlots(files);
-      const received = drawn
-        .filter(({ slot }) => wanted.some((one) => one === slot))
-        .map((file) => receiveFile(now, files, file));
-      if (textOf(now, digester) !== seen || received.length === 0) return undefined;
+    { seen, confirmed, actor }: Confirmation,
+  ): Promise<{ readonly outcome: StoreOutcome; readonly nomination: Nomination }> => {
+    const { digester, nominations } = deps;
+    if (hashReportContent(nomination, digester) !== seen) return { outcome: "changed", nomination };
+    const open = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
+    const generated = await generateDocuments(deps, nomination, { confirmed, open });
+    const result = await changeDraft(deps)(nomination.id, async (current) => {
+      const files = await nominations.listFiles(current.id);
+      const emptySlots = emptyGeneratedSlots(files);
+      const updates = generated
+        .filter(({ slot }) => emptySlots.some((item) => item === slot))
+        .map((file) => addCheckedFile(current, files, file));
+      if (hashReportContent(current, digester) !== seen || updates.length === 0) return undefined;
       return {
         after: {
-          ...now,
+          ...current,
           updatedAt: confirmed.at,
-          ...(now.head && { head: { ...now.head, answered: true } }),
+          ...(current.head && { head: { ...current.head, answered: true } }),
         },
-        files: received.flatMap((one) => one.files),
+        files: updates.flatMap((item) => item.files),
         events: [
-          ...received.flatMap((one) => one.events),
+          ...updates.flatMap((item) => item.events),
           {
             kind: "report-confirmed" as const,
             at: confirmed.at,
@@ -64,36 +72,42 @@ export const keepPapers =
         ],
       };
     });
-    if (done.outcome === "sealed") return { outcome: "sealed", nomination: done.nomination };
-    const stands = textOf(done.nomination, digester) === seen;
-    return { outcome: stands ? "kept" : "changed", nomination: done.nomination };
+    if (result.outcome === "sealed") return { outcome: "sealed", nomination: result.nomination };
+    const isUnchanged = hashReportContent(result.nomination, digester) === seen;
+    return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination };
   };
 
-/** Somebody's word on the papers, and the text that it is about. */
-type Confirming = {
+/** A confirmation of the documents, with the hash of the text that was read (`seen`). */
+type Confirmation = {
   readonly seen: string;
-  readonly confirmed: Confirmed;
+  readonly confirmed: DocumentConfirmation;
   readonly actor: Actor;
 };
 
-const drawnPapers = async (
-  world: KeepingPapers,
+const generateDocuments = async (
+  deps: StoreDocumentsDeps,
   nomination: Nomination,
-  { confirmed, open }: { readonly confirmed: Confirmed; readonly open: readonly DrawnSlot[] },
+  {
+    confirmed,
+    open,
+  }: { readonly confirmed: DocumentConfirmation; readonly open: readonly GeneratedSlot[] },
 ): Promise<readonly AcceptedFile[]> => {
-  const facts = await readPaperFacts(world)(nomination, confirmed);
-  const papers = papersOf({ ...facts, mode: world.mode });
-  const draw = async (slot: DrawnSlot): Promise<AcceptedFile> => {
-    const bytes = await world.drawLetter(papers[slot]);
-    const id = world.random.id("f");
-    const found = await world.inspector({ bytes, declaredType: "application/pdf" });
-    if (found.outcome === "refused") throw new Error(`${slot}: ${found.reason}`);
-    const { type, mediaType, sha256, pages, size } = found;
+  const facts = await loadDocumentInput(deps)(nomination, confirmed);
+  const documents = buildSubmissionDocuments({ ...facts, mode: deps.mode });
+  const generate = async (slot: GeneratedSlot): Promise<AcceptedFile> => {
+    const bytes = await deps.drawLetter(documents[slot]);
+    const id = deps.random.id("f");
+    const inspection = await deps.inspector({ bytes, declaredType: "application/pdf" });
+    if (inspection.outcome === "refused")
+      throw new Error(
+        `The generated ${slot} of nomination ${nomination.id} failed inspection: ${inspection.reason}`,
+      );
+    const { type, mediaType, sha256, pages, size } = inspection;
     return {
       id,
       nominationId: nomination.id,
       slot,
-      name: paperName(slot),
+      name: generatedFileName(slot),
       size,
       state: "accepted",
       receivedAt: confirmed.at,
@@ -103,8 +117,8 @@ const drawnPapers = async (
       mediaType,
       sha256,
       pages,
-      ...(await world.files.keep(nomination.id, id, bytes, mediaType)),
+      ...(await deps.files.save(nomination.id, id, bytes, mediaType)),
     };
   };
-  return Promise.all(open.map(draw));
+  return Promise.all(open.map(generate));
 };

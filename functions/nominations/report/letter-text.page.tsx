@@ -1,9 +1,9 @@
-import type { LetterPaper, LetterPart } from "../../../schemas/papers/letter-paper.ts";
+import type { LetterDocument, LetterSection } from "../../../schemas/papers/letter-paper.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { paperWords } from "../../platform/messages/paper.messages.ts";
+import { decisionDocumentText } from "../../platform/messages/paper.messages.ts";
 
-/** The words of a paper from top to bottom, as they will stand on it; always Vietnamese. */
-export const LetterText = ({ paper }: { readonly paper: LetterPaper }) => (
+/** Renders a letter's full text as HTML, as it will be printed. Always Vietnamese. */
+export const LetterText = ({ paper }: { readonly paper: LetterDocument }) => (
   <div class="paper" lang="vi">
     <p>
       <strong>{paper.issuer.join(" ")}</strong>
@@ -29,11 +29,11 @@ export const LetterText = ({ paper }: { readonly paper: LetterPaper }) => (
     <p class="signed">
       <strong>{paper.signature.title}</strong>
     </p>
-    <p class="hint">{paperWords.recipients(paper.recipients)}</p>
+    <p class="hint">{decisionDocumentText.recipients(paper.recipients)}</p>
   </div>
 );
 
-const PartText = ({ part: { heading, paragraphs, table } }: { readonly part: LetterPart }) => (
+const PartText = ({ part: { heading, paragraphs, table } }: { readonly part: LetterSection }) => (
   <>
     {heading !== undefined && (
       <p>

@@ -1,13 +1,13 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { fileSlug } from "../../platform/pure/file-name.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { pdf, seeOther, type Reply } from "../../platform/reply.ts";
-import { checklist } from "../checklist.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { submissionLetter } from "../letter/submission-letter.rules.ts";
-import { readPaperFacts } from "./read-papers.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toFileSlug } from "../../platform/pure/file-name.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";
+import { buildChecklist } from "../checklist.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { buildSubmissionLetter } from "../letter/submission-letter.rules.ts";
+import { loadDocumentInput } from "./read-papers.ts";
 
 const dependencies = [
   providers.clock,
@@ -17,22 +17,22 @@ const dependencies = [
 ];
 
 /**
- * The first release's addresses of the submission letter. The page redirects to the report page,
- * which shows the letter today. The PDF needs only the fields that the first release asked for, and
+ * Serves the first release's URLs for the submission letter. The page redirects to the report page,
+ * which now shows the letter. The PDF needs only the fields that the first release asked for, and
  * stays available after submission.
  */
 export const printSubmissionLetter =
   (deps: DepsFrom<typeof dependencies>) =>
-  async ({ viewer, params, frame }: SignedInVisit): Promise<Reply> => {
-    const { nomination } = await findEditable(deps)(viewer, params["id"]);
-    const { texts } = checklist({ nomination, files: [] });
+  async ({ viewer, params, pageContext }: SignedInRequest): Promise<Reply> => {
+    const { nomination } = await loadNominationForAuthor(deps)(viewer, params["id"]);
+    const { texts } = buildChecklist({ nomination, files: [] });
     const isIncomplete = texts.some(({ state }) => state === "missing");
-    if (isIncomplete || !pathOf(frame).endsWith(".pdf")) {
+    if (isIncomplete || !pagePathname(pageContext).endsWith(".pdf")) {
       return seeOther(`/nominations/${nomination.id}/report`);
     }
-    const letter = submissionLetter(await readPaperFacts(deps)(nomination));
-    const name = fileSlug(`${letter.kind} ${nomination.nominee.name}`);
-    return pdf(await deps.drawLetter(letter), `${name}.pdf`);
+    const letter = buildSubmissionLetter(await loadDocumentInput(deps)(nomination));
+    const name = toFileSlug(`${letter.kind} ${nomination.nominee.name}`);
+    return pdfReply(await deps.drawLetter(letter), `${name}.pdf`);
   };
 
 export const handler = page({

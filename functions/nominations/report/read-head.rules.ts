@@ -1,24 +1,24 @@
 import { UnitHead } from "../../../schemas/nomination.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
-import { isListed } from "../../platform/pure/listed.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
+import { isListedOrganisation } from "../../platform/pure/listed.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 
-/** Who is the head of the unit, as the form says it; what was typed stays. */
-export type TypedHead = {
+/** The form input that names the head of a unit. */
+export type UnitHeadInput = {
   readonly who: "me" | "other" | undefined;
   readonly name: string;
   readonly email: string;
 };
 
-/** A field of that form, and what is wrong with it. */
-export type HeadError = {
+/** A validation error in the head-of-unit form: the field and its message key. */
+export type UnitHeadError = {
   readonly field: "who" | "headName" | "headEmail";
-  readonly word: "who" | "name" | "email" | "own" | "unlisted";
+  readonly messageKey: "who" | "name" | "email" | "own" | "unlisted";
 };
 
-/** Takes what was posted. */
-export const typedHead = (form: URLSearchParams): TypedHead => {
+/** Parses the form that names the head of a unit. */
+export const parseUnitHeadForm = (form: URLSearchParams): UnitHeadInput => {
   const who = form.get("who");
   return {
     who: who === "me" || who === "other" ? who : undefined,
@@ -28,23 +28,23 @@ export const typedHead = (form: URLSearchParams): TypedHead => {
 };
 
 /**
- * What keeps the answer from counting: nobody gives a second word as somebody else, and a unit that nobody has
- * confirmed yet has no mails sent to others.
+ * Validates the head-of-unit form. An officer may not name themselves as another person, and a unit
+ * that is not yet confirmed may not email others.
  */
-export const headErrors = (
-  { who, name, email }: TypedHead,
+export const validateUnitHead = (
+  { who, name, email }: UnitHeadInput,
   officer: Pick<Person, "email" | "name">,
   unit: Pick<Organisation, "joining">,
-): readonly HeadError[] => {
-  if (who === undefined) return [{ field: "who", word: "who" }];
+): readonly UnitHeadError[] => {
+  if (who === undefined) return [{ field: "who", messageKey: "who" }];
   if (who === "me") return [];
-  if (!isListed(unit)) return [{ field: "who", word: "unlisted" }];
-  const isAddress = UnitHead.safeParse({ name: "-", email, askedBy: "" }).success;
-  const errors: HeadError[] = [
-    ...(name === "" ? [{ field: "headName", word: "name" } as const] : []),
-    ...(isAddress ? [] : [{ field: "headEmail", word: "email" } as const]),
+  if (!isListedOrganisation(unit)) return [{ field: "who", messageKey: "unlisted" }];
+  const isValidEmail = UnitHead.safeParse({ name: "-", email, askedBy: "" }).success;
+  const errors: UnitHeadError[] = [
+    ...(name === "" ? [{ field: "headName", messageKey: "name" } as const] : []),
+    ...(isValidEmail ? [] : [{ field: "headEmail", messageKey: "email" } as const]),
   ];
-  return errors.length === 0 && maybeOnePerson({ name, email }, officer)
-    ? [{ field: "headEmail", word: "own" }]
+  return errors.length === 0 && mayBeSamePerson({ name, email }, officer)
+    ? [{ field: "headEmail", messageKey: "own" }]
     : errors;
 };

@@ -1,20 +1,29 @@
-import type { Confirmed } from "../../../schemas/dossier.ts";
+import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import type { World } from "../../ports/deps.ts";
-import type { SubmissionFacts } from "../letter/submission-letter.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { SubmissionDocumentInput } from "../letter/submission-letter.rules.ts";
 
-/** What the papers of a nomination are made of; with whoever confirmed them, as they will be kept. */
-export const readPaperFacts =
-  ({ clock, registry }: Pick<World, "clock" | "registry">) =>
-  async (nomination: Nomination, confirmed?: Confirmed): Promise<SubmissionFacts> => {
+/**
+ * Loads the data for a nomination's report and letter. Pass `confirmed` to build the final,
+ * confirmed version.
+ */
+export const loadDocumentInput =
+  ({ clock, registry }: Pick<Deps, "clock" | "registry">) =>
+  async (
+    nomination: Nomination,
+    confirmed?: DocumentConfirmation,
+  ): Promise<SubmissionDocumentInput> => {
     const [season, owner, alliance] = await Promise.all([
-      registry.season(nomination.seasonId),
-      registry.organisation(nomination.ownerId),
-      registry.organisation(nomination.allianceId),
+      registry.findSeason(nomination.seasonId),
+      registry.findOrganisation(nomination.ownerId),
+      registry.findOrganisation(nomination.allianceId),
     ]);
-    if (!season || !owner || !alliance) throw new NotFound("season");
-    const day = dayOf(clock.now());
+    if (!season || !owner || !alliance)
+      throw new NotFound(
+        `The season, owner or alliance of nomination ${nomination.id} was not found`,
+      );
+    const day = toLocalDate(clock.now());
     return { nomination, season, owner, alliance: alliance.name, day, confirmed };
   };

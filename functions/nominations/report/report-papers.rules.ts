@@ -1,42 +1,42 @@
-import { submissionForms } from "../../../schemas/catalogue/letter-forms.ts";
-import { outlineOf } from "../../../schemas/catalogue/outlines.ts";
-import { type DrawnSlot, drawnSlots, slots } from "../../../schemas/catalogue/slots.ts";
+import { submissionLetterTemplates } from "../../../schemas/catalogue/letter-forms.ts";
+import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
+import { type GeneratedSlot, generatedSlots, slots } from "../../../schemas/catalogue/slots.ts";
 import type { AcceptedFile, DossierFile } from "../../../schemas/dossier.ts";
 import type { Actor, NominationEvent } from "../../../schemas/event.ts";
-import type { LetterPaper, LetterPart } from "../../../schemas/papers/letter-paper.ts";
+import type { LetterDocument, LetterSection } from "../../../schemas/papers/letter-paper.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {
-  answeredIn,
-  answersOf,
-  changeInWords,
+  listAnsweredQuestions,
+  getReportAnswers,
+  formatFigureChange,
   type MissingAnswer,
-  missingAnswers,
+  findMissingAnswers,
 } from "../describe/report.rules.ts";
-import { figureText } from "../../platform/pure/typed-numbers.ts";
-import { reportedFigures } from "../describe/reported-figures.rules.ts";
-import { dossierWords } from "../dossier.messages.ts";
-import { granted } from "../letter/grant.rules.ts";
-import { letterWords } from "../letter/letter.messages.ts";
+import { formatFigure } from "../../platform/pure/typed-numbers.ts";
+import { parseReportedFigures } from "../describe/reported-figures.rules.ts";
+import { dossierMessages } from "../dossier.messages.ts";
+import { formatGrantPhrase } from "../letter/grant.rules.ts";
+import { letterMessages } from "../letter/letter.messages.ts";
 import {
-  linesOf,
-  nomineeLine,
-  signedBy,
-  submissionLetter,
-  type SubmissionFacts,
+  toLetterParagraphs,
+  formatNomineeLine,
+  buildSignatureFields,
+  buildSubmissionLetter,
+  type SubmissionDocumentInput,
 } from "../letter/submission-letter.rules.ts";
-import type { FilesChanged } from "../papers/files.rules.ts";
-import { totalOf } from "../scores/scores.rules.ts";
+import type { NominationFilesUpdate } from "../papers/files.rules.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
 
-const words = letterWords.report;
+const messages = letterMessages.report;
 
-const outlineFor = ({ nomination, owner }: Pick<SubmissionFacts, "nomination" | "owner">) =>
-  outlineOf(nomination.award, nomination.nominee.kind, owner.kind);
+const outlineFor = ({ nomination, owner }: Pick<SubmissionDocumentInput, "nomination" | "owner">) =>
+  getReportOutline(nomination.award, nomination.nominee.kind, owner.kind);
 
-/** What the report still lacks. */
-export const missingInReport = (
-  facts: Pick<SubmissionFacts, "nomination" | "owner" | "season">,
+/** Returns the required fields that the achievement report still lacks. */
+export const findMissingReportFields = (
+  facts: Pick<SubmissionDocumentInput, "nomination" | "owner" | "season">,
 ): readonly MissingAnswer[] => {
   const { nomination, season } = facts;
   const { kind, position = "" } = nomination.nominee;
@@ -44,68 +44,73 @@ export const missingInReport = (
     ...(kind === "individual" && position === ""
       ? [{ part: "awards", key: "position", label: positionLabel } as const]
       : []),
-    ...missingAnswers(outlineFor(facts), answersOf(nomination, season.year)),
+    ...findMissingAnswers(outlineFor(facts), getReportAnswers(nomination, season.year)),
   ];
 };
 
 const positionLabel = {
-  vi: dossierWords.vi.fields.position,
-  en: dossierWords.en.fields.position,
+  vi: dossierMessages.vi.fields.position,
+  en: dossierMessages.en.fields.position,
 };
 
-/** The achievement report: who it is, the answers under their headings, figures and own points, earlier awards. */
-export const achievementReport = (facts: SubmissionFacts): LetterPaper => {
+/**
+ * Builds the achievement report: the nominee, the answers under their headings, figures,
+ * self-scores and earlier awards.
+ */
+export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDocument => {
   const { nomination, season, owner } = facts;
   const outline = outlineFor(facts);
-  const answers = answersOf(nomination, season.year);
+  const answers = getReportAnswers(nomination, season.year);
   const figures = figureRows(facts);
-  const parts: readonly LetterPart[] = [
-    { heading: words.nominee, paragraphs: [nomineeLine(facts)] },
-    ...answeredIn(outline, answers).map(({ question, text }) => ({
+  const parts: readonly LetterSection[] = [
+    { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
+    ...listAnsweredQuestions(outline, answers).map(({ question, text }) => ({
       heading: question.heading,
-      paragraphs: linesOf(text),
+      paragraphs: toLetterParagraphs(text),
     })),
     ...(figures.length > 0
       ? [
           {
-            heading: words.figures,
+            heading: messages.figures,
             paragraphs: [],
-            table: { columns: words.columns(season.year), rows: figures },
+            table: { columns: messages.columns(season.year), rows: figures },
           },
         ]
       : []),
-    ...ownPoints(nomination.scoreSheet),
-    { heading: words.earlier, paragraphs: linesOf(nomination.earlierAwards) },
+    ...selfScoreSection(nomination.scoreSheet),
+    { heading: messages.earlier, paragraphs: toLetterParagraphs(nomination.earlierAwards) },
   ];
-  const form = submissionForms[owner.kind];
+  const form = submissionLetterTemplates[owner.kind];
   return {
     mode: facts.mode ?? "configured",
     issuer: [owner.name.toLocaleUpperCase("vi")],
     place: nomination.province,
-    kind: words.kind,
-    subject: words.subject(granted({ award: nomination.award, year: season.year }, season.kind)),
+    kind: messages.kind,
+    subject: messages.subject(
+      formatGrantPhrase({ award: nomination.award, year: season.year }, season.kind),
+    ),
     bases: [],
     parts: parts.map((part, index) => ({
       ...part,
       heading: `${index + 1}. ${part.heading ?? ""}`,
     })),
-    recipients: [letterWords.file],
-    ...signedBy({ ...form, code: form.code.replace("TTr", "BC") }, facts.confirmed),
+    recipients: [letterMessages.file],
+    ...buildSignatureFields({ ...form, code: form.code.replace("TTr", "BC") }, facts.confirmed),
   };
 };
 
-/** The score sheet of a unit: its own points by its cluster's scale, as soon as all are given. */
-const ownPoints = (sheet: Nomination["scoreSheet"]): readonly LetterPart[] => {
+/** Builds the section with the unit's self-scores, once every criterion has points. */
+const selfScoreSection = (sheet: Nomination["scoreSheet"]): readonly LetterSection[] => {
   const lines = sheet?.lines ?? [];
-  const total = totalOf(lines, "self");
+  const total = sumScoreColumn(lines, "self");
   if (total === undefined) return [];
-  const most = lines.reduce((sum, { criterion }) => sum + criterion.most, 0);
+  const maxPoints = lines.reduce((sum, { criterion }) => sum + criterion.most, 0);
   return [
     {
-      heading: words.points,
-      paragraphs: [words.total(total, most)],
+      heading: messages.points,
+      paragraphs: [messages.total(total, maxPoints)],
       table: {
-        columns: [...words.pointColumns],
+        columns: [...messages.pointColumns],
         rows: lines.map(({ criterion, self }) => [
           criterion.name,
           self.reached || "–",
@@ -117,36 +122,38 @@ const ownPoints = (sheet: Nomination["scoreSheet"]): readonly LetterPart[] => {
   ];
 };
 
-const figureRows = (facts: SubmissionFacts): string[][] =>
-  reportedFigures(
+const figureRows = (facts: SubmissionDocumentInput): string[][] =>
+  parseReportedFigures(
     outlineFor(facts),
-    answersOf(facts.nomination, facts.season.year).figures,
+    getReportAnswers(facts.nomination, facts.season.year).figures,
   ).flatMap(({ figure, now, before, change }) =>
     now === undefined
       ? []
       : [
           [
             `${figure.label.vi} (${figure.unit.vi})`,
-            before === undefined ? "–" : figureText(before, "vi"),
-            figureText(now, "vi"),
-            changeInWords({ change }) || "–",
+            before === undefined ? "–" : formatFigure(before, "vi"),
+            formatFigure(now, "vi"),
+            formatFigureChange({ change }) || "–",
           ],
         ],
   );
 
-/** Both papers, as they stand in a dossier. */
-export const papersOf = (facts: SubmissionFacts): Readonly<Record<DrawnSlot, LetterPaper>> => ({
-  "achievement-report": achievementReport(facts),
-  "submission-letter": submissionLetter(facts),
+/** Builds the achievement report and the submission letter, keyed by slot. */
+export const buildSubmissionDocuments = (
+  facts: SubmissionDocumentInput,
+): Readonly<Record<GeneratedSlot, LetterDocument>> => ({
+  "achievement-report": buildAchievementReport(facts),
+  "submission-letter": buildSubmissionLetter(facts),
 });
 
-/** What both papers say, as one digest: whoever confirms them confirms this. */
-export const textOf = (
+/** Hashes the content of the report and letter. A confirmation applies to this hash. */
+export const hashReportContent = (
   { award, nominee, achievements, earlierAwards, scoreSheet }: Nomination,
   sha256: (text: string) => string,
 ): string =>
   sha256(
-    canonical([
+    canonicalJson([
       award,
       nominee.name,
       nominee.position ?? "",
@@ -156,42 +163,53 @@ export const textOf = (
     ]),
   );
 
-/** The papers of a dossier that its head has confirmed. */
-export const confirmedPapers = (files: readonly DossierFile[]): readonly AcceptedFile[] =>
+/** Returns a dossier's current generated documents, which the unit's head has confirmed. */
+export const confirmedDocuments = (files: readonly DossierFile[]): readonly AcceptedFile[] =>
   files.flatMap((file) =>
     file.state === "accepted" && file.confirmed && !file.removed ? [file] : [],
   );
 
-/** The slots that wait for a paper; where a unit has sent in its own, the system makes none. */
-export const openSlots = (files: readonly DossierFile[]): readonly DrawnSlot[] =>
-  drawnSlots.filter(
+/**
+ * Returns the report and letter slots that have no file. Nothing is generated for a slot with the
+ * unit's own upload.
+ */
+export const emptyGeneratedSlots = (files: readonly DossierFile[]): readonly GeneratedSlot[] =>
+  generatedSlots.filter(
     (slot) =>
       !files.some((file) => file.slot === slot && file.state === "accepted" && !file.removed),
   );
 
-/** Whether papers were confirmed, and are open again because the text was changed. */
-export const isReopened = (files: readonly DossierFile[]): boolean =>
-  openSlots(files).some((slot) =>
+/**
+ * Checks whether a confirmed document has been removed, as happens when the text changes, and must
+ * be confirmed again.
+ */
+export const needsReconfirmation = (files: readonly DossierFile[]): boolean =>
+  emptyGeneratedSlots(files).some((slot) =>
     files.some((file) => file.slot === slot && file.state === "accepted" && file.confirmed),
   );
 
-/** Whether the last mail that asked the head of a unit came back. */
-export const cameBack = (events: readonly Pick<NominationEvent, "facts" | "kind">[]): boolean =>
+/** Checks whether the latest confirmation request to the unit's head bounced. */
+export const hasHeadMailBounced = (
+  events: readonly Pick<NominationEvent, "facts" | "kind">[],
+): boolean =>
   events.findLast(
     ({ kind, facts }) =>
       kind === "report-asked" || (kind === "mail-bounced" && facts["kind"] === "report-asked"),
   )?.kind === "mail-bounced";
 
-/** Takes papers out of a dossier whose text no longer says what was confirmed. */
-export const withoutPapers = (
-  changed: Omit<FilesChanged, "files">,
-  papers: readonly AcceptedFile[],
+/**
+ * Extends an update so that it removes the confirmed documents, which no longer match the dossier's
+ * text.
+ */
+export const removeConfirmedDocuments = (
+  changed: Omit<NominationFilesUpdate, "files">,
+  documents: readonly AcceptedFile[],
   { actor, at }: { readonly actor: Actor; readonly at: Instant },
-): FilesChanged => ({
+): NominationFilesUpdate => ({
   after: changed.after,
-  files: papers.map((file) => ({ ...file, removed: true })),
+  files: documents.map((file) => ({ ...file, removed: true })),
   events: [
-    ...papers.map(({ id, slot, name }) => ({
+    ...documents.map(({ id, slot, name }) => ({
       kind: "file-removed" as const,
       at,
       actor,
@@ -201,5 +219,5 @@ export const withoutPapers = (
   ],
 });
 
-/** What a paper is called in the dossier. */
-export const paperName = (slot: DrawnSlot): string => `${slots[slot].vi}.pdf`;
+/** Returns the file name of a generated document. */
+export const generatedFileName = (slot: GeneratedSlot): string => `${slots[slot].vi}.pdf`;

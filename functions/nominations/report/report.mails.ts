@@ -1,19 +1,22 @@
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import {
   awardName,
-  factsOf,
-  mailOf,
-  type NominationMailFacts,
-  pageButton,
+  nominationFactsBlock,
+  buildNominationMail,
+  type NominationMailContext,
+  nominationPageButton,
   paragraph,
 } from "../nomination.mails.ts";
 
-/** Asks the head of a unit to confirm its report and letter. `occasion` tells one asking from the next. */
-export const reportAsked = (
-  facts: NominationMailFacts,
+/**
+ * Builds the email that asks a unit's head to confirm its report and letter. `occasion`
+ * distinguishes repeated requests.
+ */
+export const reportAskedMail = (
+  facts: NominationMailContext,
   { by, unit, occasion }: { readonly by: string; readonly unit: string; readonly occasion: string },
 ): Mail =>
-  mailOf(
+  buildNominationMail(
     facts,
     "report-asked",
     occasion,
@@ -22,20 +25,27 @@ export const reportAsked = (
       paragraph(
         `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Việc này thay cho chữ ký; làm trên điện thoại được, không cần tài khoản.`,
       ),
-      factsOf(facts),
-      { kind: "button", label: "Đọc và xác nhận", url: `${facts.publicUrl}/report/${linkPlace}` },
+      nominationFactsBlock(facts),
+      {
+        kind: "button",
+        label: "Đọc và xác nhận",
+        url: `${facts.publicUrl}/report/${linkTokenPlaceholder}`,
+      },
       paragraph(
         "Khi ông/bà chưa xác nhận, hai giấy tờ này chưa vào hồ sơ. Nếu ông/bà không phải là người đứng đầu đơn vị, xin bỏ qua thư này.",
       ),
     ],
   );
 
-/** Tells the officers that the papers are in the dossier. */
-export const reportConfirmed = (
-  facts: NominationMailFacts,
+/**
+ * Builds the email that notifies the officers that the confirmed report and letter are in the
+ * dossier.
+ */
+export const reportConfirmedMail = (
+  facts: NominationMailContext,
   { by, occasion }: { readonly by: string; readonly occasion: string },
 ): Mail =>
-  mailOf(
+  buildNominationMail(
     facts,
     "report-confirmed",
     occasion,
@@ -44,7 +54,7 @@ export const reportConfirmed = (
       paragraph(
         `${by} đã xác nhận báo cáo thành tích và tờ trình. Hai giấy tờ đã có trong hồ sơ; ông/bà làm tiếp các mục còn lại rồi nộp.`,
       ),
-      factsOf(facts),
-      pageButton(facts, "Mở hồ sơ để làm tiếp"),
+      nominationFactsBlock(facts),
+      nominationPageButton(facts, "Mở hồ sơ để làm tiếp"),
     ],
   );

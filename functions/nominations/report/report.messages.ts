@@ -1,10 +1,10 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { askedHead } from "../checklist.rules.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { pendingHeadName } from "../checklist.rules.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the papers that are made of what was typed, and of whoever answers for them. */
-export const reportWords = catalogue({
+/** Messages for the generated report and letter and their confirmation by the unit's head. */
+export const reportMessages = defineMessages({
   vi: {
     title: "Báo cáo và tờ trình",
     ready:
@@ -35,8 +35,8 @@ export const reportWords = catalogue({
     askedTitle: (name: string) => `Đang chờ ${name} xác nhận`,
     asked: (email: string) =>
       `Thư đã được gửi tới ${email}. Khi người ấy xác nhận, hai giấy tờ tự vào hồ sơ và ông/bà được báo. Trong lúc chờ, ông/bà làm tiếp các mục khác được.`,
-    cameBackTitle: (email: string) => `Thư gửi tới ${email} không tới nơi`,
-    cameBack: "Xin kiểm tra địa chỉ dưới đây rồi gửi lại.",
+    bouncedTitle: (email: string) => `Thư gửi tới ${email} không tới nơi`,
+    bounced: "Xin kiểm tra địa chỉ dưới đây rồi gửi lại.",
     doneTitle: "Hai giấy tờ đã có trong hồ sơ",
     confirmedBy: (name: string, at: string) => `${name} đã xác nhận lúc ${at}.`,
     reopens: "Nếu sửa nội dung, hai giấy tờ phải được xác nhận lại.",
@@ -76,66 +76,67 @@ export const reportWords = catalogue({
   en: {
     title: "Report and letter",
     ready:
-      "They are made of your answers. One thing is left: the head of the unit confirms them, in place of signature and seal.",
+      "They are generated from your answers. One step is left: the head of the unit confirms them, in place of a signature and seal.",
     reopenedTitle: "To be confirmed again",
     reopened:
-      "The text was changed after it had been confirmed, so the two papers were taken out of the dossier.",
+      "The text was changed after it had been confirmed, so both documents were removed from the dossier.",
     missingTitle: "Some questions are still open",
-    missing: "What you typed is kept. Once they are answered, both papers are there.",
-    fill: "Go on answering",
-    scoreTitle: "You have yet to score yourselves",
-    score: "The points stand in the report, so that the head confirms all of it at once.",
+    missing:
+      "What you typed is saved. Once the questions are answered, both documents will be ready.",
+    fill: "Continue answering",
+    scoreTitle: "Your unit has not scored itself yet",
+    score: "The points are part of the report, so that the head confirms everything at once.",
     toScore: "Score yourselves",
     who: (unit: string) => `Who is the head of ${unit}?`,
-    me: "I am, and I confirm that what stands below is true",
-    other: "Somebody else, who gets a mail to read and confirm it",
+    me: "I am, and I confirm that the text below is true",
+    other: "Someone else, who will get an email to read and confirm it",
     name: "Full name of the head",
-    email: "Their mail address",
+    email: "Their email address",
     emailHint: "For example: giamdoc@htxpoko.vn. No account is needed.",
-    act: "Complete both papers",
+    act: "Complete both documents",
     errors: {
       who: "Choose who is the head of the unit",
-      name: "Give the full name. For example: Nguyễn Văn An",
-      email: "Give the mail address. For example: giamdoc@htxpoko.vn",
+      name: "Enter the full name. For example: Nguyễn Văn An",
+      email: "Enter the email address. For example: giamdoc@htxpoko.vn",
       unlisted:
-        "The provincial alliance has not confirmed your unit yet, so no mail can be sent to others. What you typed is kept; come back once it has",
+        "The provincial alliance has not confirmed your unit yet, so no email can be sent to others. What you typed is saved; come back once the unit is confirmed",
       own: "This is your own name or address. If you are the head of the unit, choose “I am”",
     },
     askedTitle: (name: string) => `Waiting for ${name} to confirm`,
     asked: (email: string) =>
-      `A mail has gone to ${email}. Once it is answered, both papers are in the dossier and you are told. Meanwhile you can go on with the rest.`,
-    cameBackTitle: (email: string) => `The mail to ${email} did not arrive`,
-    cameBack: "Look at the address below and send it again.",
-    doneTitle: "Both papers are in the dossier",
+      `An email was sent to ${email}. Once the head confirms, both documents are added to the dossier and you will be notified. You can continue with the rest in the meantime.`,
+    bouncedTitle: (email: string) => `The email to ${email} was not delivered`,
+    bounced: "Check the address below and send it again.",
+    doneTitle: "Both documents are in the dossier",
     confirmedBy: (name: string, at: string) => `${name} confirmed them at ${at}.`,
     reopens: "If the text is changed, they have to be confirmed again.",
-    askAgain: "Send the mail again, or ask somebody else",
-    back: "Back to the dossier, to what is next",
+    askAgain: "Send the email again, or ask someone else",
+    back: "Back to the dossier for the next step",
     read: { "achievement-report": "Read the report", "submission-letter": "Read the letter" },
-    change: "Change what they say",
-    own: "Rather sign by hand?",
+    change: "Edit the text",
+    own: "Prefer to sign by hand?",
     ownLead:
-      "Print, sign and stamp them, then photograph or scan them and send them in. Papers of your own will do, too.",
+      "Print, sign and stamp them, then photograph or scan them and send them in. You can also use your own documents.",
     download: {
       "achievement-report": "Download the report (PDF)",
       "submission-letter": "Download the letter (PDF)",
     },
-    upload: "Send signed papers",
+    upload: "Send signed documents",
     offer: "Prepared for you; it only has to be confirmed",
     waits: (name: string) => `Waiting for ${name} to confirm`,
     link: {
       title: "Please read and confirm",
       lead: (by: string, unit: string) =>
-        `${by} has prepared the achievement report and the submission letter of ${unit}. You are its head: if they are right, confirm them at the end of the page. This takes the place of your signature.`,
+        `${by} has prepared the achievement report and the submission letter of ${unit}. As its head, please confirm them at the end of the page if they are correct. This takes the place of your signature.`,
       wrong: (by: string) =>
-        `Something is wrong? Do not confirm, but tell ${by}. This link always shows the newest text.`,
-      choice: "I have read both papers and confirm that they are correct",
-      act: "Confirm both papers",
+        `If something is wrong, do not confirm; tell ${by} instead. This link always shows the latest text.`,
+      choice: "I have read both documents and confirm that they are correct",
+      act: "Confirm both documents",
       doneTitle: "Confirmed",
       done: (by: string) =>
-        `Both papers are in the dossier, and ${by} was told. There is nothing more for you to do.`,
+        `Both documents are in the dossier, and ${by} has been notified. There is nothing more for you to do.`,
       changedTitle: "The text has just been changed",
-      changed: "Your word was not recorded. Read what stands below now, then confirm it.",
+      changed: "Your confirmation was not recorded. Read the current text below, then confirm it.",
       sealedTitle: "The dossier was submitted",
       sealed: "There is nothing more for you to do.",
       unfinishedTitle: "The text is still being written",
@@ -144,10 +145,16 @@ export const reportWords = catalogue({
   },
 });
 
-/** How the papers that the system makes stand, as long as they are not in the dossier. */
-export const reportHint = (nomination: Pick<Nomination, "head">, language: Language): string => {
-  const words = reportWords[language];
-  const asked = askedHead(nomination);
-  if (asked !== undefined) return words.waits(asked);
-  return nomination.head ? words.reopenedTitle : words.offer;
+/**
+ * Returns the status hint for the generated report and letter while they are not yet in the
+ * dossier.
+ */
+export const reportStatusHint = (
+  nomination: Pick<Nomination, "head">,
+  language: Language,
+): string => {
+  const messages = reportMessages[language];
+  const headName = pendingHeadName(nomination);
+  if (headName !== undefined) return messages.waits(headName);
+  return nomination.head ? messages.reopenedTitle : messages.offer;
 };

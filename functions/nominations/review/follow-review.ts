@@ -2,26 +2,32 @@ import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import type { World } from "../../ports/deps.ts";
-import type { DeadReason, LinkWorld } from "../../auth/follow-link.ts";
-import { followOne, type Opened } from "../follow-review-link.ts";
-import { recusals } from "../recusals.ts";
-import { outdated, readPlace, reassigned } from "../waiting/waiting.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { DeadLinkReason, LinkDeps } from "../../auth/follow-link.ts";
+import { resolveLinkToReview, type ReviewAddress } from "../follow-review-link.ts";
+import { loadRecusalCheck } from "../recusals.ts";
+import {
+  outdatedLinkReason,
+  parseReviewPath,
+  isStageReassigned,
+} from "../waiting/waiting.rules.ts";
 
-/** What a review link opens: a nomination at one visit of one stage. */
-export type ReviewWork = {
+/**
+ * One review: the reviewer's link, the nomination and the stage record that the link is bound to.
+ */
+export type ReviewContext = {
   readonly link: Link;
   readonly nomination: Nomination;
   readonly stage: StageRecord;
 };
 
-/** Where a review link leads now. */
-type FollowedReview =
-  | { readonly outcome: "dead"; readonly why: DeadReason }
-  | (ReviewWork & { readonly outcome: "open" | "answered" });
+/** The state of a review: `open`, already `answered`, or unreachable through this link (`dead`). */
+type LoadReviewResult =
+  | { readonly outcome: "dead"; readonly why: DeadLinkReason }
+  | (ReviewContext & { readonly outcome: "open" | "answered" });
 
-/** Reasons that end the person's part in it: such a link tells nothing about the nomination. */
-const personal: readonly DeadReason[] = [
+/** Reasons that end the person's involvement. Such a link reveals nothing about the nomination. */
+const accessEndedReasons: readonly DeadLinkReason[] = [
   "reassigned",
   "address-changed",
   "recused",
@@ -30,25 +36,25 @@ const personal: readonly DeadReason[] = [
 ];
 
 /** Loads and checks the review that a link and its URL name. */
-export const followReview =
-  (world: LinkWorld & Pick<World, "nominations">) =>
-  async (opened: Opened): Promise<FollowedReview> =>
-    checkReviewAccess(world, opened, await loadReviewWork(world, opened));
+export const loadReview =
+  (deps: LinkDeps & Pick<Deps, "nominations">) =>
+  async (address: ReviewAddress): Promise<LoadReviewResult> =>
+    checkReviewAccess(deps, address, await loadReviewWork(deps, address));
 
 /**
  * Loads the link, nomination and stage that a review URL names. The link is not checked yet: show
  * nothing of the result before `checkReviewAccess` allows it.
  */
 export const loadReviewWork = async (
-  { links, nominations }: Pick<World, "links" | "nominations">,
-  { token, nominationId, seen }: Opened,
-): Promise<ReviewWork> => {
-  const target = readPlace(nominationId, seen);
-  if (!target) throw new NotFound("review");
+  { links, nominations }: Pick<Deps, "links" | "nominations">,
+  { token, nominationId, seen }: ReviewAddress,
+): Promise<ReviewContext> => {
+  const target = parseReviewPath(nominationId, seen);
+  if (!target) throw new NotFound("The URL names no review");
   const [link, nomination, stage] = await Promise.all([
     links.find(token),
     nominations.find(target.id),
-    nominations.stage(target.id, target.visit),
+    nominations.findStage(target.id, target.visit),
   ]);
   if (link?.purpose !== "review") throw new NotFound("link");
   if (!nomination || stage?.kind !== "review") throw new NotFound("review");
@@ -67,28 +73,29 @@ export const loadReviewWork = async (
  * after the link has expired, as long as the reviewer still has a part in it.
  */
 export const checkReviewAccess = async (
-  world: LinkWorld & Pick<World, "nominations">,
-  opened: Opened,
-  { link: { personId }, nomination, stage }: ReviewWork,
-): Promise<FollowedReview> => {
-  const [followed, person, isRecused] = await Promise.all([
-    followOne(world, opened),
-    world.registry.person(personId),
-    stage.answer ? undefined : recusals(world)(nomination, stage.stage),
+  deps: LinkDeps & Pick<Deps, "nominations">,
+  address: ReviewAddress,
+  { link: { personId }, nomination, stage }: ReviewContext,
+): Promise<LoadReviewResult> => {
+  const [resolved, person, isRecused] = await Promise.all([
+    resolveLinkToReview(deps, address),
+    deps.registry.findPerson(personId),
+    stage.answer ? undefined : loadRecusalCheck(deps)(nomination, stage.stage),
   ]);
-  const { link } = followed;
-  if (followed.outcome === "dead" && personal.includes(followed.why)) return followed;
+  const { link } = resolved;
+  if (resolved.outcome === "dead" && accessEndedReasons.includes(resolved.why)) return resolved;
 
   const outcome = stage.answer?.outcome;
   if (outcome === "withdrawn") return { outcome: "dead", why: "withdrawn" };
   if (outcome === "lapsed") return { outcome: "dead", why: "expired" };
   if (outcome !== undefined) {
-    return reassigned(link, stage)
+    return isStageReassigned(link, stage)
       ? { outcome: "dead", why: "reassigned" }
       : { outcome: "answered", link, nomination, stage };
   }
-  const why = followed.outcome === "dead" ? followed.why : outdated(link, nomination, stage);
-  if (why !== undefined) return { outcome: "dead", why };
+  const deadReason =
+    resolved.outcome === "dead" ? resolved.why : outdatedLinkReason(link, nomination, stage);
+  if (deadReason !== undefined) return { outcome: "dead", why: deadReason };
   return person && isRecused?.(person) === false
     ? { outcome: "open", link, nomination, stage }
     : { outcome: "dead", why: "own-matter" };

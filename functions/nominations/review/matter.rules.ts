@@ -5,55 +5,55 @@ import type { Pledge } from "../../../schemas/pledge.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { PastAward } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import type { Consulted } from "../ask/offices.rules.ts";
+import type { OfficeConsultation } from "../ask/offices.rules.ts";
 import type { Doubt } from "../describe/doubts.rules.ts";
 import type { AnsweredObjection } from "../objections/objections.rules.ts";
 import type { Question } from "../ask/questions.rules.ts";
 
-/** Everything that a reviewer reads before answering. */
-export type ReviewMatter = {
+/** Everything shown to a reviewer on the review page. */
+export type ReviewContent = {
   readonly nomination: Nomination;
   readonly stage: StageRecord;
   readonly now: Instant;
   readonly seasonName: string;
-  /** Who was asked, and for which body. */
+  /** The reviewer's name, and the organisation for which they review. */
   readonly reviewer: { readonly name: string; readonly body: string };
-  /** What the organisation that nominates is called. */
+  /** Name of the nominating organisation. */
   readonly ownerName: string;
-  /** What it pledged for the year. */
+  /** The nominating organisation's pledge for the year. */
   readonly pledge: Pledge | undefined;
   readonly dossier: DossierVersion;
   readonly files: readonly AcceptedFile[];
   readonly history: readonly PastAward[];
   readonly doubts: readonly Doubt[];
   readonly questions: readonly Question[];
-  /** What other offices know of the nominee. */
-  readonly consulted: readonly Consulted[];
-  /** What the public had against it, answered by the desk. */
+  /** Questions to outside offices about the nominee. */
+  readonly consulted: readonly OfficeConsultation[];
+  /** Public objections that the desk has answered. */
   readonly objections: readonly AnsweredObjection[];
 };
 
-/** What a reviewer reads before answering for many. */
-export type ReviewListMatter = {
+/** Everything shown to a reviewer who approves a people list in bulk. */
+export type ListReviewContent = {
   readonly award: AwardCode;
   readonly seasonName: string;
   readonly ownerName: string;
-  readonly reviewer: ReviewMatter["reviewer"];
-  /** The papers that stand for all of them. */
-  readonly papers: readonly AcceptedFile[];
-  /** Who waits for an answer here, and how many had one. */
-  readonly works: readonly Pick<ReviewMatter, "nomination" | "stage">[];
-  readonly answered: number;
+  readonly reviewer: ReviewContent["reviewer"];
+  /** The documents shared by everyone on the list. */
+  readonly documents: readonly AcceptedFile[];
+  /** The nominations that this reviewer can answer now. */
+  readonly pendingReviews: readonly Pick<ReviewContent, "nomination" | "stage">[];
+  readonly answeredCount: number;
 };
 
-/** An answer that stands, as its stage shows it. */
-export type StandingReview = {
+/** A recorded review answer, as shown on the result page. */
+export type RecordedReview = {
   readonly nomination: Nomination;
   readonly stage: StageRecord;
   readonly answer: Exclude<StageOutcome, { readonly outcome: "withdrawn" | "lapsed" }>;
   readonly seasonName: string;
-  /** Who answered: the reader, somebody else, or nobody that has a name. */
+  /** Who answered. `name` is undefined for the system; `isReader` is true for the link's owner. */
   readonly by: { readonly name: string | undefined; readonly isReader: boolean };
-  /** The dossier has been changed since, so a newer mail counts. */
+  /** The dossier has a newer version, so a newer email applies. */
   readonly newVersion: boolean;
 };

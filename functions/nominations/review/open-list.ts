@@ -4,42 +4,46 @@ import type { PeopleList } from "../../../schemas/people-list.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import type { World } from "../../ports/deps.ts";
-import { nominationOf } from "../by-sheet/people-list.rules.ts";
-import { reviewingSeats } from "../waits-for.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { nominationIdForRow } from "../by-sheet/people-list.rules.ts";
+import { loadReviewingSeats } from "../waits-for.ts";
 
-/** A list of people as a reviewer may see it. */
-type OpenedList = {
+/** A people list with its nominations, as loaded for a reviewer. */
+type ListForReviewer = {
   readonly list: PeopleList;
   readonly all: readonly Nomination[];
-  /** Those by which its reader reviews. */
+  /** The reviewer's current reviewing seats. */
   readonly seats: readonly PersonRole[];
 };
 
-/** A list of people, for whoever reviews somebody on it or looks after the province; `NotFound` for all others. */
-export const openList =
-  (world: Pick<World, "clock" | "digester" | "nominations" | "peopleLists" | "registry">) =>
-  async ({ personId }: Link, listId: string | undefined): Promise<OpenedList> => {
+/**
+ * Loads a people list for the desk, or for a reviewer who holds one of its nominations or reviews
+ * for its province; otherwise throws `NotFound`.
+ */
+export const loadListForReviewer =
+  (deps: Pick<Deps, "clock" | "digester" | "nominations" | "peopleLists" | "registry">) =>
+  async ({ personId }: Link, listId: string | undefined): Promise<ListForReviewer> => {
     const id = Id.safeParse(listId);
     const [list, seats] = await Promise.all([
-      id.success ? world.peopleLists.find(id.data) : undefined,
-      reviewingSeats(world)(personId),
+      id.success ? deps.peopleLists.find(id.data) : undefined,
+      loadReviewingSeats(deps)(personId),
     ]);
-    if (!list) throw new NotFound("list");
-    const people = await world.peopleLists.people(list.id);
-    const all = await world.nominations.findMany(
-      people.map((one) => nominationOf(world.digester, list, one)),
+    if (!list) throw new NotFound(`People list ${id.data ?? "(invalid id)"} was not found`);
+    const people = await deps.peopleLists.listPeople(list.id);
+    const all = await deps.nominations.findMany(
+      people.map((item) => nominationIdForRow(deps.digester, list, item)),
     );
-    const may = all.some(
-      (one) =>
-        isHeldBy(seats, one) ||
-        seats.some(({ organisationId }) => organisationId === one.allianceId),
+    const hasAccess = all.some(
+      (item) =>
+        isHeldBy(seats, item) ||
+        seats.some(({ organisationId }) => organisationId === item.allianceId),
     );
-    if (!may && !seats.some(({ role }) => role === "desk")) throw new NotFound("list");
+    if (!hasAccess && !seats.some(({ role }) => role === "desk"))
+      throw new NotFound(`Reviewer ${personId} has no access to people list ${list.id}`);
     return { list, all, seats };
   };
 
-/** Whether a nomination waits at one of these seats. */
+/** Checks whether one of the given seats holds a nomination. */
 export const isHeldBy = (seats: readonly PersonRole[], { holder }: Nomination): boolean =>
   seats.some(
     ({ role, organisationId }) => role === holder?.role && organisationId === holder.organisationId,

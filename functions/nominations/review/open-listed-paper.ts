@@ -1,30 +1,33 @@
-import type { Visit } from "../../platform/page.ts";
+import type { PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followReviews } from "../follow-review-link.ts";
-import { openList } from "./open-list.ts";
+import { resolveReviewerLink } from "../follow-review-link.ts";
+import { loadListForReviewer } from "./open-list.ts";
 
-/** Stands in a path where one dossier is named, for the papers that all people on a list share. */
-export const everybody = "all";
+/**
+ * The path segment that replaces a dossier version in the URL of a people list's shared document.
+ */
+export const sharedDocumentsSegment = "all";
 
-type LinkVisit = Pick<Visit, "params" | "frame"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
 
-/** A paper that stands for everybody on a list, for whoever reviews them. */
-export const openListedPaper =
+/** Redirects a reviewer to a document shared by everyone on a people list. */
+export const redirectToSharedDocument =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       "clock" | "digester" | "files" | "links" | "nominations" | "peopleLists" | "registry"
     >,
   ) =>
-  async ({ token, params, frame }: LinkVisit): Promise<Reply> => {
-    const followed = await followReviews(world)(token);
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { list } = await openList(world)(followed.link, params["nomination"]);
-    const all = await world.peopleLists.files(list.id);
-    const file = all.find(({ id, removed }) => id === params["file"] && !removed);
-    if (file?.state !== "accepted") throw new NotFound("file");
-    return seeOther(await world.files.viewUrl(file));
+  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveReviewerLink(deps)(token);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { list } = await loadListForReviewer(deps)(resolved.link, params["nomination"]);
+    const listFiles = await deps.peopleLists.listFiles(list.id);
+    const file = listFiles.find(({ id, removed }) => id === params["file"] && !removed);
+    if (file?.state !== "accepted")
+      throw new NotFound(`The requested file was not found in people list ${list.id}`);
+    return seeOther(await deps.files.createViewUrl(file));
   };

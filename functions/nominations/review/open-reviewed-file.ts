@@ -1,15 +1,15 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { openedBy } from "../follow-review-link.ts";
-import { openSealedFile } from "../open-sealed-file.ts";
-import { followReview } from "./follow-review.ts";
-import { everybody, openListedPaper } from "./open-listed-paper.ts";
-import { boundDossier } from "./review-matter.ts";
+import { reviewAddressFromParams } from "../follow-review-link.ts";
+import { redirectToSubmittedFile } from "../open-sealed-file.ts";
+import { loadReview } from "./follow-review.ts";
+import { sharedDocumentsSegment, redirectToSharedDocument } from "./open-listed-paper.ts";
+import { loadLinkedDossier } from "./review-matter.ts";
 
-type LinkVisit = Pick<Visit, "params" | "frame"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
 
 const dependencies = [
   providers.clock,
@@ -21,15 +21,16 @@ const dependencies = [
   providers.registry,
 ];
 
-/** One file of exactly the dossier version that a reviewer was asked about. */
+/** Redirects a reviewer to a file of the exact dossier version under review. */
 export const openReviewedFile =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ token, params, frame }: LinkVisit): Promise<Reply> => {
-    if (params["seen"] === everybody) return openListedPaper(world)({ token, params, frame });
-    const followed = await followReview(world)(openedBy(token, params));
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { dossier, files } = await boundDossier(world)(followed);
-    return openSealedFile(world)(dossier, files, params["file"]);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
+    if (params["seen"] === sharedDocumentsSegment)
+      return redirectToSharedDocument(deps)({ token, params, pageContext });
+    const review = await loadReview(deps)(reviewAddressFromParams(token, params));
+    if (review.outcome === "dead") return showDeadLink(deps)(pageContext, review.why);
+    const { dossier, files } = await loadLinkedDossier(deps)(review);
+    return redirectToSubmittedFile(deps)(dossier, files, params["file"]);
   };
 
 export const handler = page({

@@ -1,60 +1,64 @@
 import { IllegalMove } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import type { World } from "../../ports/deps.ts";
-import { answerStage } from "../answer-stage.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { recordAnswerAndResume } from "../answer-stage.ts";
 import { isFrozen } from "../freeze.rules.ts";
-import { totalOf, withGiven } from "../scores/scores.rules.ts";
-import { outdated } from "../waiting/waiting.rules.ts";
-import type { ReviewWork } from "./follow-review.ts";
-import { type Review, reviewOutcome } from "./review.rules.ts";
+import { sumScoreColumn, withGivenPoints } from "../scores/scores.rules.ts";
+import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
+import type { ReviewContext } from "./follow-review.ts";
+import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
 
 /**
- * Records an answer. False when something else stands: somebody was faster, the link is outdated, or
- * the nomination was frozen meanwhile.
+ * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was
+ * recorded first, the link is outdated, or an approval meets a frozen nomination.
  */
 export const recordReview = async (
-  world: Pick<World, "clock" | "executions" | "nominations">,
-  work: ReviewWork,
-  review: Review,
+  deps: Pick<Deps, "clock" | "executions" | "nominations">,
+  context: ReviewContext,
+  review: ReviewAnswer,
 ): Promise<boolean> => {
-  const { link, stage } = work;
+  const { link, stage } = context;
   try {
-    const answered = await answerStage(world)({
+    const result = await recordAnswerAndResume(deps)({
       nominationId: link.subjectId,
       visit: link.occasion,
-      ...reviewOutcome(stage.stage, review),
-      actor: actorIn(link),
-      alter: (nomination) => {
-        // Read again with every try: meanwhile it may have been given to somebody else.
-        if (outdated(link, nomination, undefined)) throw new IllegalMove("outdated link");
-        if (review.answer === "approve" && isFrozen(nomination)) throw new IllegalMove("frozen");
+      ...toStageOutcome(stage.stage, review),
+      actor: actorFromSeat(link),
+      updateNomination: (nomination) => {
+        // Checked on every retry, because the review may have been reassigned in the meantime.
+        if (outdatedLinkReason(link, nomination, undefined))
+          throw new IllegalMove(
+            `The review link for stage ${link.occasion} of nomination ${link.subjectId} is outdated`,
+          );
+        if (review.answer === "approve" && isFrozen(nomination))
+          throw new IllegalMove(`Nomination ${link.subjectId} is frozen and cannot be approved`);
         if (review.answer !== "approve" || review.score === undefined) return nomination;
         const after = { ...nomination, appraisedScore: review.score };
         const { scoreSheet } = nomination;
         if (!scoreSheet || !review.given) return after;
-        const ownScore = totalOf(scoreSheet.lines, "self");
+        const ownScore = sumScoreColumn(scoreSheet.lines, "self");
         return {
           ...after,
-          scoreSheet: withGiven(scoreSheet, "appraised", review.given),
+          scoreSheet: withGivenPoints(scoreSheet, "appraised", review.given),
           ...(ownScore !== undefined && { ownScore }),
         };
       },
     });
-    return answered.outcome === "recorded" || isSame({ link, stage: answered.stage }, review);
+    return result.outcome === "recorded" || isRepeatedAnswer({ link, stage: result.stage }, review);
   } catch (error) {
     if (!(error instanceof IllegalMove)) throw error;
     return false;
   }
 };
 
-/** Whether what stands is this reader's own answer, sent again. */
-export const isSame = (
-  { link, stage }: Pick<ReviewWork, "link" | "stage">,
-  review: Review | false,
+/** Checks whether a posted review repeats the answer that the same reviewer already recorded. */
+export const isRepeatedAnswer = (
+  { link, stage }: Pick<ReviewContext, "link" | "stage">,
+  review: ReviewAnswer | false,
 ): boolean => {
   const { answer, answeredBy } = stage;
   if (review === false || answeredBy?.kind !== "person") return false;
-  const { outcome } = reviewOutcome(stage.stage, review);
+  const { outcome } = toStageOutcome(stage.stage, review);
   return (
     answeredBy.personId === link.personId && JSON.stringify(outcome) === JSON.stringify(answer)
   );

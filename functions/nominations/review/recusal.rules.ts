@@ -3,26 +3,26 @@ import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { NominationEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
-import { plainText } from "../../../schemas/values/plain-text.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
 
-/** What ties people to a nomination that they may be asked to judge. */
-type Ties = {
+/** The data that shows who has a conflict of interest with a nomination. */
+type RecusalInput = {
   readonly nomination: Pick<Nomination, "nominee" | "ownerId">;
   readonly stage: StageName;
-  /** Seats that are held today at the bodies concerned. */
+  /** Seats currently held at the organisations concerned. */
   readonly seats: readonly PersonRole[];
   readonly events: readonly Pick<NominationEvent, "kind" | "actor" | "facts">[];
-  /** Everybody whom seats and events name. */
+  /** Everyone named by the seats and events. */
   readonly people: readonly Person[];
 };
 
 /**
- * The bodies whose people may not judge a nomination at a stage: who nominates and who is nominated. A
- * provincial reviewer's work is the own province, so it counts only when the nation appraises what that
- * province has passed.
+ * Returns the ids of the organisations whose people are recused at a stage: the nominator and the
+ * nominee's. The provincial alliance counts only after the province review, since reviewing its own
+ * province is its job.
  */
-export const bodiesConcerned = (
+export const conflictedOrganisationIds = (
   { nominee, ownerId, allianceId }: Pick<Nomination, "nominee" | "ownerId" | "allianceId">,
   stage: StageName,
 ): string[] => [
@@ -34,34 +34,36 @@ export const bodiesConcerned = (
 ];
 
 /**
- * Whether somebody may not judge a nomination: of a body concerned, or wrote the dossier, or judged it at
- * an earlier stage, or is the nominee. The national alliance judges for everybody, its own people
- * included; there only those who nominate step back.
+ * Checks whether a person may not judge a nomination because they belong to an organisation
+ * concerned, wrote the dossier, approved an earlier stage, or are the nominee. The national
+ * alliance also judges its own people, so there only its officers are recused for belonging to it.
  */
 export const isRecused = (
-  { nomination, stage, seats, events, people }: Ties,
+  { nomination, stage, seats, events, people }: RecusalInput,
   person: Person,
 ): boolean => {
-  // By whatever account.
+  // Include the person's other accounts.
   const ids = new Set([
     person.id,
-    ...people.filter((one) => maybeOnePerson(one, person)).map(({ id }) => id),
+    ...people.filter((other) => mayBeSamePerson(other, person)).map(({ id }) => id),
   ]);
-  const own = seats.filter(({ personId }) => ids.has(personId));
-  const did = events.filter(({ actor }) => actor.kind === "person" && ids.has(actor.personId));
+  const ownSeats = seats.filter(({ personId }) => ids.has(personId));
+  const ownEvents = events.filter(
+    ({ actor }) => actor.kind === "person" && ids.has(actor.personId),
+  );
   return (
-    own.some(
+    ownSeats.some(
       ({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId,
     ) ||
-    did.some(({ actor }) => actor.kind === "person" && actor.role === "officer") ||
-    did.some(({ kind }) => writing.includes(kind)) ||
-    did.some(({ kind, facts }) => kind === "stage-approved" && facts["stage"] !== stage) ||
-    isNominee(nomination, { name: person.name, seats: own })
+    ownEvents.some(({ actor }) => actor.kind === "person" && actor.role === "officer") ||
+    ownEvents.some(({ kind }) => authoringEventKinds.includes(kind)) ||
+    ownEvents.some(({ kind, facts }) => kind === "stage-approved" && facts["stage"] !== stage) ||
+    isNominee(nomination, { name: person.name, seats: ownSeats })
   );
 };
 
-/** What whoever writes a dossier does, for the own cooperative or for another. */
-const writing: readonly NominationEvent["kind"][] = [
+/** Event kinds that show that a person wrote the dossier, for their own cooperative or another. */
+const authoringEventKinds: readonly NominationEvent["kind"][] = [
   "drafted",
   "described",
   "scored",
@@ -71,11 +73,13 @@ const writing: readonly NominationEvent["kind"][] = [
   "file-moved",
 ];
 
-/** The nominee's own name, at the nominee's own body. */
+/**
+ * Checks whether a person is the nominee: the same name, with a seat at the nominee's organisation.
+ */
 export const isNominee = (
   { nominee }: Pick<Nomination, "nominee">,
   { name, seats }: { readonly name: string; readonly seats: readonly PersonRole[] },
 ): boolean =>
   nominee.kind === "individual" &&
-  plainText(nominee.name) === plainText(name) &&
+  normaliseForSearch(nominee.name) === normaliseForSearch(name) &&
   seats.some(({ organisationId }) => organisationId === nominee.organisationId);

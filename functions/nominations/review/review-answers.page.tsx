@@ -3,66 +3,69 @@ import { Button, type ButtonKind } from "../../platform/components/button.tsx";
 import {
   CheckboxField,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextArea,
   TextField,
 } from "../../platform/components/field.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { isFrozen } from "../freeze.rules.ts";
-import { GivenFields } from "../scores.page.tsx";
-import type { ReviewMatter } from "./matter.rules.ts";
+import { PointsFields } from "../scores.page.tsx";
+import type { ReviewContent } from "./matter.rules.ts";
 import {
-  nextStage,
-  partsOf,
-  partTitle,
-  type Review,
-  takesScore,
-  type TypedReview,
+  nextStageTitle,
+  listReturnableParts,
+  returnPartTitle,
+  type ReviewAnswer,
+  requiresScore,
+  type ReviewFormInput,
 } from "./review.rules.ts";
-import { reviewWords } from "./review.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly matter: ReviewMatter;
-  readonly typed: TypedReview;
+  readonly pageContext: PageContext;
+  readonly content: ReviewContent;
+  readonly formInput: ReviewFormInput;
   readonly errors: readonly FieldError[];
 };
 
-/** The three answers: each a form of its own, whose consequence is said before its button. */
+/**
+ * Renders a reviewer's three answers (approve, return, reject) as separate forms, each stating its
+ * consequence above its button.
+ */
 export const ReviewAnswers = (props: Props) => {
-  const { language } = props.frame;
-  const words = reviewWords[language];
-  const { nomination, stage, ownerName } = props.matter;
-  const next = nextStage(nomination, stage.stage, language);
+  const { language } = props.pageContext;
+  const messages = reviewMessages[language];
+  const { nomination, stage, ownerName } = props.content;
+  const next = nextStageTitle(nomination, stage.stage, language);
   return (
     <section aria-labelledby="answer">
-      <h2 id="answer">{words.answer}</h2>
-      <p>{words.answerLead}</p>
+      <h2 id="answer">{messages.answer}</h2>
+      <p>{messages.answerLead}</p>
       {isFrozen(nomination) ? (
-        <NoApproval {...props} />
+        <ApprovalBlocked {...props} />
       ) : (
         <AnswerForm
           {...props}
           answer="approve"
-          words={words.approve}
-          then={words.approve.then(next)}
+          words={messages.approve}
+          consequence={messages.approve.then(next)}
         >
-          {takesScore(stage.stage) && nomination.scoreSheet && (
-            <GivenFields
+          {requiresScore(stage.stage) && nomination.scoreSheet && (
+            <PointsFields
               language={language}
               lines={nomination.scoreSheet.lines}
               column="appraised"
-              typed={(field) => props.typed[field]}
+              formInput={(field) => props.formInput[field]}
               errors={props.errors}
             />
           )}
-          {takesScore(stage.stage) && !nomination.scoreSheet && (
+          {requiresScore(stage.stage) && !nomination.scoreSheet && (
             <TextField
               language={language}
               name="score"
-              label={words.approve.score}
-              hint={words.approve.scoreHint}
-              value={props.typed["score"]}
+              label={messages.approve.score}
+              hint={messages.approve.scoreHint}
+              value={props.formInput["score"]}
               errors={props.errors}
               inputmode="numeric"
               maxlength={3}
@@ -74,8 +77,8 @@ export const ReviewAnswers = (props: Props) => {
             name="approval"
             postedAs="answer"
             value="approve"
-            label={words.approve.choice}
-            checked={props.typed["answer"] === "approve"}
+            label={messages.approve.choice}
+            checked={props.formInput["answer"] === "approve"}
             errors={props.errors}
           />
         </AnswerForm>
@@ -83,23 +86,23 @@ export const ReviewAnswers = (props: Props) => {
       <AnswerForm
         {...props}
         answer="return"
-        words={words.giveBack}
-        then={words.giveBack.then(ownerName)}
+        words={messages.returnDossier}
+        consequence={messages.returnDossier.then(ownerName)}
       >
         <ReturnParts {...props} />
       </AnswerForm>
       <AnswerForm
         {...props}
         answer="reject"
-        words={words.reject}
-        then={words.reject.then(ownerName)}
+        words={messages.reject}
+        consequence={messages.reject.then(ownerName)}
       >
         <TextArea
           language={language}
           name="reason"
-          label={words.reject.reason}
-          hint={words.reject.reasonHint}
-          value={props.typed["reason"]}
+          label={messages.reject.reason}
+          hint={messages.reject.reasonHint}
+          value={props.formInput["reason"]}
           errors={props.errors}
           rows={4}
         />
@@ -108,76 +111,88 @@ export const ReviewAnswers = (props: Props) => {
   );
 };
 
-/** Instead of the button that approves: why there is none, and the score that was typed. */
-const NoApproval = ({ frame: { language }, typed }: Props) => {
-  const { approve, frozen } = reviewWords[language];
+/**
+ * Replaces the approval form while the nomination is frozen, and shows any score that was entered.
+ */
+const ApprovalBlocked = ({ pageContext: { language }, formInput }: Props) => {
+  const { approve, frozen } = reviewMessages[language];
   return (
     <details class="answer" open>
       <summary>
         <h3>{approve.title}</h3>
       </summary>
       <p>{frozen.noAct}</p>
-      {(typed["score"] ?? "") !== "" && <p>{frozen.score(typed["score"] ?? "")}</p>}
+      {(formInput["score"] ?? "") !== "" && <p>{frozen.score(formInput["score"] ?? "")}</p>}
     </details>
   );
 };
 
-const kinds: Readonly<Record<Review["answer"], ButtonKind>> = {
+const buttonKinds: Readonly<Record<ReviewAnswer["answer"], ButtonKind>> = {
   approve: "agree",
   return: "secondary",
   reject: "danger",
 };
 
-type FormProps = Pick<Props, "frame" | "typed"> & {
-  readonly answer: Review["answer"];
+type FormProps = Pick<Props, "pageContext" | "formInput"> & {
+  readonly answer: ReviewAnswer["answer"];
   readonly words: { readonly title: string; readonly act: string };
-  readonly then: string;
+  readonly consequence: string;
   readonly children?: Child;
 };
 
-const AnswerForm = ({ frame, typed, answer, words, then, children }: FormProps) => (
-  <details class={`answer is-${answer}`} open={answer === "approve" || typed["answer"] === answer}>
+const AnswerForm = ({
+  pageContext,
+  formInput,
+  answer,
+  words: messages,
+  consequence,
+  children,
+}: FormProps) => (
+  <details
+    class={`answer is-${answer}`}
+    open={answer === "approve" || formInput["answer"] === answer}
+  >
     <summary>
-      <h3>{words.title}</h3>
+      <h3>{messages.title}</h3>
     </summary>
-    <form method="post" action={pathOf(frame)}>
-      <HiddenNonce frame={frame} />
-      <p>{then}</p>
+    <form method="post" action={pagePathname(pageContext)}>
+      <CsrfField pageContext={pageContext} />
+      <p>{consequence}</p>
       {children}
       <div class="acts">
-        {/* Returning and rejecting need a typed reason; approving needs its box ticked. */}
+        {/* Returning and rejecting need a written reason; approving needs its box ticked. */}
         <Button
-          kind={kinds[answer]}
+          kind={buttonKinds[answer]}
           {...(answer !== "approve" && { name: "answer", value: answer })}
         >
-          {words.act}
+          {messages.act}
         </Button>
       </div>
     </form>
   </details>
 );
 
-const ReturnParts = ({ frame: { language }, matter, typed, errors }: Props) => {
-  const words = reviewWords[language].giveBack;
+const ReturnParts = ({ pageContext: { language }, content, formInput, errors }: Props) => {
+  const messages = reviewMessages[language].returnDossier;
   return (
     <>
-      {partsOf(matter.nomination.award).map((part) => {
-        const title = partTitle(part, language);
+      {listReturnableParts(content.nomination.award).map((part) => {
+        const title = returnPartTitle(part, language);
         return (
           <div class="part">
             <CheckboxField
               language={language}
               name={`fix-${part}`}
-              label={words.part(title)}
-              checked={typed[`fix-${part}`] === "yes"}
+              label={messages.part(title)}
+              checked={formInput[`fix-${part}`] === "yes"}
               errors={errors}
             />
             <TextArea
               language={language}
               name={`why-${part}`}
-              label={words.why(title)}
-              hint={part === "tax-confirmation" ? words.whyHint : undefined}
-              value={typed[`why-${part}`]}
+              label={messages.why(title)}
+              hint={part === "tax-confirmation" ? messages.whyHint : undefined}
+              value={formInput[`why-${part}`]}
               errors={errors}
               rows={2}
             />

@@ -1,32 +1,32 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { resumeAnswered } from "../answer-stage.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resumeWorkflow } from "../answer-stage.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { openedBy } from "../follow-review-link.ts";
+import { reviewAddressFromParams } from "../follow-review-link.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import {
   isSingleDossierLink,
-  listAbove,
-  openAmong,
-  placeAfter,
-  placeOfReview,
-  readPlace,
+  pendingReviewsUrl,
+  excludeFrozen,
+  nextReviewPath,
+  buildReviewPath,
+  parseReviewPath,
 } from "../waiting/waiting.rules.ts";
-import { waitsFor } from "../waits-for.ts";
-import { checkReviewAccess, loadReviewWork, type ReviewWork } from "./follow-review.ts";
-import { isSame, recordReview } from "./record-review.ts";
-import { readReviewMatter } from "./review-matter.ts";
-import { ReviewStandingPage } from "./review-standing.page.tsx";
+import { loadPendingWork } from "../waits-for.ts";
+import { checkReviewAccess, loadReviewWork, type ReviewContext } from "./follow-review.ts";
+import { isRepeatedAnswer, recordReview } from "./record-review.ts";
+import { loadReviewContent } from "./review-matter.ts";
+import { RecordedReviewPage } from "./review-standing.page.tsx";
 import { ReviewPage } from "./review.page.tsx";
-import { readReview, type Review, type TypedReview } from "./review.rules.ts";
+import { parseReviewForm, type ReviewAnswer, type ReviewFormInput } from "./review.rules.ts";
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame" | "params" | "query"> & {
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "params" | "query"> & {
   readonly token: string;
 };
 
@@ -40,98 +40,132 @@ const dependencies = [
   providers.registry,
 ];
 
-/** The review of one dossier by mailed link: shown on GET, recorded on POST, once. */
+/**
+ * Handles the review of one dossier through an emailed link: shows it on GET and records the answer
+ * on POST. The first answer wins.
+ */
 export const reviewDossier =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: LinkVisit): Promise<Reply> => {
-    const { frame, method, token, params, form, query } = visit;
-    const opened = openedBy(token, params);
-    const unchecked = await loadReviewWork(world, opened);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: LinkRequest): Promise<Reply> => {
+    const { pageContext, method, token, params, form, query } = request;
+    const address = reviewAddressFromParams(token, params);
+    const unchecked = await loadReviewWork(deps, address);
     const showsDossier = method === "GET" && !unchecked.stage.answer;
-    const [followed, loadedMatter] = await Promise.all([
-      checkReviewAccess(world, opened, unchecked),
-      showsDossier ? readReviewMatter(world)(unchecked) : undefined,
+    const [loaded, loadedMatter] = await Promise.all([
+      checkReviewAccess(deps, address, unchecked),
+      showsDossier ? loadReviewContent(deps)(unchecked) : undefined,
     ]);
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { link, nomination, stage } = followed;
-    const work = { link, nomination, stage };
+    if (loaded.outcome === "dead") return showDeadLink(deps)(pageContext, loaded.why);
+    const { link, nomination, stage } = loaded;
+    const context = { link, nomination, stage };
     const { award, scoreSheet } = nomination;
-    const read = readReview(stage.stage, award, [...form.entries()], scoreSheet);
-    if (followed.outcome === "answered") {
-      // Whoever comes back heals what was recorded and not passed on.
-      if (method === "POST") await resumeAnswered(world)(stage);
-      const late = method === "POST" && !isSame(work, read.outcome === "complete" && read.review);
-      return stands(world, frame, work, late);
+    const parsed = parseReviewForm(stage.stage, award, [...form.entries()], scoreSheet);
+    if (loaded.outcome === "answered") {
+      // A repeated POST retries resuming a workflow that missed the recorded answer.
+      if (method === "POST") await resumeWorkflow(deps)(stage);
+      const isTooLate =
+        method === "POST" &&
+        !isRepeatedAnswer(context, parsed.outcome === "complete" && parsed.review);
+      return showRecordedAnswer(deps, pageContext, context, isTooLate);
     }
     const refused =
-      read.outcome === "complete" && read.review.answer === "approve" && isFrozen(nomination);
-    if (method === "POST" && read.outcome === "complete" && !refused) {
-      const emailed = await world.links.find(token);
-      // Where something else stands by now, the page is asked again: it says what, and loses nothing.
-      if (!(await recordReview(world, work, read.review))) return reviewDossier(world)(visit);
+      parsed.outcome === "complete" && parsed.review.answer === "approve" && isFrozen(nomination);
+    if (method === "POST" && parsed.outcome === "complete" && !refused) {
+      const storedLink = await deps.links.find(token);
+      // If the state changed concurrently, handle the request again, which shows the new state and
+      // preserves the input.
+      if (!(await recordReview(deps, context, parsed.review))) return reviewDossier(deps)(request);
       // A single-dossier link opens no next review, so it leads to the recorded answer.
-      if (emailed && isSingleDossierLink(emailed)) return seeOther(pathOf(frame));
-      return seeOther(await nextPlace(world, visit, nomination, link));
+      if (storedLink && isSingleDossierLink(storedLink)) return seeOther(pagePathname(pageContext));
+      return seeOther(await findNextReviewUrl(deps, request, nomination, link));
     }
-    const matter = showsDossier ? loadedMatter : await readReviewMatter(world)(work);
-    if (!matter) throw new NotFound("dossier");
+    const content = showsDossier ? loadedMatter : await loadReviewContent(deps)(context);
+    if (!content) throw new NotFound("dossier");
     if (method === "GET") {
-      const done = doneBefore(query.get("after") ?? "");
+      const done = parsePreviousReviewPath(query.get("after") ?? "");
       const left = /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0];
-      return show(ReviewPage({ frame, matter, left, done: done && `${listAbove(frame)}/${done}` }));
+      return htmlReply(
+        ReviewPage({
+          pageContext,
+          content,
+          left,
+          done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
+        }),
+      );
     }
-    switch (read.outcome) {
+    switch (parsed.outcome) {
       case "complete":
-        return show(ReviewPage({ frame, matter, typed: approvalTyped(read.review), refused }), 409);
+        return htmlReply(
+          ReviewPage({
+            pageContext,
+            content,
+            formInput: approvalToFormInput(parsed.review),
+            refused,
+          }),
+          409,
+        );
       case "not-offered":
-        return show(ReviewPage({ frame, matter, typed: read.typed, notOffered: true }), 400);
+        return htmlReply(
+          ReviewPage({ pageContext, content, formInput: parsed.formInput, notOffered: true }),
+          400,
+        );
       case "incomplete":
-        return show(ReviewPage({ frame, matter, typed: read.typed, errors: read.errors }), 422);
+        return htmlReply(
+          ReviewPage({ pageContext, content, formInput: parsed.formInput, errors: parsed.errors }),
+          422,
+        );
     }
   };
 
-/** After an answer the next review of that seat opens, and says that the one before was recorded; else the list does. */
-const nextPlace = async (
-  world: Pick<World, "nominations">,
-  { frame }: LinkVisit,
-  done: Nomination,
-  seat: ReviewWork["link"],
+/**
+ * Returns the URL to redirect to after an answer: the seat's next review or else the pending list,
+ * with a notice that the answer was recorded.
+ */
+const findNextReviewUrl = async (
+  deps: Pick<Deps, "nominations">,
+  { pageContext }: LinkRequest,
+  answered: Nomination,
+  seat: ReviewContext["link"],
 ): Promise<string> => {
-  const { reviews, more } = await waitsFor(world)([seat]);
-  const next = placeAfter(reviews, done);
-  const left = openAmong(reviews).filter(({ nomination }) => nomination.id !== done.id).length;
+  const { reviews, more } = await loadPendingWork(deps)([seat]);
+  const next = nextReviewPath(reviews, answered);
+  const left = excludeFrozen(reviews).filter(
+    ({ nomination }) => nomination.id !== answered.id,
+  ).length;
   const after = new URLSearchParams({
-    after: placeOfReview(done),
+    after: buildReviewPath(answered),
     ...(next !== undefined && { left: `${left}${more ? "+" : ""}` }),
   });
-  return `${listAbove(frame)}${next === undefined ? "" : `/${next}`}?${after.toString()}`;
+  return `${pendingReviewsUrl(pageContext)}${next === undefined ? "" : `/${next}`}?${after.toString()}`;
 };
 
-/** The review that was answered before this one, as the address names it. */
-const doneBefore = (place: string): string | undefined =>
-  readPlace(...place.split("/")) ? place : undefined;
+/** Validates the `after` parameter, the path of the review that was just answered. */
+const parsePreviousReviewPath = (reviewPath: string): string | undefined =>
+  parseReviewPath(...reviewPath.split("/")) ? reviewPath : undefined;
 
-/** An approval that was not taken, as it came in. */
-const approvalTyped = (review: Review): TypedReview => ({
+/** Converts a refused approval back into form input, to show it again. */
+const approvalToFormInput = (review: ReviewAnswer): ReviewFormInput => ({
   answer: "approve",
   score: review.answer === "approve" ? String(review.score ?? "") : "",
 });
 
-const stands = async (
-  { registry }: Pick<World, "registry">,
-  frame: Frame,
-  { link, nomination, stage }: ReviewWork,
+const showRecordedAnswer = async (
+  { registry }: Pick<Deps, "registry">,
+  pageContext: PageContext,
+  { link, nomination, stage }: ReviewContext,
   tooLate: boolean,
 ): Promise<Reply> => {
   const { answer, answeredBy: by } = stage;
   if (!answer || answer.outcome === "withdrawn" || answer.outcome === "lapsed") {
-    throw new IllegalMove("nothing stands");
+    throw new IllegalMove(
+      `Stage ${stage.visit} of nomination ${nomination.id} has no recorded review answer`,
+    );
   }
   const [person, season] = await Promise.all([
-    by?.kind === "person" ? registry.person(by.personId) : undefined,
-    registry.season(nomination.seasonId),
+    by?.kind === "person" ? registry.findPerson(by.personId) : undefined,
+    registry.findSeason(nomination.seasonId),
   ]);
-  const standing = {
+  const recorded = {
     nomination,
     stage,
     answer,
@@ -142,8 +176,11 @@ const stands = async (
     },
     newVersion: link.dossierHash !== nomination.dossierHash,
   };
-  const list = listAbove(frame);
-  return show(ReviewStandingPage({ frame, standing, tooLate, list }), tooLate ? 409 : 200);
+  const listUrl = pendingReviewsUrl(pageContext);
+  return htmlReply(
+    RecordedReviewPage({ pageContext, recorded, tooLate, listUrl }),
+    tooLate ? 409 : 200,
+  );
 };
 
 export const handler = page({

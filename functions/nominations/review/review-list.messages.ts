@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of a review of many people by one mailed link. */
-export const reviewListWords = catalogue({
+/** Messages for the bulk review of a people list. */
+export const reviewListMessages = defineMessages({
   vi: {
     waiting: (count: number) => `${count} người chờ ý kiến của ông/bà`,
     none: "Không còn ai chờ ý kiến của ông/bà",
@@ -24,22 +24,23 @@ export const reviewListWords = catalogue({
       `${names}. Mở hồ sơ riêng để xem lý do. Ý kiến về những người khác đã được ghi.`,
   },
   en: {
-    waiting: (count) => `${count} ${count === 1 ? "person waits" : "people wait"} for your answer`,
-    none: "Nobody waits for your answer any more",
+    waiting: (count) =>
+      `${count} ${count === 1 ? "person is" : "people are"} waiting for your answer`,
+    none: "No one is waiting for your answer any more",
     noneLead: "The answers are recorded. There is nothing left for you to do.",
-    papers: "Papers for all of them",
+    papers: "Shared documents",
     people: "Who is nominated",
     peopleHint: "Tick the people you approve. Leave out anyone you want to look at separately.",
     dossier: "See the dossier",
-    toButton: "Down to the button",
+    toButton: "Skip to the button",
     tickAll: "Tick all of them",
     choice: "I have read the list and approve everyone who is ticked",
     act: "Approve those who are ticked",
     then: (next) =>
-      `Their nominations move on to “${next}” at once. This cannot be taken back. Those who are not ticked stay here; open a dossier to return or reject it.`,
+      `Their nominations move on to “${next}” at once. This cannot be undone. Those who are not ticked stay here; open a dossier to return or reject it.`,
     nobody: "Tick at least one person",
     goOn: (answered, left) => `${answered} are recorded, ${left} are left`,
-    goOnNext: "Not all could be recorded at once. Press the button again to go on.",
+    goOnNext: "Not all could be recorded at once. Press the button again to continue.",
     refused: (count) => `${count} could not be approved`,
     refusedNext: (names) => `${names}. Open the dossier to see why. The others are recorded.`,
   },

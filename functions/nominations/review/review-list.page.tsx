@@ -1,180 +1,192 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
-import { ErrorSummary, HiddenNonce, TextField } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import type { Consent } from "../../platform/pure/consent.ts";
-import { dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { reviewListWords } from "./review-list.messages.ts";
-import type { ReviewListMatter } from "./matter.rules.ts";
-import { nextStage, takesScore } from "./review.rules.ts";
-import { reviewWords } from "./review.messages.ts";
-import { dueOf, listAbove, placeOfReview } from "../waiting/waiting.rules.ts";
-import { waitingWords } from "../waiting/waiting.messages.ts";
-import { DossierFiles, Recorded } from "../dossier-parts.page.tsx";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { reviewListMessages } from "./review-list.messages.ts";
+import type { ListReviewContent } from "./matter.rules.ts";
+import { nextStageTitle, requiresScore } from "./review.rules.ts";
+import { reviewMessages } from "./review.messages.ts";
+import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../waiting/waiting.rules.ts";
+import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import { DossierFileList, AnswerRecordedNotice } from "../dossier-parts.page.tsx";
 
 type Props = {
-  readonly frame: Frame;
-  readonly matter: ReviewListMatter;
-  /** Whom the reader approves; after a click that was cut off, who is left of them. */
+  readonly pageContext: PageContext;
+  readonly content: ListReviewContent;
+  /** Ids of the ticked nominations. After a request ran out of time, those not yet approved. */
   readonly ticked: readonly string[];
-  /** Who could not be approved just now. */
+  /** Ids of the nominations that could not be approved. */
   readonly refused?: readonly string[];
   readonly problem?: "nobody" | "score";
   readonly score?: string;
-  /** Asked for when the server, not the reviewer, has ticked the people. */
+  /** Required when the server, not the reviewer, ticked the people. */
   readonly consent: Consent;
-  /** Where the answer before this list is shown. */
+  /** URL of the answer recorded just before this page. */
   readonly done?: string | undefined;
 };
 
-/** Many people of one list: who asks, the papers for all, and one answer for those who are ticked. */
+/**
+ * Renders the bulk review of a people list: the nominator, the shared documents, and one approval
+ * for everyone ticked.
+ */
 export const ReviewListPage = (props: Props) => {
-  const { frame, matter } = props;
-  const { language } = frame;
-  const words = reviewListWords[language];
-  const [first] = matter.works;
+  const { pageContext, content } = props;
+  const { language } = pageContext;
+  const messages = reviewListMessages[language];
+  const [first] = content.pendingReviews;
   if (!first) {
     return (
-      <Layout frame={frame} title={words.none}>
-        <PageHead title={words.none} over={matter.ownerName} lead={words.noneLead} />
+      <Layout pageContext={pageContext} title={messages.none}>
+        <PageHead title={messages.none} caption={content.ownerName} lead={messages.noneLead} />
         <div class="acts">
-          <ButtonLink href={listAbove(frame)}>{waitingWords[language].back}</ButtonLink>
+          <ButtonLink href={pendingReviewsUrl(pageContext)}>
+            {pendingReviewMessages[language].back}
+          </ButtonLink>
         </div>
       </Layout>
     );
   }
-  const title = words.waiting(matter.works.length);
-  const { ownerName, reviewer } = matter;
+  const title = messages.waiting(content.pendingReviews.length);
+  const { ownerName, reviewer } = content;
   return (
-    <Layout frame={frame} title={title}>
-      <ErrorSummary language={language} errors={errorsOf(props)} />
-      <Outcome {...props} />
-      <Recorded language={language} done={props.done} />
+    <Layout pageContext={pageContext} title={title}>
+      <ErrorSummary language={language} errors={collectErrors(props)} />
+      <PartialResult {...props} />
+      <AnswerRecordedNotice language={language} done={props.done} />
       <PageHead
         title={title}
-        over={stageOf(first.stage.stage).title[language]}
-        lead={reviewWords[language].asks(ownerName, reviewer.body, reviewer.name)}
+        caption={getStageRule(first.stage.stage).title[language]}
+        lead={reviewMessages[language].asks(ownerName, reviewer.body, reviewer.name)}
       />
-      <Facts {...props} first={first} />
-      <People {...props} first={first} />
+      <ListSummary {...props} first={first} />
+      <ApprovalForm {...props} first={first} />
     </Layout>
   );
 };
 
-const errorsOf = ({ frame: { language }, problem, consent }: Props) => [
+const collectErrors = ({ pageContext: { language }, problem, consent }: Props) => [
   ...(problem === "nobody"
-    ? [{ field: "approve", message: reviewListWords[language].nobody }]
+    ? [{ field: "approve", message: reviewListMessages[language].nobody }]
     : []),
-  ...(problem === "score" ? [{ field: "score", message: reviewWords[language].errors.score }] : []),
+  ...(problem === "score"
+    ? [{ field: "score", message: reviewMessages[language].errors.score }]
+    : []),
   ...consentErrors(consent, language),
 ];
 
-const Outcome = ({ frame, matter, ticked, refused }: Props) => {
+const PartialResult = ({ pageContext, content, ticked, refused }: Props) => {
   if (!refused) return null;
-  const words = reviewListWords[frame.language];
-  const names = matter.works.flatMap(({ nomination: { id, nominee } }) =>
+  const messages = reviewListMessages[pageContext.language];
+  const names = content.pendingReviews.flatMap(({ nomination: { id, nominee } }) =>
     refused.includes(id) ? [nominee.name] : [],
   );
   return (
     <>
       {names.length > 0 && (
-        <Notice kind="warning" title={words.refused(names.length)}>
-          <p>{words.refusedNext(names.join("; "))}</p>
+        <Notice kind="warning" title={messages.refused(names.length)}>
+          <p>{messages.refusedNext(names.join("; "))}</p>
         </Notice>
       )}
       {ticked.length > 0 && (
-        <Notice kind="info" title={words.goOn(matter.answered, ticked.length)}>
-          <p>{words.goOnNext}</p>
+        <Notice kind="info" title={messages.goOn(content.answeredCount, ticked.length)}>
+          <p>{messages.goOnNext}</p>
         </Notice>
       )}
     </>
   );
 };
 
-type Part = Props & { readonly first: ReviewListMatter["works"][number] };
+type SectionProps = Props & { readonly first: ListReviewContent["pendingReviews"][number] };
 
-const Facts = ({ frame, matter, first }: Part) => {
-  const { language } = frame;
-  const words = reviewWords[language];
+const ListSummary = ({ pageContext, content, first }: SectionProps) => {
+  const { language } = pageContext;
+  const messages = reviewMessages[language];
   return (
     <>
       <SummaryList
         rows={[
           {
-            label: words.due,
-            value: <strong>{longDate(dayOf(dueOf(first)), language)}</strong>,
+            label: messages.due,
+            value: <strong>{formatLongDate(toLocalDate(pendingDueDate(first)), language)}</strong>,
           },
-          { label: words.award, value: awardOf(matter.award).name[language] },
-          { label: words.season, value: matter.seasonName },
+          { label: messages.award, value: getAward(content.award).name[language] },
+          { label: messages.season, value: content.seasonName },
         ]}
       />
       <section aria-labelledby="papers">
-        <h2 id="papers">{reviewListWords[language].papers}</h2>
-        <DossierFiles language={language} files={matter.papers} at={`${pathOf(frame)}/all/files`} />
+        <h2 id="papers">{reviewListMessages[language].papers}</h2>
+        <DossierFileList
+          language={language}
+          files={content.documents}
+          at={`${pagePathname(pageContext)}/all/files`}
+        />
       </section>
     </>
   );
 };
 
-const People = (props: Part) => {
-  const { frame, matter, ticked, first, score } = props;
-  const { language } = frame;
-  const words = reviewListWords[language];
-  const fields = { language, errors: errorsOf(props) };
-  const all = listAbove(frame);
+const ApprovalForm = (props: SectionProps) => {
+  const { pageContext, content, ticked, first, score } = props;
+  const { language } = pageContext;
+  const messages = reviewListMessages[language];
+  const fields = { language, errors: collectErrors(props) };
+  const pendingListUrl = pendingReviewsUrl(pageContext);
   return (
-    <form method="post" action={pathOf(frame)}>
-      <HiddenNonce frame={frame} />
+    <form method="post" action={pagePathname(pageContext)}>
+      <CsrfField pageContext={pageContext} />
       <p>
-        <a href={ticked.length === 0 ? `${pathOf(frame)}?ticked=all` : "#agree"}>
-          {ticked.length === 0 ? words.tickAll : words.toButton}
+        <a href={ticked.length === 0 ? `${pagePathname(pageContext)}?ticked=all` : "#agree"}>
+          {ticked.length === 0 ? messages.tickAll : messages.toButton}
         </a>
       </p>
       <CheckboxGroup
         {...fields}
         name="approve"
-        label={words.people}
-        hint={words.peopleHint}
+        label={messages.people}
+        hint={messages.peopleHint}
         values={ticked}
-        options={matter.works.map(({ nomination }) => ({
+        options={content.pendingReviews.map(({ nomination }) => ({
           value: nomination.id,
           label: nomination.nominee.name,
           hint: (
             <>
-              {nomination.nominee.position} · {beginningOf(nomination.achievements)}
+              {nomination.nominee.position} · {excerpt(nomination.achievements)}
               <br />
-              <a href={`${all}/${placeOfReview(nomination)}`}>{words.dossier}</a>
+              <a href={`${pendingListUrl}/${buildReviewPath(nomination)}`}>{messages.dossier}</a>
             </>
           ),
         }))}
       />
-      {takesScore(first.stage.stage) && (
+      {requiresScore(first.stage.stage) && (
         <TextField
           {...fields}
           name="score"
-          label={reviewWords[language].approve.score}
-          hint={reviewWords[language].approve.scoreHint}
+          label={reviewMessages[language].approve.score}
+          hint={reviewMessages[language].approve.scoreHint}
           value={score}
           inputmode="numeric"
           maxlength={3}
           width="short"
         />
       )}
-      <p id="agree">{words.then(nextStage(first.nomination, first.stage.stage, language) ?? "")}</p>
-      <ConsentField language={language} label={words.choice} consent={props.consent} />
+      <p id="agree">
+        {messages.then(nextStageTitle(first.nomination, first.stage.stage, language) ?? "")}
+      </p>
+      <ConsentField language={language} label={messages.choice} consent={props.consent} />
       <div class="acts">
-        <Button kind="agree">{words.act}</Button>
+        <Button kind="agree">{messages.act}</Button>
       </div>
     </form>
   );
 };
 
-/** The dossier has the rest. */
-const beginningOf = (text: string) =>
-  text.length > 160 ? `${text.slice(0, 150).trimEnd()}…` : text;
+/** Truncates a text for the list; the dossier has all of it. */
+const excerpt = (text: string) => (text.length > 160 ? `${text.slice(0, 150).trimEnd()}…` : text);

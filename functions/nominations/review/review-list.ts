@@ -3,22 +3,22 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { readConsent } from "../../platform/pure/consent.ts";
-import { after } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followReviews, linkToOne } from "../follow-review-link.ts";
-import { listOf, listPapers } from "../by-sheet/people-list.rules.ts";
-import { recusals } from "../recusals.ts";
-import { listAbove, readPlace } from "../waiting/waiting.rules.ts";
-import { isHeldBy, openList } from "./open-list.ts";
-import type { ReviewWork } from "./follow-review.ts";
+import { resolveReviewerLink, bindLinkToNomination } from "../follow-review-link.ts";
+import { submittedListId, sharedDocumentSlots } from "../by-sheet/people-list.rules.ts";
+import { loadRecusalCheck } from "../recusals.ts";
+import { pendingReviewsUrl, parseReviewPath } from "../waiting/waiting.rules.ts";
+import { isHeldBy, loadListForReviewer } from "./open-list.ts";
+import type { ReviewContext } from "./follow-review.ts";
 import { recordReview } from "./record-review.ts";
 import { ReviewListPage } from "./review-list.page.tsx";
-import { readReview, type Review } from "./review.rules.ts";
+import { parseReviewForm, type ReviewAnswer } from "./review.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -32,134 +32,161 @@ const dependencies = [
   providers.registry,
 ];
 
-type Reviewing = DepsFrom<typeof dependencies>;
+type ReviewListDeps = DepsFrom<typeof dependencies>;
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame" | "params" | "query"> & {
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "params" | "query"> & {
   readonly token: string;
 };
 
-/** A page answers within that long; whoever is left then stays ticked. */
-const secondsOfWork = 20;
+/** Time budget per request. People not approved by then stay ticked. */
+const timeBudgetSeconds = 20;
 
-/** Everybody on a list of people together: shown on GET; a POST approves those who are ticked, each once. */
-export const reviewList =
-  (world: Reviewing) =>
-  async ({ frame, method, token, params, form, query }: LinkVisit): Promise<Reply> => {
-    const followed = await followReviews(world)(token);
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const matter = await readMatter(world, followed.link, params["nomination"]);
-    const { works, answered } = matter;
-    const ids = works.map(({ nomination }) => nomination.id);
+/**
+ * Handles the bulk review of a people list: shows it on GET, and on POST approves each ticked
+ * nomination once.
+ */
+export const reviewPeopleList =
+  (deps: ReviewListDeps) =>
+  async ({ pageContext, method, token, params, form, query }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveReviewerLink(deps)(token);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const content = await loadListReviewContent(deps, resolved.link, params["nomination"]);
+    const { pendingReviews, answeredCount } = content;
+    const ids = pendingReviews.map(({ nomination }) => nomination.id);
     if (method === "GET") {
       const ticked = query.get("ticked") === "all" ? ids : [];
       const consent = ticked.length > 0 ? "asked" : "not-asked";
       const after = query.get("after") ?? "";
-      const done = readPlace(...after.split("/")) && `${listAbove(frame)}/${after}`;
-      return show(ReviewListPage({ frame, matter, ticked, done, consent }));
+      const done =
+        parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`;
+      return htmlReply(ReviewListPage({ pageContext, content, ticked, done, consent }));
     }
     const ticked = ids.filter((id) => form.getAll("approve").includes(id));
-    const [first] = works;
-    if (!first) return seeOther(pathOf(frame));
+    const [first] = pendingReviews;
+    if (!first) return seeOther(pagePathname(pageContext));
     const score = form.get("score");
-    const read = readReview(first.stage.stage, first.nomination.award, [
+    const parsed = parseReviewForm(first.stage.stage, first.nomination.award, [
       ["answer", "approve"],
       ...(score === null ? [] : [["score", score] as const]),
     ]);
     const consent = readConsent(form);
-    if (read.outcome !== "complete" || ticked.length === 0) {
+    if (parsed.outcome !== "complete" || ticked.length === 0) {
       const problem = ticked.length === 0 ? "nobody" : "score";
-      return show(
-        ReviewListPage({ frame, matter, ticked, problem, consent, score: score ?? "" }),
+      return htmlReply(
+        ReviewListPage({ pageContext, content, ticked, problem, consent, score: score ?? "" }),
         422,
       );
     }
     if (consent === "missing") {
-      return show(ReviewListPage({ frame, matter, ticked, consent, score: score ?? "" }), 422);
+      return htmlReply(
+        ReviewListPage({ pageContext, content, ticked, consent, score: score ?? "" }),
+        422,
+      );
     }
-    const chosen = works.filter(({ nomination }) => ticked.includes(nomination.id));
-    const { left, refused } = await approveAll(world, chosen, read.review);
-    if (left.length + refused.length === 0) return seeOther(pathOf(frame));
-    const gone = new Set(ticked.filter((id) => ![...left, ...refused].includes(id)));
-    const rest = works.filter(({ nomination }) => !gone.has(nomination.id));
-    return show(
+    const chosen = pendingReviews.filter(({ nomination }) => ticked.includes(nomination.id));
+    const { left, refused } = await approveAll(deps, chosen, parsed.review);
+    if (left.length + refused.length === 0) return seeOther(pagePathname(pageContext));
+    const approvedIds = new Set(ticked.filter((id) => ![...left, ...refused].includes(id)));
+    const rest = pendingReviews.filter(({ nomination }) => !approvedIds.has(nomination.id));
+    return htmlReply(
       ReviewListPage({
-        frame,
+        pageContext,
         ticked: left,
         refused,
         score: score ?? "",
         consent,
-        matter: { ...matter, works: rest, answered: answered + gone.size },
+        content: {
+          ...content,
+          pendingReviews: rest,
+          answeredCount: answeredCount + approvedIds.size,
+        },
       }),
       refused.length > 0 ? 409 : 200,
     );
   };
 
-const readMatter = async (world: Reviewing, link: Link, listId: string | undefined) => {
-  const { registry, peopleLists } = world;
-  const { list, all, seats } = await openList(world)(link, listId);
-  const here = all.filter(
-    (one) => one.state === "in-stage" && listOf(one) !== undefined && isHeldBy(seats, one),
+const loadListReviewContent = async (
+  deps: ReviewListDeps,
+  link: Link,
+  listId: string | undefined,
+) => {
+  const { registry, peopleLists } = deps;
+  const { list, all, seats } = await loadListForReviewer(deps)(link, listId);
+  const heldNominations = all.filter(
+    (item) =>
+      item.state === "in-stage" && submittedListId(item) !== undefined && isHeldBy(seats, item),
   );
   const [stages, files, season, owner, person, body] = await Promise.all([
-    world.nominations.stagesOf(here),
-    peopleLists.files(list.id),
-    registry.season(list.seasonId),
-    registry.organisation(list.ownerId),
-    registry.person(link.personId),
-    registry.organisation(link.organisationId),
+    deps.nominations.findCurrentStages(heldNominations),
+    peopleLists.listFiles(list.id),
+    registry.findSeason(list.seasonId),
+    registry.findOrganisation(list.ownerId),
+    registry.findPerson(link.personId),
+    registry.findOrganisation(link.organisationId),
   ]);
-  const works = openAmong(link, here, stages);
-  const visit = works[0]?.nomination.visit ?? 0;
+  const pendingReviews = selectPendingReviews(link, heldNominations, stages);
+  const stageSeq = pendingReviews[0]?.nomination.visit ?? 0;
   return {
     award: list.award,
-    works,
-    answered: all.filter((one) => one.visit >= visit).length - works.length,
-    papers: listPapers(list, files).flatMap((entry) => entry.files),
+    pendingReviews,
+    answeredCount: all.filter((item) => item.visit >= stageSeq).length - pendingReviews.length,
+    documents: sharedDocumentSlots(list, files).flatMap((entry) => entry.files),
     seasonName: season?.name ?? list.seasonId,
     ownerName: owner?.name ?? list.ownerId,
     reviewer: { name: person?.name ?? "", body: body?.name ?? "" },
   };
 };
 
-const openAmong = (
+const selectPendingReviews = (
   link: Link,
-  here: readonly Nomination[],
+  heldNominations: readonly Nomination[],
   stages: readonly StageRecord[],
-): ReviewWork[] => {
-  const open = new Map(
+): ReviewContext[] => {
+  const openStages = new Map(
     stages.flatMap((stage) =>
       stage.kind !== "review" || stage.answer || stage.recused?.includes(link.personId)
         ? []
         : [[stage.nominationId, stage] as const],
     ),
   );
-  return here.flatMap((nomination) => {
-    const stage = open.get(nomination.id);
-    return stage ? [{ link: linkToOne(link, nomination), nomination, stage }] : [];
+  return heldNominations.flatMap((nomination) => {
+    const stage = openStages.get(nomination.id);
+    return stage ? [{ link: bindLinkToNomination(link, nomination), nomination, stage }] : [];
   });
 };
 
-/** Approves one after the other until time is up: who is left then, and who could not be approved. */
-const approveAll = async (world: Reviewing, works: readonly ReviewWork[], review: Review) => {
-  const ends = after(world.clock.now(), secondsOfWork);
+/**
+ * Approves nominations until the time budget runs out. Returns the ids not reached (`left`) and
+ * those that could not be approved (`refused`).
+ */
+const approveAll = async (
+  deps: ReviewListDeps,
+  pendingReviews: readonly ReviewContext[],
+  review: ReviewAnswer,
+) => {
+  const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
   const left: string[] = [];
   const refused: string[] = [];
-  await fewAtOnce(works, async (work) => {
-    const { id } = work.nomination;
-    if (world.clock.now() > ends) left.push(id);
-    else if (!(await approve(world, work, review))) refused.push(id);
+  await mapInBatches(pendingReviews, async (context) => {
+    const { id } = context.nomination;
+    if (deps.clock.now() > deadline) left.push(id);
+    else if (!(await approveUnlessRecused(deps, context, review))) refused.push(id);
   });
   return { left, refused };
 };
 
-const approve = async (world: Reviewing, work: ReviewWork, review: Review): Promise<boolean> => {
-  const person = await world.registry.person(work.link.personId);
-  const isRecused = await recusals(world)(work.nomination, work.stage.stage);
-  return person !== undefined && !isRecused(person) && recordReview(world, work, review);
+const approveUnlessRecused = async (
+  deps: ReviewListDeps,
+  context: ReviewContext,
+  review: ReviewAnswer,
+): Promise<boolean> => {
+  const person = await deps.registry.findPerson(context.link.personId);
+  const isRecused = await loadRecusalCheck(deps)(context.nomination, context.stage.stage);
+  return person !== undefined && !isRecused(person) && recordReview(deps, context, review);
 };
 
 export const handler = page({
   name: "review-list",
   for: "link",
-  run: inject(dependencies, reviewList),
+  run: inject(dependencies, reviewPeopleList),
 });

@@ -1,49 +1,49 @@
 import { slots } from "../../../schemas/catalogue/slots.ts";
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { StageOutcome } from "../../../schemas/nomination.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { linkProblemWords } from "../../auth/link-problem.messages.ts";
-import { waitingWords } from "../waiting/waiting.messages.ts";
-import type { StandingReview } from "./matter.rules.ts";
-import { nextStage } from "./review.rules.ts";
-import { reviewWords } from "./review.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
+import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import type { RecordedReview } from "./matter.rules.ts";
+import { nextStageTitle } from "./review.rules.ts";
+import { reviewMessages } from "./review.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly standing: StandingReview;
-  /** Something else was posted just now, and was not recorded. */
+  readonly pageContext: PageContext;
+  readonly recorded: RecordedReview;
+  /** A different answer was just posted and was not recorded. */
   readonly tooLate: boolean;
-  /** Where all that waits for the reader is listed. */
-  readonly list: string;
+  /** URL of the reviewer's pending list. */
+  readonly listUrl: string;
 };
 
-/** What stands since a review was answered: which answer, by whom, when, and what comes next. */
-export const ReviewStandingPage = ({ frame, standing, tooLate, list }: Props) => {
-  const { language } = frame;
-  const words = reviewWords[language].standing;
-  const { nomination, stage, answer } = standing;
-  const title = words.titles[answer.outcome];
+/** Renders a review's recorded answer: what it was, who gave it and when, and what happens next. */
+export const RecordedReviewPage = ({ pageContext, recorded, tooLate, listUrl }: Props) => {
+  const { language } = pageContext;
+  const messages = reviewMessages[language].recorded;
+  const { nomination, stage, answer } = recorded;
+  const title = messages.titles[answer.outcome];
   const next =
     answer.outcome === "advanced"
-      ? words.then.advanced(nextStage(nomination, stage.stage, language))
-      : words.then[answer.outcome];
-  const newVersion = linkProblemWords[language].reasons["new-version"];
+      ? messages.then.advanced(nextStageTitle(nomination, stage.stage, language))
+      : messages.then[answer.outcome];
+  const newVersion = linkProblemMessages[language].reasons["new-version"];
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       {tooLate && (
-        <Notice kind="warning" title={words.notRecorded}>
-          <p>{words.notRecordedWhy}</p>
+        <Notice kind="warning" title={messages.notRecorded}>
+          <p>{messages.notRecordedWhy}</p>
         </Notice>
       )}
       <PageHead
         title={title}
-        over={`${nomination.nominee.name} – ${stageOf(stage.stage).title[language]}`}
-        lead={byWhom(standing, language)}
+        caption={`${nomination.nominee.name} – ${getStageRule(stage.stage).title[language]}`}
+        lead={formatAnsweredBy(recorded, language)}
       />
       <SummaryList
         rows={[
@@ -51,39 +51,39 @@ export const ReviewStandingPage = ({ frame, standing, tooLate, list }: Props) =>
           ...(stage.stage === "appraisal" &&
           answer.outcome === "advanced" &&
           nomination.appraisedScore !== undefined
-            ? [{ label: words.score, value: `${nomination.appraisedScore}/100` }]
+            ? [{ label: messages.score, value: `${nomination.appraisedScore}/100` }]
             : []),
-          { label: words.next, value: next },
+          { label: messages.next, value: next },
         ]}
       />
-      {standing.newVersion && (
+      {recorded.newVersion && (
         <Notice kind="info" title={newVersion.title}>
           <p>{newVersion.next}</p>
         </Notice>
       )}
       <div class="acts">
-        <ButtonLink href={list}>{waitingWords[language].back}</ButtonLink>
+        <ButtonLink href={listUrl}>{pendingReviewMessages[language].back}</ButtonLink>
       </div>
     </Layout>
   );
 };
 
-const byWhom = ({ by, stage }: StandingReview, language: Frame["language"]) => {
-  const words = reviewWords[language].standing;
-  const at = stage.answeredAt === undefined ? "" : dateAndTime(stage.answeredAt, language);
-  if (by.isReader) return words.byReader(at);
-  return by.name === undefined ? words.bySystem(at) : words.byOther(by.name, at);
+const formatAnsweredBy = ({ by, stage }: RecordedReview, language: PageContext["language"]) => {
+  const messages = reviewMessages[language].recorded;
+  const at = stage.answeredAt === undefined ? "" : formatDateTime(stage.answeredAt, language);
+  if (by.isReader) return messages.byReader(at);
+  return by.name === undefined ? messages.bySystem(at) : messages.byOther(by.name, at);
 };
 
-const reasonRows = (answer: StageOutcome, language: Frame["language"]): SummaryRow[] => {
-  const words = reviewWords[language];
+const reasonRows = (answer: StageOutcome, language: PageContext["language"]): SummaryRow[] => {
+  const messages = reviewMessages[language];
   if (answer.outcome === "returned") {
     return answer.reasons.map(({ slot, reason }) => ({
-      label: slot === undefined ? words.giveBack.text : slots[slot][language],
+      label: slot === undefined ? messages.returnDossier.text : slots[slot][language],
       value: reason,
     }));
   }
   return answer.outcome === "rejected" || answer.outcome === "not-chosen"
-    ? [{ label: words.standing.reasons, value: answer.reason }]
+    ? [{ label: messages.recorded.reasons, value: answer.reason }]
     : [];
 };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of a review by mailed link: what is asked, the dossier, the three answers, what stands. */
-export const reviewWords = catalogue({
+/** Messages for the review page, its three answers and the recorded result. */
+export const reviewMessages = defineMessages({
   vi: {
     asks: (owner: string, body: string, name: string) =>
       `${owner} đề nghị khen thưởng. ${body} được giao thẩm định, và ông/bà ${name} là người phụ trách.`,
@@ -33,7 +33,7 @@ export const reviewWords = catalogue({
       choice: "Tôi đã xem và đồng ý với hồ sơ này",
       act: "Đồng ý với hồ sơ",
     },
-    giveBack: {
+    returnDossier: {
       title: "Trả lại để bổ sung",
       then: (owner: string) =>
         `${owner} nhận thư kèm những điều ghi dưới đây, có 10 ngày làm việc để bổ sung rồi nộp lại; ông/bà sẽ được mời xem bản mới. Những gì đã nộp vẫn được giữ.`,
@@ -63,7 +63,7 @@ export const reviewWords = catalogue({
         `Nội dung ở “${part}” dài quá 2.000 ký tự; xin viết ngắn lại`,
       "reject-reason": "Ghi lý do không đồng ý; đơn vị đề nghị sẽ đọc lý do này",
     },
-    standing: {
+    recorded: {
       titles: {
         advanced: "Đã ghi ý kiến: đồng ý",
         returned: "Đã ghi ý kiến: trả lại để bổ sung",
@@ -103,7 +103,7 @@ export const reviewWords = catalogue({
   },
   en: {
     asks: (owner: string, body: string, name: string) =>
-      `${owner} nominates. ${body} has to appraise the dossier, and you, ${name}, hold that role.`,
+      `${owner} has made this nomination. ${body} must appraise the dossier, and you, ${name}, hold that role.`,
     due: "Answer by",
     award: "Award",
     nominee: "Nominee",
@@ -115,27 +115,27 @@ export const reviewWords = catalogue({
     achievements: "Achievements",
     earlier: "Awards declared",
     empty: "Nothing declared",
-    files: "Papers",
+    files: "Documents",
     noFiles: "The dossier has no files.",
     doubtsNext: "This is advice only; the dossier can still be judged.",
     toAnswer: "Go to the answers",
     answer: "Your answer",
-    answerLead: "Choose one of three. Nothing is recorded before you press a button.",
+    answerLead: "Choose one of the three. Nothing is recorded until you press a button.",
     approve: {
       title: "Approve",
       then: (next: string | undefined) =>
         next === undefined
           ? "The nomination has then passed every stage."
-          : `The nomination moves on to “${next}” at once. This cannot be taken back.`,
+          : `The nomination moves on to “${next}” at once. This cannot be undone.`,
       score: "Appraised score",
       scoreHint: "A whole number from 0 to 100, for example 87.",
       choice: "I have read this dossier and approve it",
       act: "Approve the dossier",
     },
-    giveBack: {
+    returnDossier: {
       title: "Return for completion",
       then: (owner: string) =>
-        `${owner} is mailed what you write below and has 10 working days to complete and send it again; you will be asked about the new version. Everything sent so far is kept.`,
+        `${owner} is emailed what you write below and has 10 working days to complete and resubmit the dossier; you will be asked about the new version. Everything sent so far is kept.`,
       part: (part: string) => `To complete: ${part}`,
       why: (part: string) => `What is missing in “${part}”`,
       whyHint: "For example: the tax confirmation for 2021 is missing.",
@@ -145,12 +145,13 @@ export const reviewWords = catalogue({
     reject: {
       title: "Reject",
       then: (owner: string) =>
-        `The nomination ends here and cannot be reopened this season. ${owner} is mailed the reason. If only papers are missing, return it instead.`,
+        `The nomination ends here and cannot be reopened this season. ${owner} is emailed the reason. If only documents are missing, return it instead.`,
       reason: "Reason for rejecting",
       reasonHint: "For example: a complaint about the unit has not been settled.",
       act: "Reject the nomination",
     },
-    notOffered: "What was sent holds something this page does not offer, so nothing was recorded.",
+    notOffered:
+      "The form contained something that this page does not offer, so nothing was recorded.",
     notOfferedNext: "What was filled in correctly is kept below. Please check and send again.",
     errors: {
       choose:
@@ -159,9 +160,9 @@ export const reviewWords = catalogue({
       "nothing-to-mend": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,
       "reason-long": (part: string) => `“${part}” is longer than 2,000 characters; please shorten`,
-      "reject-reason": "Give the reason for rejecting; the unit that nominates will read it",
+      "reject-reason": "Give the reason for rejecting; the nominating unit will read it",
     },
-    standing: {
+    recorded: {
       titles: {
         advanced: "Recorded: approved",
         returned: "Recorded: returned for completion",
@@ -172,7 +173,8 @@ export const reviewWords = catalogue({
       byOther: (name: string, at: string) => `${name} answered at ${at}.`,
       bySystem: (at: string) => `Recorded at ${at}.`,
       notRecorded: "What you have just sent was not recorded",
-      notRecordedWhy: "An answer was recorded before. The answer below stands.",
+      notRecordedWhy:
+        "An answer had already been recorded. It is shown below and remains in effect.",
       reasons: "Reason",
       score: "Appraised score",
       next: "What happens next",
@@ -182,21 +184,21 @@ export const reviewWords = catalogue({
             ? "The nomination has passed every stage. There is nothing left for you to do."
             : `The nomination has moved on to “${next}”. There is nothing left for you to do.`,
         returned:
-          "The unit that nominates was mailed. When there is a new version you will get a new mail.",
-        rejected: "The unit that nominates was mailed the reason. There is nothing left to do.",
+          "The nominating unit has been emailed. You will get another email when there is a new version.",
+        rejected: "The nominating unit has been emailed the reason. There is nothing left to do.",
         "not-chosen": "There is nothing left for you to do.",
       },
     },
     frozen: {
-      lead: "You may still return it or not agree. It does not become overdue meanwhile.",
+      lead: "You may still return or reject it. It does not become overdue in the meantime.",
       noAct:
-        "The nomination is on hold, so it cannot be approved yet. When it goes on you get a mail with a new link.",
+        "The nomination is on hold, so it cannot be approved yet. When it resumes, you will get an email with a new link.",
       refused: {
         title: "The approval was not recorded",
         next: "The nomination has just been put on hold, so it cannot be approved yet. Nothing was recorded.",
       },
       score: (score: string) =>
-        `The score you typed: ${score}. Please note it for when the nomination goes on.`,
+        `The score you typed: ${score}. Please note it down for when the nomination resumes.`,
     },
   },
 });

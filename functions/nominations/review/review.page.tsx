@@ -1,220 +1,244 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import { kitWords } from "../../platform/messages/kit.messages.ts";
-import { DossierFiles, DoubtNotice, Recorded } from "../dossier-parts.page.tsx";
-import { restsSince } from "../freeze.rules.ts";
-import { freezeWords } from "../freeze.messages.ts";
-import { historySentence } from "../past-awards.rules.ts";
-import { PledgeFacts } from "../../campaigns/pledge-facts.page.tsx";
-import { pledgeWords } from "../../campaigns/pledge.messages.ts";
-import { ConsultedOffices, PublicObjections, QuestionList, ToAnswer } from "../questions.page.tsx";
-import { questionWords } from "../ask/questions.messages.ts";
+import { uiMessages } from "../../platform/messages/kit.messages.ts";
+import { DossierFileList, DoubtNotice, AnswerRecordedNotice } from "../dossier-parts.page.tsx";
+import { onHoldSince } from "../freeze.rules.ts";
+import { freezeMessages } from "../freeze.messages.ts";
+import { formatAwardHistory } from "../past-awards.rules.ts";
+import { PledgeSummary } from "../../campaigns/pledge-facts.page.tsx";
+import { pledgeMessages } from "../../campaigns/pledge.messages.ts";
+import {
+  ConsultationsSection,
+  PublicObjections,
+  QuestionList,
+  AnswerObjectionLink,
+} from "../questions.page.tsx";
+import { questionMessages } from "../ask/questions.messages.ts";
 import { ReviewAnswers } from "./review-answers.page.tsx";
-import type { ReviewMatter } from "./matter.rules.ts";
-import { partTitle, takesScore, type ReviewError, type TypedReview } from "./review.rules.ts";
+import type { ReviewContent } from "./matter.rules.ts";
+import {
+  returnPartTitle,
+  requiresScore,
+  type ReviewError,
+  type ReviewFormInput,
+} from "./review.rules.ts";
 import { ScoreTable } from "../scores.page.tsx";
-import { scoreErrorSentence, scoreWords } from "../scores/scores.messages.ts";
-import { writtenRow } from "../confirm/writing.messages.ts";
-import { dueOf, listAbove } from "../waiting/waiting.rules.ts";
-import { waitingWords } from "../waiting/waiting.messages.ts";
-import { reviewWords } from "./review.messages.ts";
+import { formatScoreError, scoreMessages } from "../scores/scores.messages.ts";
+import { writtenByRows } from "../confirm/writing.messages.ts";
+import { pendingDueDate, pendingReviewsUrl } from "../waiting/waiting.rules.ts";
+import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly matter: ReviewMatter;
-  readonly typed?: TypedReview;
+  readonly pageContext: PageContext;
+  readonly content: ReviewContent;
+  readonly formInput?: ReviewFormInput;
   readonly errors?: readonly ReviewError[];
-  /** Something was posted that the form does not offer. */
+  /** The request contained a field or value that the form does not offer. */
   readonly notOffered?: boolean;
-  /** An approval was refused, because the nomination is frozen. */
+  /** An approval was refused because the nomination is frozen. */
   readonly refused?: boolean;
-  /** Where the answer before this one is shown. */
+  /** URL of the answer recorded just before this page. */
   readonly done?: string | undefined;
-  /** How many wait after that answer, this one among them. */
+  /** How many reviews are still pending, including this one. */
   readonly left?: string | undefined;
 };
 
-/** For a busy reviewer: who asks, until when, the dossier, and three answers. */
+/**
+ * Renders the review of one dossier: the nominator, the due date, the dossier and the three
+ * answers.
+ */
 export const ReviewPage = ({
-  frame,
-  matter,
-  typed = {},
+  pageContext,
+  content,
+  formInput = {},
   errors = [],
   notOffered = false,
   refused = false,
   done,
   left,
 }: Props) => {
-  const { language } = frame;
-  const words = reviewWords[language];
-  const { nomination, stage, reviewer } = matter;
+  const { language } = pageContext;
+  const messages = reviewMessages[language];
+  const { nomination, stage, reviewer } = content;
   const fieldErrors = errors.map((error) => ({
     field: error.field,
-    message: errorSentence(error, language),
+    message: formatReviewError(error, language),
   }));
   return (
-    <Layout frame={frame} title={nomination.nominee.name}>
+    <Layout pageContext={pageContext} title={nomination.nominee.name}>
       <ErrorSummary language={language} errors={fieldErrors} />
       {notOffered && (
-        <Notice kind="problem" title={words.notOffered}>
-          <p>{words.notOfferedNext}</p>
+        <Notice kind="problem" title={messages.notOffered}>
+          <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
       {refused && (
-        <Notice kind="problem" title={words.frozen.refused.title}>
-          <p>{words.frozen.refused.next}</p>
+        <Notice kind="problem" title={messages.frozen.refused.title}>
+          <p>{messages.frozen.refused.next}</p>
         </Notice>
       )}
-      <Recorded language={language} done={done} left={left} />
+      <AnswerRecordedNotice language={language} done={done} left={left} />
       <PageHead
         title={nomination.nominee.name}
-        over={stageOf(stage.stage).title[language]}
-        lead={words.asks(matter.ownerName, reviewer.body, reviewer.name)}
+        caption={getStageRule(stage.stage).title[language]}
+        lead={messages.asks(content.ownerName, reviewer.body, reviewer.name)}
       />
-      <Rests frame={frame} matter={matter} />
-      <Facts frame={frame} matter={matter} />
+      <OnHoldNotice pageContext={pageContext} content={content} />
+      <ReviewSummary pageContext={pageContext} content={content} />
       <p>
-        <a href="#answer">{words.toAnswer}</a>
+        <a href="#answer">{messages.toAnswer}</a>
       </p>
-      <Dossier frame={frame} matter={matter} />
-      <Questions frame={frame} matter={matter} />
-      <ConsultedOffices
+      <Dossier pageContext={pageContext} content={content} />
+      <Questions pageContext={pageContext} content={content} />
+      <ConsultationsSection
         language={language}
-        consulted={matter.consulted}
-        askAt={`${pathOf(frame)}/questions`}
+        consulted={content.consulted}
+        askAt={`${pagePathname(pageContext)}/questions`}
       />
       <PublicObjections
         language={language}
-        objections={matter.objections}
+        objections={content.objections}
         published={nomination.published}
       />
-      <ReviewAnswers frame={frame} matter={matter} typed={typed} errors={fieldErrors} />
+      <ReviewAnswers
+        pageContext={pageContext}
+        content={content}
+        formInput={formInput}
+        errors={fieldErrors}
+      />
       <LinkList
         items={[
           {
-            href: `${listAbove(frame)}?past=${nomination.id}`,
-            title: waitingWords[language].later,
+            href: `${pendingReviewsUrl(pageContext)}?past=${nomination.id}`,
+            title: pendingReviewMessages[language].later,
           },
-          { href: listAbove(frame), title: waitingWords[language].back },
+          { href: pendingReviewsUrl(pageContext), title: pendingReviewMessages[language].back },
         ]}
       />
     </Layout>
   );
 };
 
-type Part = { readonly frame: Frame; readonly matter: ReviewMatter };
+type SectionProps = { readonly pageContext: PageContext; readonly content: ReviewContent };
 
-/** That the nomination is frozen, and what may be answered all the same. */
-const Rests = ({ frame: { language }, matter: { nomination } }: Part) => {
-  const since = restsSince(nomination);
+/** Renders the notice that the nomination is frozen, and which answers remain possible. */
+const OnHoldNotice = ({ pageContext: { language }, content: { nomination } }: SectionProps) => {
+  const since = onHoldSince(nomination);
   if (since === undefined) return null;
-  const { notice } = freezeWords[language];
+  const { notice } = freezeMessages[language];
   return (
     <Notice kind="info" title={notice.title}>
-      {notice.others(longDate(dayOf(since), language)).map((line) => (
+      {notice.others(formatLongDate(toLocalDate(since), language)).map((line) => (
         <p>{line}</p>
       ))}
-      <p>{reviewWords[language].frozen.lead}</p>
+      <p>{reviewMessages[language].frozen.lead}</p>
       {nomination.holder?.role === "desk" && (
-        <ToAnswer language={language} nomination={nomination} />
+        <AnswerObjectionLink language={language} nomination={nomination} />
       )}
     </Notice>
   );
 };
 
-const Facts = ({ frame: { language }, matter }: Part) => {
-  const words = reviewWords[language];
-  const { nomination, now, history } = matter;
+const ReviewSummary = ({ pageContext: { language }, content }: SectionProps) => {
+  const messages = reviewMessages[language];
+  const { nomination, now, history } = content;
   const { nominee } = nomination;
-  const day = dueOf(matter);
-  const due = `${longDate(dayOf(day), language)} – ${kitWords[language].daysLeft(workingDaysBetween(now, day))}`;
+  const day = pendingDueDate(content);
+  const due = `${formatLongDate(toLocalDate(day), language)} – ${uiMessages[language].daysLeft(workingDaysBetween(now, day))}`;
   return (
     <SummaryList
       rows={[
-        // While it rests, no day counts.
-        ...(restsSince(nomination) === undefined
-          ? [{ label: words.due, value: <strong>{due}</strong> }]
+        // No due date applies while the nomination is on hold.
+        ...(onHoldSince(nomination) === undefined
+          ? [{ label: messages.due, value: <strong>{due}</strong> }]
           : []),
-        { label: words.award, value: awardOf(nomination.award).name[language] },
-        // A unit that nominates itself is named once, as the one who nominates.
-        ...(nominee.name === matter.ownerName
+        { label: messages.award, value: getAward(nomination.award).name[language] },
+        // A unit that nominates itself is named only once, as the nominator.
+        ...(nominee.name === content.ownerName
           ? []
           : [
               {
-                label: words.nominee,
+                label: messages.nominee,
                 value: nominee.position ? `${nominee.name}, ${nominee.position}` : nominee.name,
               },
             ]),
-        { label: words.owner, value: `${matter.ownerName}, ${nomination.province}` },
-        { label: words.season, value: matter.seasonName },
-        { label: words.history, value: historySentence(history, language) },
+        { label: messages.owner, value: `${content.ownerName}, ${nomination.province}` },
+        { label: messages.season, value: content.seasonName },
+        { label: messages.history, value: formatAwardHistory(history, language) },
       ]}
     />
   );
 };
 
-const Dossier = ({ frame, matter }: Part) => {
-  const { language } = frame;
-  const words = reviewWords[language];
-  const { dossier, files, doubts, pledge } = matter;
+const Dossier = ({ pageContext, content }: SectionProps) => {
+  const { language } = pageContext;
+  const messages = reviewMessages[language];
+  const { dossier, files, doubts, pledge } = content;
   return (
     <section aria-labelledby="dossier">
-      <h2 id="dossier">{words.dossier}</h2>
+      <h2 id="dossier">{messages.dossier}</h2>
       <p class="hint">
-        {words.version(dossier.number, dateAndTime(dossier.submittedAt, language))}
+        {messages.version(dossier.number, formatDateTime(dossier.submittedAt, language))}
       </p>
-      <DoubtNotice language={language} doubts={doubts} next={words.doubtsNext} />
+      <DoubtNotice language={language} doubts={doubts} next={messages.doubtsNext} />
       <SummaryList
         rows={[
-          { label: words.achievements, value: orElse(dossier.achievements, words.empty) },
-          { label: words.earlier, value: orElse(dossier.earlierAwards, words.empty) },
-          ...writtenRow(dossier, language),
+          { label: messages.achievements, value: orElse(dossier.achievements, messages.empty) },
+          { label: messages.earlier, value: orElse(dossier.earlierAwards, messages.empty) },
+          ...writtenByRows(dossier, language),
         ]}
       />
       {pledge && (
         <>
-          <h3>{pledgeWords[language].title}</h3>
-          <PledgeFacts
+          <h3>{pledgeMessages[language].title}</h3>
+          <PledgeSummary
             language={language}
             pledge={pledge}
-            lines={matter.nomination.scoreSheet?.lines}
+            lines={content.nomination.scoreSheet?.lines}
           />
         </>
       )}
-      {matter.nomination.scoreSheet && !takesScore(matter.stage.stage) && (
+      {content.nomination.scoreSheet && !requiresScore(content.stage.stage) && (
         <>
-          <h3>{scoreWords[language].tableTitle}</h3>
-          <ScoreTable language={language} sheet={matter.nomination.scoreSheet} />
+          <h3>{scoreMessages[language].tableTitle}</h3>
+          <ScoreTable language={language} sheet={content.nomination.scoreSheet} />
         </>
       )}
-      <h3>{words.files}</h3>
+      <h3>{messages.files}</h3>
       {files.length === 0 ? (
-        <p>{words.noFiles}</p>
+        <p>{messages.noFiles}</p>
       ) : (
-        <DossierFiles language={language} files={files} at={`${pathOf(frame)}/files`} />
+        <DossierFileList
+          language={language}
+          files={files}
+          at={`${pagePathname(pageContext)}/files`}
+        />
       )}
     </section>
   );
 };
 
-/** What the unit was asked, and the way to ask it something without returning the dossier. */
-const Questions = ({ frame, matter: { questions } }: Part) => {
-  const words = questionWords[frame.language];
+/** Renders the questions to the unit, with a link to ask one without returning the dossier. */
+const Questions = ({ pageContext, content: { questions } }: SectionProps) => {
+  const messages = questionMessages[pageContext.language];
   return (
     <section aria-labelledby="questions">
-      <h2 id="questions">{words.title}</h2>
-      {questions.length > 0 && <QuestionList language={frame.language} questions={questions} />}
+      <h2 id="questions">{messages.title}</h2>
+      {questions.length > 0 && (
+        <QuestionList language={pageContext.language} questions={questions} />
+      )}
       <p>
-        <a href={`${pathOf(frame)}/questions`}>{words.ask}</a>
+        <a href={`${pagePathname(pageContext)}/questions`}>{messages.ask}</a>
       </p>
     </section>
   );
@@ -222,14 +246,14 @@ const Questions = ({ frame, matter: { questions } }: Part) => {
 
 const orElse = (text: string, empty: string) => (text === "" ? empty : text);
 
-/** What is wrong with an answer, as a sentence for whoever typed it. */
-const errorSentence = (error: ReviewError, language: Language): string => {
+/** Formats a validation error of the review form. */
+const formatReviewError = (error: ReviewError, language: Language): string => {
   const { problem, part, points } = error;
-  const { errors, reject } = reviewWords[language];
-  const title = part === undefined ? reject.reason : partTitle(part, language);
+  const { errors, reject } = reviewMessages[language];
+  const title = part === undefined ? reject.reason : returnPartTitle(part, language);
   switch (problem) {
     case "points":
-      return points ? scoreErrorSentence(points, language) : "";
+      return points ? formatScoreError(points, language) : "";
     case "reason-missing":
     case "reason-long":
       return errors[problem](title);

@@ -1,28 +1,28 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { type Slot, slotNames, slots } from "../../../schemas/catalogue/slots.ts";
-import { type StageName, stageOf } from "../../../schemas/catalogue/stages.ts";
+import { type StageName, getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { Nomination, ReturnReason, StageOutcome } from "../../../schemas/nomination.ts";
 import { type Language, Prose } from "../../../schemas/primitives.ts";
-import type { GivenPoints, ScoreSheet } from "../../../schemas/scores.ts";
-import { readGiven, type ScoreError } from "../scores/scores.rules.ts";
-import { reviewWords } from "./review.messages.ts";
+import type { AwardedPoints, ScoreSheet } from "../../../schemas/scores.ts";
+import { parseGivenPoints, type ScoreError } from "../scores/scores.rules.ts";
+import { reviewMessages } from "./review.messages.ts";
 
-/** What a reviewer answered, complete. */
-export type Review =
+/** A reviewer's validated answer: approve, return or reject. */
+export type ReviewAnswer =
   | {
       readonly answer: "approve";
       readonly score?: number;
-      /** What the score comes from, where the cluster has a scale. */
-      readonly given?: ReadonlyMap<string, GivenPoints>;
+      /** The points per criterion that make up the score, when the cluster has a scale. */
+      readonly given?: ReadonlyMap<string, AwardedPoints>;
     }
   | { readonly answer: "return"; readonly reasons: readonly ReturnReason[] }
   | { readonly answer: "reject"; readonly reason: string };
 
-/** A part of a dossier that may be sent back: a kind of paper, or the text of the form. */
+/** A part of a dossier that can be returned: a document slot or the text. */
 type ReturnPart = Slot | "text";
 
-/** What is missing from an answer, by field. */
+/** A validation error in one field of the review form. */
 export type ReviewError = {
   readonly field: string;
   readonly problem:
@@ -37,139 +37,163 @@ export type ReviewError = {
   readonly points?: ScoreError;
 };
 
-/** What was typed, by field; each once. */
-export type TypedReview = Readonly<Record<string, string>>;
+/** The review form's input, with one value per field. */
+export type ReviewFormInput = Readonly<Record<string, string>>;
 
-/** An answer; one to be completed; or something that the form does not offer. */
-type ReadReview =
-  | { readonly outcome: "complete"; readonly review: Review }
+/**
+ * The result of parsing the review form: valid, invalid, or containing something that the form does
+ * not offer.
+ */
+type ParseReviewResult =
+  | { readonly outcome: "complete"; readonly review: ReviewAnswer }
   | {
       readonly outcome: "incomplete";
       readonly errors: readonly ReviewError[];
-      readonly typed: TypedReview;
+      readonly formInput: ReviewFormInput;
     }
-  | { readonly outcome: "not-offered"; readonly typed: TypedReview };
+  | { readonly outcome: "not-offered"; readonly formInput: ReviewFormInput };
 
-/** Longest reason, in characters. */
-const longestReason = 2000;
+const maxReasonChars = 2000;
 
-/** What may be sent back of a dossier for this award, in the order of reading. */
-export const partsOf = (award: AwardCode): readonly ReturnPart[] => {
-  const { required, optional } = awardOf(award);
+/** Returns the parts of a dossier that a reviewer can return for an award, in reading order. */
+export const listReturnableParts = (award: AwardCode): readonly ReturnPart[] => {
+  const { required, optional } = getAward(award);
   return [
     "text",
     ...slotNames.filter((slot) => required.includes(slot) || optional.includes(slot)),
   ];
 };
 
-/** Whether an approval at this stage carries a score. */
-export const takesScore = (stage: StageName): boolean => stage === "appraisal";
+/** Checks whether an approval at a stage needs a score. */
+export const requiresScore = (stage: StageName): boolean => stage === "appraisal";
 
-/** Reads a posted form strictly: a field or a value that the form does not offer makes it void. */
-export const readReview = (
+/**
+ * Parses the review form strictly: any field or value that the form does not offer invalidates the
+ * whole answer.
+ */
+export const parseReviewForm = (
   stage: StageName,
   award: AwardCode,
   entries: readonly (readonly [string, string])[],
   sheet?: ScoreSheet,
-): ReadReview => {
-  const parts = partsOf(award);
-  const offered = new Set([
+): ParseReviewResult => {
+  const parts = listReturnableParts(award);
+  const allowedFields = new Set([
     "nonce",
     "answer",
     "reason",
-    ...(takesScore(stage) ? scoreFields(sheet) : []),
+    ...(requiresScore(stage) ? scoreFields(sheet) : []),
     ...parts.flatMap((part) => [`fix-${part}`, `why-${part}`]),
   ]);
-  const known = entries.filter(([field]) => offered.has(field) && field !== "nonce");
-  const typed = Object.fromEntries(known.map(([field, value]) => [field, Prose.parse(value)]));
+  const allowedEntries = entries.filter(([field]) => allowedFields.has(field) && field !== "nonce");
+  const formInput = Object.fromEntries(
+    allowedEntries.map(([field, value]) => [field, Prose.parse(value)]),
+  );
   const fields = entries.map(([field]) => field);
-  const exact =
-    fields.every((field) => offered.has(field)) &&
+  const isWellFormed =
+    fields.every((field) => allowedFields.has(field)) &&
     new Set(fields).size === fields.length &&
     entries.every(([field, value]) => !field.startsWith("fix-") || value === "yes");
-  if (!exact) return { outcome: "not-offered", typed };
+  if (!isWellFormed) return { outcome: "not-offered", formInput };
 
   switch (new Map(entries).get("answer")) {
     case "approve":
-      return approval(stage, typed, sheet);
+      return parseApproval(stage, formInput, sheet);
     case "return":
-      return returning(parts, typed);
+      return parseReturn(parts, formInput);
     case "reject":
-      return rejection(typed);
+      return parseRejection(formInput);
     case undefined:
     case "":
-      return incomplete(typed, [{ field: "approval", problem: "choose" }]);
+      return incomplete(formInput, [{ field: "approval", problem: "choose" }]);
     default:
-      return { outcome: "not-offered", typed };
+      return { outcome: "not-offered", formInput };
   }
 };
 
-const incomplete = (typed: TypedReview, errors: readonly ReviewError[]): ReadReview => ({
+const incomplete = (
+  formInput: ReviewFormInput,
+  errors: readonly ReviewError[],
+): ParseReviewResult => ({
   outcome: "incomplete",
   errors,
-  typed,
+  formInput,
 });
 
-/** One score, or points for each criterion with their reasons. */
+/** Returns the score field names: a single score, or points and a reason per criterion. */
 const scoreFields = (sheet: ScoreSheet | undefined): readonly string[] =>
   sheet?.lines.flatMap(({ criterion: { id } }) => [`points-${id}`, `reason-${id}`]) ?? ["score"];
 
-const approval = (stage: StageName, typed: TypedReview, sheet?: ScoreSheet): ReadReview => {
-  if (!takesScore(stage)) return { outcome: "complete", review: { answer: "approve" } };
+const parseApproval = (
+  stage: StageName,
+  formInput: ReviewFormInput,
+  sheet?: ScoreSheet,
+): ParseReviewResult => {
+  if (!requiresScore(stage)) return { outcome: "complete", review: { answer: "approve" } };
   if (sheet) {
-    const { given, errors } = readGiven((field) => typed[field], sheet.lines, "appraised");
+    const { given, errors } = parseGivenPoints(
+      (field) => formInput[field],
+      sheet.lines,
+      "appraised",
+    );
     if (errors.length > 0)
       return incomplete(
-        typed,
+        formInput,
         errors.map((points) => ({ field: points.field, problem: "points", points })),
       );
-    const score = [...given.values()].reduce((all, { points }) => all + points, 0);
+    const score = [...given.values()].reduce((sum, { points }) => sum + points, 0);
     return { outcome: "complete", review: { answer: "approve", score, given } };
   }
-  const score = typed["score"] ?? "";
+  const score = formInput["score"] ?? "";
   if (!/^\d{1,3}$/.test(score) || Number(score) > 100) {
-    return incomplete(typed, [{ field: "score", problem: "score" }]);
+    return incomplete(formInput, [{ field: "score", problem: "score" }]);
   }
   return { outcome: "complete", review: { answer: "approve", score: Number(score) } };
 };
 
-const returning = (parts: readonly ReturnPart[], typed: TypedReview): ReadReview => {
+const parseReturn = (
+  parts: readonly ReturnPart[],
+  formInput: ReviewFormInput,
+): ParseReviewResult => {
   const chosen = parts.filter(
-    (part) => typed[`fix-${part}`] === "yes" || whyOf(typed, part) !== "",
+    (part) => formInput[`fix-${part}`] === "yes" || returnReasonFor(formInput, part) !== "",
   );
   if (chosen.length === 0) {
-    return incomplete(typed, [{ field: `fix-${parts[0] ?? "text"}`, problem: "nothing-to-mend" }]);
+    return incomplete(formInput, [
+      { field: `fix-${parts[0] ?? "text"}`, problem: "nothing-to-mend" },
+    ]);
   }
   const errors = chosen.flatMap((part): ReviewError[] => {
-    const length = whyOf(typed, part).length;
-    if (length > 0 && length <= longestReason) return [];
+    const length = returnReasonFor(formInput, part).length;
+    if (length > 0 && length <= maxReasonChars) return [];
     return [
       { field: `why-${part}`, problem: length === 0 ? "reason-missing" : "reason-long", part },
     ];
   });
-  if (errors.length > 0) return incomplete(typed, errors);
+  if (errors.length > 0) return incomplete(formInput, errors);
   const reasons = chosen.map((part) => ({
     ...(part !== "text" && { slot: part }),
-    reason: whyOf(typed, part),
+    reason: returnReasonFor(formInput, part),
   }));
   return { outcome: "complete", review: { answer: "return", reasons } };
 };
 
-const rejection = (typed: TypedReview): ReadReview => {
-  const reason = typed["reason"] ?? "";
-  if (reason === "") return incomplete(typed, [{ field: "reason", problem: "reject-reason" }]);
-  if (reason.length > longestReason) {
-    return incomplete(typed, [{ field: "reason", problem: "reason-long" }]);
+const parseRejection = (formInput: ReviewFormInput): ParseReviewResult => {
+  const reason = formInput["reason"] ?? "";
+  if (reason === "") return incomplete(formInput, [{ field: "reason", problem: "reject-reason" }]);
+  if (reason.length > maxReasonChars) {
+    return incomplete(formInput, [{ field: "reason", problem: "reason-long" }]);
   }
   return { outcome: "complete", review: { answer: "reject", reason } };
 };
 
-const whyOf = (typed: TypedReview, part: ReturnPart) => typed[`why-${part}`] ?? "";
+const returnReasonFor = (formInput: ReviewFormInput, part: ReturnPart) =>
+  formInput[`why-${part}`] ?? "";
 
-/** What an answer means to the workflow, and how the nomination's list of events tells it. */
-export const reviewOutcome = (
+/** Maps a reviewer's answer to the workflow outcome and the event to record. */
+export const toStageOutcome = (
   stage: StageName,
-  review: Review,
+  review: ReviewAnswer,
 ): { readonly outcome: StageOutcome; readonly event: Pick<NewEvent, "kind" | "facts"> } => {
   switch (review.answer) {
     case "approve":
@@ -191,8 +215,8 @@ export const reviewOutcome = (
           facts: {
             stage,
             reason: review.reasons
-              // In the language of the papers, like everything else that people typed.
-              .map(({ slot, reason }) => `${partTitle(slot ?? "text", "vi")}: ${reason}`)
+              // Stored in Vietnamese, like the documents and all other user input.
+              .map(({ slot, reason }) => `${returnPartTitle(slot ?? "text", "vi")}: ${reason}`)
               .join("\n"),
           },
         },
@@ -205,16 +229,18 @@ export const reviewOutcome = (
   }
 };
 
-/** The title of the stage that follows another on a nomination's route; undefined after the last. */
-export const nextStage = (
+/**
+ * Returns the title of the stage after `stage` on a nomination's route; undefined after the last.
+ */
+export const nextStageTitle = (
   { route }: Pick<Nomination, "route">,
   stage: StageName,
   language: Language,
 ): string | undefined => {
   const next = route[route.findIndex(({ name }) => name === stage) + 1];
-  return next && stageOf(next.name).title[language];
+  return next && getStageRule(next.name).title[language];
 };
 
-/** What a part of a dossier is called. */
-export const partTitle = (part: ReturnPart, language: Language): string =>
-  part === "text" ? reviewWords[language].giveBack.text : slots[part][language];
+/** Returns the display name of a returnable part of a dossier. */
+export const returnPartTitle = (part: ReturnPart, language: Language): string =>
+  part === "text" ? reviewMessages[language].returnDossier.text : slots[part][language];

@@ -3,78 +3,85 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoreSheet } from "../../../schemas/scores.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { GivenFields, ScoreTable } from "../scores.page.tsx";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { PointsFields, ScoreTable } from "../scores.page.tsx";
 import type { ScoreError } from "./scores.rules.ts";
-import { scoreErrorSentence, scoreWords } from "./scores.messages.ts";
-import { DossierFiles } from "../dossier-parts.page.tsx";
+import { formatScoreError, scoreMessages } from "./scores.messages.ts";
+import { DossierFileList } from "../dossier-parts.page.tsx";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly sheet: ScoreSheet;
-  /** The papers of the dossier, on which the points rest. */
+  /** The dossier's documents, which support the points. */
   readonly files: readonly AcceptedFile[];
   readonly due: Instant;
-  readonly typed?: URLSearchParams;
+  readonly formInput?: URLSearchParams;
   readonly errors?: readonly ScoreError[];
 };
 
-/** What a unit gave itself, and a field beside each criterion for what another alliance would give. */
+/**
+ * Renders a unit's self-scores, with a field per criterion for the cross-checking alliance's
+ * points.
+ */
 export const CheckScoresPage = (props: Props) => {
-  const { frame, nomination, sheet, files, due, typed, errors = [] } = props;
-  const { language } = frame;
-  const words = scoreWords[language].check;
-  const mistakes = errors.map((error) => ({
+  const { pageContext, nomination, sheet, files, due, formInput, errors = [] } = props;
+  const { language } = pageContext;
+  const messages = scoreMessages[language].check;
+  const fieldErrors = errors.map((error) => ({
     field: error.field,
-    message: scoreErrorSentence(error, language),
+    message: formatScoreError(error, language),
   }));
   const { name } = nomination.nominee;
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
       <PageHead
-        title={words.title}
-        over={name}
-        lead={words.lead(name, longDate(dayOf(due), language))}
+        title={messages.title}
+        caption={name}
+        lead={messages.lead(name, formatLongDate(toLocalDate(due), language))}
       />
       <details>
-        <summary>{words.papers(files.length)}</summary>
-        <DossierFiles language={language} files={files} at={`${pathOf(frame)}/files`} />
+        <summary>{messages.papers(files.length)}</summary>
+        <DossierFileList
+          language={language}
+          files={files}
+          at={`${pagePathname(pageContext)}/files`}
+        />
       </details>
-      <form method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        <GivenFields
+      <form method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        <PointsFields
           language={language}
           lines={sheet.lines}
           column="checked"
-          typed={(field) => typed?.get(field) ?? undefined}
-          errors={mistakes}
+          formInput={(field) => formInput?.get(field) ?? undefined}
+          errors={fieldErrors}
         />
         <div class="acts">
-          <Button>{words.save}</Button>
+          <Button>{messages.save}</Button>
         </div>
       </form>
     </Layout>
   );
 };
 
-/** What was given stands. */
+/** Renders the recorded result of a cross-check. */
 export const ScoresCheckedPage = ({
-  frame,
+  pageContext,
   nomination,
   sheet,
-}: Pick<Props, "frame" | "nomination" | "sheet">) => {
-  const { language } = frame;
-  const words = scoreWords[language].check;
+}: Pick<Props, "pageContext" | "nomination" | "sheet">) => {
+  const { language } = pageContext;
+  const messages = scoreMessages[language].check;
   return (
-    <Layout frame={frame} title={words.doneTitle} width="board">
-      <Notice kind="done" title={words.doneTitle}>
-        <p>{words.done}</p>
+    <Layout pageContext={pageContext} title={messages.doneTitle} width="board">
+      <Notice kind="done" title={messages.doneTitle}>
+        <p>{messages.done}</p>
       </Notice>
       <PageHead title={nomination.nominee.name} />
       <ScoreTable language={language} sheet={sheet} />

@@ -2,17 +2,19 @@ import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
-import { readGiven, totalOf, withGiven } from "./scores.rules.ts";
+import { parseGivenPoints, sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
 
-type LinkVisit = Pick<Visit, "form" | "frame" | "method"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "form" | "pageContext" | "method"> & {
+  readonly token: string;
+};
 
 const dependencies = [
   providers.clock,
@@ -23,40 +25,55 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Another alliance of the cluster checks a unit's own points by mailed link: read on GET, recorded on POST, once. */
+/**
+ * Lets another alliance of the cluster cross-check a unit's self-scores through an emailed link:
+ * shown on GET, recorded once on POST.
+ */
 export const checkScores =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, method, token, form }: LinkVisit): Promise<Reply> => {
-    const followed = await followLink(world)(token, "scores");
-    const { link } = followed;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, method, token, form }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "scores");
+    const { link } = resolved;
     return retryOnConflict(async () => {
-      const nomination = await world.nominations.find(link.subjectId);
+      const nomination = await deps.nominations.find(link.subjectId);
       const sheet = nomination?.scoreSheet;
-      if (sheet && isOf(link, nomination) && totalOf(sheet.lines, "checked") !== undefined)
-        return show(ScoresCheckedPage({ frame, nomination, sheet }));
-      if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-      if (!sheet || !isOf(link, nomination)) return showDeadLink(world)(frame, "new-version");
-      if (nomination.state !== "in-stage") return showDeadLink(world)(frame, "superseded");
-      const files = currentFiles(await world.nominations.files(nomination.id));
-      const shown = { frame, nomination, sheet, files, due: link.expires };
-      if (method === "GET") return show(CheckScoresPage(shown));
-      const read = readGiven((field) => form.get(field) ?? undefined, sheet.lines, "checked");
-      if (read.errors.length > 0)
-        return show(CheckScoresPage({ ...shown, typed: form, errors: read.errors }), 422);
-      const scoreSheet = withGiven(sheet, "checked", read.given);
-      const at = world.clock.now();
-      const score = String(totalOf(scoreSheet.lines, "checked"));
-      await world.nominations.save({
+      if (
+        sheet &&
+        isForCurrentVersion(link, nomination) &&
+        sumScoreColumn(sheet.lines, "checked") !== undefined
+      )
+        return htmlReply(ScoresCheckedPage({ pageContext, nomination, sheet }));
+      if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+      if (!sheet || !isForCurrentVersion(link, nomination))
+        return showDeadLink(deps)(pageContext, "new-version");
+      if (nomination.state !== "in-stage") return showDeadLink(deps)(pageContext, "superseded");
+      const files = currentFiles(await deps.nominations.listFiles(nomination.id));
+      const pageProps = { pageContext, nomination, sheet, files, due: link.expires };
+      if (method === "GET") return htmlReply(CheckScoresPage(pageProps));
+      const parsed = parseGivenPoints(
+        (field) => form.get(field) ?? undefined,
+        sheet.lines,
+        "checked",
+      );
+      if (parsed.errors.length > 0)
+        return htmlReply(
+          CheckScoresPage({ ...pageProps, formInput: form, errors: parsed.errors }),
+          422,
+        );
+      const scoreSheet = withGivenPoints(sheet, "checked", parsed.given);
+      const at = deps.clock.now();
+      const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
+      await deps.nominations.save({
         before: nomination,
         after: { ...nomination, scoreSheet, updatedAt: at },
-        events: [{ kind: "scores-checked", at, actor: actorIn(link), facts: { score } }],
+        events: [{ kind: "scores-checked", at, actor: actorFromSeat(link), facts: { score } }],
       });
-      return seeOther(frame.path);
+      return seeOther(pageContext.path);
     });
   };
 
-/** Whether a link is about the dossier that stands. */
-const isOf = (
+/** Checks whether a link is bound to the nomination's current dossier version. */
+const isForCurrentVersion = (
   { dossierHash }: Link,
   nomination: Nomination | undefined,
 ): nomination is Nomination => nomination?.dossierHash === dossierHash;

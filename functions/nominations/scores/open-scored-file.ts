@@ -1,11 +1,11 @@
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { openSealedFile } from "../open-sealed-file.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { redirectToSubmittedFile } from "../open-sealed-file.ts";
 
 const dependencies = [
   providers.clock,
@@ -16,26 +16,28 @@ const dependencies = [
   providers.registry,
 ];
 
-/** One paper of the dossier whose points somebody of another alliance was asked to check. */
+/**
+ * Redirects a cross-checker to a file of the dossier version whose scores they were asked to check.
+ */
 export const openScoredFile =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({
     token,
     params,
-    frame,
-  }: Pick<Visit, "frame" | "params"> & { readonly token: string }): Promise<Reply> => {
-    const followed = await followLink(world)(token, "scores");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { subjectId, occasion } = followed.link;
-    const [dossier, all] = await Promise.all([
-      world.nominations.dossier(subjectId, occasion),
-      world.nominations.files(subjectId),
+    pageContext,
+  }: Pick<PageRequest, "pageContext" | "params"> & { readonly token: string }): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "scores");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { subjectId, occasion } = resolved.link;
+    const [dossier, allFiles] = await Promise.all([
+      deps.nominations.findDossier(subjectId, occasion),
+      deps.nominations.listFiles(subjectId),
     ]);
-    const sealed = all.filter(
+    const versionFiles = allFiles.filter(
       (file): file is AcceptedFile =>
         file.state === "accepted" && dossier?.fileIds.includes(file.id) === true,
     );
-    return openSealedFile(world)(dossier, sealed, params["file"]);
+    return redirectToSubmittedFile(deps)(dossier, versionFiles, params["file"]);
   };
 
 export const handler = page({

@@ -1,99 +1,96 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Scale } from "../../../schemas/scale.ts";
+import type { ScoringScale } from "../../../schemas/scale.ts";
 import { Button } from "../../platform/components/button.tsx";
-import {
-  ErrorSummary,
-  HiddenNonce,
-  TextArea,
-  TextField,
-} from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField, TextArea, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { ReturnedFor } from "../dossier-parts.page.tsx";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { ReturnReasonsNotice } from "../dossier-parts.page.tsx";
 import { CriterionFields } from "../scores.page.tsx";
-import { dossierWords } from "../dossier.messages.ts";
-import { longest, type ScoreError } from "./scores.rules.ts";
-import { scoreErrorSentence, scoreWords } from "./scores.messages.ts";
+import { dossierMessages } from "../dossier.messages.ts";
+import { maxScoreTextChars, type ScoreError } from "./scores.rules.ts";
+import { formatScoreError, scoreMessages } from "./scores.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
-  readonly scale: Scale;
-  /** What was posted, if it comes back. */
-  readonly typed?: URLSearchParams;
+  readonly scale: ScoringScale;
+  /** The submitted input, when the form is shown again. */
+  readonly formInput?: URLSearchParams;
   readonly errors?: readonly ScoreError[];
-  /** The scale was changed while somebody scored by it. */
+  /** The scale changed while the form was open. */
   readonly changed?: boolean;
 };
 
-/** A unit's own points, criterion by criterion. */
+/** Renders the form on which a unit scores itself, criterion by criterion. */
 export const ScoreSelfPage = (props: Props) => {
-  const { frame, nomination, scale, typed, errors = [], changed = false } = props;
-  const { language } = frame;
-  const words = scoreWords[language];
-  const shared = {
+  const { pageContext, nomination, scale, formInput, errors = [], changed = false } = props;
+  const { language } = pageContext;
+  const messages = scoreMessages[language];
+  const fieldProps = {
     language,
     errors: errors.map((error) => ({
       field: error.field,
-      message: scoreErrorSentence(error, language),
+      message: formatScoreError(error, language),
     })),
   };
   const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
     slot === "score-sheet" ? [reason] : [],
   );
-  const known = new Map(
+  const savedScores = new Map(
     nomination.scoreSheet?.lines.map(({ criterion, self }) => [criterion.id, self]),
   );
-  const valueOf = (part: "evidence" | "points" | "reached", id: string) =>
-    typed?.get(`${part}-${id}`) ?? String(known.get(id)?.[part] ?? "");
+  const fieldValue = (part: "evidence" | "points" | "reached", id: string) =>
+    formInput?.get(`${part}-${id}`) ?? String(savedScores.get(id)?.[part] ?? "");
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary {...shared} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary {...fieldProps} />
       {changed ? (
-        <Notice kind="warning" title={words.changed}>
-          <p>{words.changedNext}</p>
+        <Notice kind="warning" title={messages.changed}>
+          <p>{messages.changedNext}</p>
         </Notice>
       ) : (
-        errors.length > 0 && <Notice kind="done" title={words.kept} />
+        errors.length > 0 && <Notice kind="done" title={messages.kept} />
       )}
-      <PageHead title={words.title} over={nomination.nominee.name} lead={words.lead} />
-      {nomination.state === "returned" && <ReturnedFor language={language} reasons={reasons} />}
-      <form method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        {scale.criteria.map((criterion, at) => (
-          <CriterionFields language={language} criterion={criterion} number={at + 1}>
+      <PageHead title={messages.title} caption={nomination.nominee.name} lead={messages.lead} />
+      {nomination.state === "returned" && (
+        <ReturnReasonsNotice language={language} reasons={reasons} />
+      )}
+      <form method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        {scale.criteria.map((criterion, index) => (
+          <CriterionFields language={language} criterion={criterion} number={index + 1}>
             <TextField
-              {...shared}
+              {...fieldProps}
               name={`reached-${criterion.id}`}
-              label={words.reached(criterion.unit)}
-              value={valueOf("reached", criterion.id)}
-              maxlength={longest.reached}
+              label={messages.reached(criterion.unit)}
+              value={fieldValue("reached", criterion.id)}
+              maxlength={maxScoreTextChars.reached}
               optional
             />
             <TextField
-              {...shared}
+              {...fieldProps}
               name={`points-${criterion.id}`}
-              label={words.ownPoints}
-              value={valueOf("points", criterion.id)}
+              label={messages.ownPoints}
+              value={fieldValue("points", criterion.id)}
               inputmode="numeric"
               maxlength={3}
               width="short"
             />
             <TextArea
-              {...shared}
+              {...fieldProps}
               name={`evidence-${criterion.id}`}
-              label={words.evidence}
-              hint={at === 0 ? words.evidenceHint : undefined}
-              value={valueOf("evidence", criterion.id)}
+              label={messages.evidence}
+              hint={index === 0 ? messages.evidenceHint : undefined}
+              value={fieldValue("evidence", criterion.id)}
               rows={2}
               optional
             />
           </CriterionFields>
         ))}
         <div class="acts">
-          <Button>{words.save}</Button>
-          <a href={`/nominations/${nomination.id}`}>{dossierWords[language].back}</a>
+          <Button>{messages.save}</Button>
+          <a href={`/nominations/${nomination.id}`}>{dossierMessages[language].back}</a>
         </div>
       </form>
     </Layout>

@@ -1,67 +1,81 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { changeDraft } from "../change-draft.ts";
-import { type Changed, mayEdit } from "../editing.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { scaleFor } from "../scale-for.ts";
-import { confirmedPapers, withoutPapers } from "../report/report-papers.rules.ts";
+import { type NominationUpdate, isEditable } from "../editing.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { loadScoringScale } from "../scale-for.ts";
+import { confirmedDocuments, removeConfirmedDocuments } from "../report/report-papers.rules.ts";
 import { ScoreSelfPage } from "./score-self.page.tsx";
-import { readSelf, scoredAnew, totalOf } from "./scores.rules.ts";
+import { parseSelfScores, updateSelfScores, sumScoreColumn } from "./scores.rules.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];
 
-/** A unit scores itself by its cluster's scale; what is unfinished is kept. */
+/**
+ * Shows (GET) and saves (POST) a unit's self-scores on its cluster's scale. Incomplete input is
+ * saved too.
+ */
 export const scoreSelf =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, params, method, form }: SignedInVisit): Promise<Reply> => {
-    const { nomination, seat } = await findEditable(world)(viewer, params["id"]);
-    const there = `/nominations/${nomination.id}`;
-    if (!mayEdit(nomination)) return seeOther(`${there}?said=sealed`);
-    const scale = await scaleFor(world)(nomination);
-    if (!scale) throw new NotFound("scale");
-    const shown = { frame, nomination, scale };
-    if (method === "GET") return show(ScoreSelfPage(shown));
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, params, method, form }: SignedInRequest): Promise<Reply> => {
+    const { nomination, seat } = await loadNominationForAuthor(deps)(viewer, params["id"]);
+    const nominationUrl = `/nominations/${nomination.id}`;
+    if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
+    const scale = await loadScoringScale(deps)(nomination);
+    if (!scale) throw new NotFound(`Nomination ${nomination.id} has no scoring scale`);
+    const pageProps = { pageContext, nomination, scale };
+    if (method === "GET") return htmlReply(ScoreSelfPage(pageProps));
     try {
-      await world.registry.useScale(scale);
+      await deps.registry.markScaleUsed(scale);
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
-      const now = (await scaleFor(world)(nomination)) ?? scale;
-      return show(ScoreSelfPage({ ...shown, scale: now, typed: form, changed: true }), 409);
+      const current = (await loadScoringScale(deps)(nomination)) ?? scale;
+      return htmlReply(
+        ScoreSelfPage({ ...pageProps, scale: current, formInput: form, changed: true }),
+        409,
+      );
     }
-    const by = { actor: actorIn(seat), at: world.clock.now() };
-    const scored = (now: Nomination): Changed | undefined => {
-      const { lines } = readSelf(form, scale, now.scoreSheet);
-      const scoreSheet = scoredAnew(now.scoreSheet, lines, by.at);
-      const score = String(totalOf(lines, "self") ?? "–");
+    const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
+    const applyScores = (current: Nomination): NominationUpdate | undefined => {
+      const { lines } = parseSelfScores(form, scale, current.scoreSheet);
+      const scoreSheet = updateSelfScores(current.scoreSheet, lines, by.at);
+      const score = String(sumScoreColumn(lines, "self") ?? "–");
       return (
         scoreSheet && {
-          after: { ...now, scoreSheet, updatedAt: by.at },
+          after: { ...current, scoreSheet, updatedAt: by.at },
           events: [{ ...by, kind: "scored", facts: { score } }],
         }
       );
     };
-    const changed = await changeDraft(world)(nomination.id, async (now) => {
-      const change = scored(now);
-      // They stand in the report, so it has to be confirmed again.
+    const changed = await changeDraft(deps)(nomination.id, async (current) => {
+      const change = applyScores(current);
+      // The scores are part of the report, so it must be confirmed again.
       return (
-        change && withoutPapers(change, confirmedPapers(await world.nominations.files(now.id)), by)
+        change &&
+        removeConfirmedDocuments(
+          change,
+          confirmedDocuments(await deps.nominations.listFiles(current.id)),
+          by,
+        )
       );
     });
-    if (changed.outcome === "sealed") return seeOther(`${there}?said=sealed`);
-    const { errors } = readSelf(form, scale, changed.nomination.scoreSheet);
+    if (changed.outcome === "sealed") return seeOther(`${nominationUrl}?said=sealed`);
+    const { errors } = parseSelfScores(form, scale, changed.nomination.scoreSheet);
     return errors.length > 0
-      ? show(ScoreSelfPage({ ...shown, nomination: changed.nomination, typed: form, errors }), 422)
-      : seeOther(`${there}?said=saved`);
+      ? htmlReply(
+          ScoreSelfPage({ ...pageProps, nomination: changed.nomination, formInput: form, errors }),
+          422,
+        )
+      : seeOther(`${nominationUrl}?said=saved`);
   };
 
 export const handler = page({
   name: "score-self",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, scoreSelf),
 });

@@ -1,12 +1,12 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { ScoreError } from "./scores.rules.ts";
 
-const { whole } = scoreRules;
+const { totalPoints } = scoreRules;
 
-/** Words of the pages on which a nomination is scored by its cluster's scale. */
-export const scoreWords = catalogue({
+/** Messages for scoring a nomination on its cluster's scale. */
+export const scoreMessages = defineMessages({
   vi: {
     title: "Tự chấm điểm",
     task: "Chấm theo thang điểm của cụm; không cần nộp bảng chấm điểm riêng",
@@ -45,7 +45,7 @@ export const scoreWords = catalogue({
     kept: "Những gì đã điền được giữ lại",
     changed: "Thang điểm của cụm vừa được sửa",
     changedNext: "Những gì ông/bà vừa điền còn ở dưới. Xin xem lại theo thang mới rồi lưu.",
-    points: (points: number) => `${points}/${whole} điểm`,
+    points: (points: number) => `${points}/${totalPoints} điểm`,
     errors: {
       missing: (name: string) => `Ghi điểm cho “${name}”`,
       most: (name: string, most: number) => `Điểm cho “${name}” phải là số nguyên từ 0 đến ${most}`,
@@ -55,8 +55,8 @@ export const scoreWords = catalogue({
   },
   en: {
     title: "Score yourselves",
-    task: "By the scale of the cluster; no score sheet of your own is needed",
-    lead: "Give your unit points for each criterion. Another alliance of the cluster checks them, then the appraiser gives the points.",
+    task: "Scored on the cluster’s scale; you do not need your own score sheet",
+    lead: "Give your unit points for each criterion. Another alliance of the cluster checks them, then the appraiser gives the final points.",
     most: (points) => `At most ${points} points`,
     unit: (unit) => `Counted in: ${unit}`,
     target: (target) => `Target: ${target}`,
@@ -65,21 +65,21 @@ export const scoreWords = catalogue({
     reachedShort: "Reached",
     ownPoints: "Your own points",
     columns: { self: "By the unit", checked: "Checked", appraised: "Appraised" },
-    tableTitle: "Points by the scale of the cluster",
-    criterion: "Criterion (most points)",
+    tableTitle: "Points on the cluster’s scale",
+    criterion: "Criterion (maximum points)",
     total: "Total",
     unchecked: (due) =>
-      `The alliance that was asked has not checked the points yet; it may until ${due}. The nomination does not wait for it.`,
+      `The alliance that was asked has not checked the points yet; it has until ${due}. The nomination does not wait for it.`,
     nobodyChecks: "No other alliance was asked to check the points.",
     inAll: (self) => `By the unit: ${self} points. See each criterion`,
     totals: (self, checked) => `Total: by the unit ${self}, checked ${checked}.`,
     reason: "Reason (the unit will read it)",
-    reasonHint: (points) => `Give a reason from a difference of ${points} points on`,
+    reasonHint: (points) => `Give a reason if the difference is ${points} points or more`,
     check: {
       title: "Check the points",
       lead: (owner, due) =>
-        `${owner} has scored itself as you see. Please give points by the figures and the evidence until ${due}. Yours stand beside them at the appraisal and the vote.`,
-      papers: (count) => `See the papers of the dossier (${count})`,
+        `${owner} has scored itself as shown. Please give points based on the figures and the evidence by ${due}. Your points are shown next to theirs at the appraisal and the vote.`,
+      papers: (count) => `See the documents in the dossier (${count})`,
       save: "Send the points",
       doneTitle: "Your check was recorded",
       done: "There is nothing left for you to do.",
@@ -87,22 +87,19 @@ export const scoreWords = catalogue({
     evidence: "Evidence",
     evidenceHint: "For example: registration of 12/5/2022; a photograph is among the evidence.",
     save: "Save the points",
-    kept: "What you have filled in was kept",
+    kept: "What you have filled in was saved",
     changed: "The scale of the cluster has just been changed",
-    changedNext:
-      "What you have typed is still below. Please look at it by the new scale, and save.",
-    points: (points) => `${points}/${whole} points`,
+    changedNext: "What you typed is still below. Please check it against the new scale, then save.",
+    points: (points) => `${points}/${totalPoints} points`,
     errors: {
       missing: (name) => `Give points for “${name}”`,
       most: (name, most) => `The points for “${name}” must be a whole number from 0 to ${most}`,
-      long: (name) => `Please shorten what you say of “${name}”`,
+      long: (name) => `Please shorten your text for “${name}”`,
       unexplained: (name) => `Say why the points for “${name}” differ so much`,
     },
   },
 });
 
-/** What is wrong with the points of a criterion, for whoever gave them. */
-export const scoreErrorSentence = (
-  { problem, criterion }: ScoreError,
-  language: Language,
-): string => scoreWords[language].errors[problem](criterion.name, criterion.most);
+/** Formats a validation error in a criterion's score. */
+export const formatScoreError = ({ problem, criterion }: ScoreError, language: Language): string =>
+  scoreMessages[language].errors[problem](criterion.name, criterion.most);

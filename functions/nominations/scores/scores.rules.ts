@@ -1,123 +1,138 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { type Instant, Prose } from "../../../schemas/primitives.ts";
-import type { Criterion, Scale } from "../../../schemas/scale.ts";
-import type { GivenPoints, OwnPoints, ScoreLine, ScoreSheet } from "../../../schemas/scores.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import type { Criterion, ScoringScale } from "../../../schemas/scale.ts";
+import type {
+  AwardedPoints,
+  SelfAssessment,
+  ScoreLine,
+  ScoreSheet,
+} from "../../../schemas/scores.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
-/** Who gives points: the unit itself, another alliance of its cluster, the appraiser. */
-export type Column = "self" | "checked" | "appraised";
+/**
+ * A column of the score sheet: the unit's own points, the cross-checking alliance's, or the
+ * appraiser's.
+ */
+export type ScoreColumn = "self" | "checked" | "appraised";
 
-/** What a column comes to; undefined as long as a criterion lacks its points. */
-export const totalOf = (lines: readonly ScoreLine[], column: Column): number | undefined => {
+/** Sums a column of a score sheet; undefined while any criterion lacks points. */
+export const sumScoreColumn = (
+  lines: readonly ScoreLine[],
+  column: ScoreColumn,
+): number | undefined => {
   const points = lines.flatMap((line) => line[column]?.points ?? []);
   return lines.length > 0 && points.length === lines.length
-    ? points.reduce((all, one) => all + one, 0)
+    ? points.reduce((sum, value) => sum + value, 0)
     : undefined;
 };
 
-/** What is wrong with what was given for a criterion; `field` is the name of the form's field. */
+/** A validation error in a criterion's score. `field` is the form field's name. */
 export type ScoreError = {
   readonly field: string;
   readonly problem: "long" | "missing" | "most" | "unexplained";
   readonly criterion: Criterion;
 };
 
-/** Longest texts, in characters. */
-export const longest = { reached: 300, evidence: 1000, reason: 1000 } as const;
+/** Maximum lengths of the score form's text fields. */
+export const maxScoreTextChars = { reached: 300, evidence: 1000, reason: 1000 } as const;
 
-/** Points as they were typed: a whole number that the criterion allows, nothing, or neither. */
-const readPoints = (typed: string, { most }: Criterion): number | "missing" | "most" => {
-  const text = typed.trim();
+/**
+ * Parses a criterion's points. Returns `missing` if blank, and `most` unless they are a whole
+ * number within the criterion's maximum.
+ */
+const parsePoints = (formInput: string, { most }: Criterion): number | "missing" | "most" => {
+  const text = formInput.trim();
   if (text === "") return "missing";
   return /^\d{1,3}$/.test(text) && Number(text) <= most ? Number(text) : "most";
 };
 
-type ReadSelf = {
+type SelfScoresResult = {
   readonly lines: ScoreLine[];
   readonly errors: readonly ScoreError[];
 };
 
 /**
- * What a unit gives itself. All that can be kept is, beside what is missing; what another alliance has checked
- * stands as long as the unit does not change that criterion.
+ * Parses the self-scoring form, returning every valid value alongside the errors. A cross-check is
+ * preserved for each criterion that the unit did not change.
  */
-export const readSelf = (
+export const parseSelfScores = (
   form: URLSearchParams,
-  { criteria }: Pick<Scale, "criteria">,
+  { criteria }: Pick<ScoringScale, "criteria">,
   before: ScoreSheet | undefined,
-): ReadSelf => {
-  const read = criteria.map((criterion) => {
+): SelfScoresResult => {
+  const parsed = criteria.map((criterion) => {
     const { id } = criterion;
-    const known = before?.lines.find((line) => line.criterion.id === id);
+    const savedLine = before?.lines.find((line) => line.criterion.id === id);
     const errors: ScoreError[] = [];
     const text = (part: "evidence" | "reached"): string => {
-      const typed = Prose.parse(form.get(`${part}-${id}`) ?? "");
-      if (typed.length <= longest[part]) return typed;
+      const formInput = Prose.parse(form.get(`${part}-${id}`) ?? "");
+      if (formInput.length <= maxScoreTextChars[part]) return formInput;
       errors.push({ field: `${part}-${id}`, problem: "long", criterion });
-      return known?.self[part] ?? "";
+      return savedLine?.self[part] ?? "";
     };
-    const points = readPoints(form.get(`points-${id}`) ?? "", criterion);
+    const points = parsePoints(form.get(`points-${id}`) ?? "", criterion);
     if (typeof points === "string")
       errors.push({ field: `points-${id}`, problem: points, criterion });
-    const kept =
-      typeof points === "number" ? points : points === "most" ? known?.self.points : undefined;
-    const self: OwnPoints = {
+    const pointsToSave =
+      typeof points === "number" ? points : points === "most" ? savedLine?.self.points : undefined;
+    const self: SelfAssessment = {
       reached: text("reached"),
       evidence: text("evidence"),
-      ...(kept !== undefined && { points: kept }),
+      ...(pointsToSave !== undefined && { points: pointsToSave }),
     };
-    const same = known && canonical(known.self) === canonical(self);
-    return { line: same ? { ...known, criterion } : { criterion, self }, errors };
+    const isUnchanged = savedLine && canonicalJson(savedLine.self) === canonicalJson(self);
+    return { line: isUnchanged ? { ...savedLine, criterion } : { criterion, self }, errors };
   });
-  return { lines: read.map(({ line }) => line), errors: read.flatMap(({ errors }) => errors) };
+  return { lines: parsed.map(({ line }) => line), errors: parsed.flatMap(({ errors }) => errors) };
 };
 
-/** How far points may be from those of others before they need a reason. */
-export const explainedFrom = ({ most }: Criterion): number =>
-  Math.floor((most * scoreRules.explainedFrom) / 100) + 1;
+/** Returns the smallest difference from another party's points that requires a reason. */
+export const minDifferenceNeedingReason = ({ most }: Criterion): number =>
+  Math.floor((most * scoreRules.explanationThresholdPercent) / 100) + 1;
 
-type ReadGiven = {
-  readonly given: ReadonlyMap<string, GivenPoints>;
+type GivenPointsResult = {
+  readonly given: ReadonlyMap<string, AwardedPoints>;
   readonly errors: readonly ScoreError[];
 };
 
 /**
- * What another alliance or the appraiser gives. Points far from those before them need a reason; an appraiser who
- * gives what was checked leaves it at the reason that stands there.
+ * Parses the cross-checker's or appraiser's points. A large difference from earlier points needs a
+ * reason, unless the appraiser gives the same points as the cross-checker.
  */
-export const readGiven = (
-  typed: (field: string) => string | undefined,
+export const parseGivenPoints = (
+  getField: (field: string) => string | undefined,
   lines: readonly ScoreLine[],
-  column: Exclude<Column, "self">,
-): ReadGiven => {
-  const given = new Map<string, GivenPoints>();
+  column: Exclude<ScoreColumn, "self">,
+): GivenPointsResult => {
+  const given = new Map<string, AwardedPoints>();
   const errors = lines.flatMap(({ criterion, self, checked }): ScoreError[] => {
     const { id } = criterion;
-    const points = readPoints(typed(`points-${id}`) ?? "", criterion);
-    const reason = Prose.parse(typed(`reason-${id}`) ?? "");
-    const wrong = (part: "points" | "reason", problem: ScoreError["problem"]): ScoreError[] => [
+    const points = parsePoints(getField(`points-${id}`) ?? "", criterion);
+    const reason = Prose.parse(getField(`reason-${id}`) ?? "");
+    const toErrors = (part: "points" | "reason", problem: ScoreError["problem"]): ScoreError[] => [
       { field: `${part}-${id}`, problem, criterion },
     ];
-    if (typeof points === "string") return wrong("points", points);
-    if (reason.length > longest.reason) return wrong("reason", "long");
-    const before =
+    if (typeof points === "string") return toErrors("points", points);
+    if (reason.length > maxScoreTextChars.reason) return toErrors("reason", "long");
+    const earlierScores =
       column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
-    const far = before.some(
-      (one) =>
-        one?.points !== undefined && Math.abs(one.points - points) >= explainedFrom(criterion),
+    const differsGreatly = earlierScores.some(
+      (earlier) =>
+        earlier?.points !== undefined &&
+        Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
     );
-    if (far && reason === "") return wrong("reason", "unexplained");
+    if (differsGreatly && reason === "") return toErrors("reason", "unexplained");
     given.set(id, { points, ...(reason !== "" && { reason }) });
     return [];
   });
   return { given, errors };
 };
 
-/** A sheet with a column as it was given. */
-export const withGiven = (
+/** Returns a score sheet with the cross-checker's or appraiser's points filled in. */
+export const withGivenPoints = (
   sheet: ScoreSheet,
-  column: Exclude<Column, "self">,
-  given: ReadonlyMap<string, GivenPoints>,
+  column: Exclude<ScoreColumn, "self">,
+  given: ReadonlyMap<string, AwardedPoints>,
 ): ScoreSheet => ({
   ...sheet,
   lines: sheet.lines.map((line) => {
@@ -127,18 +142,25 @@ export const withGiven = (
 });
 
 /**
- * Who checks the members of a cluster: for each the next on its list, so that no two check each other. Among two
- * nobody could.
+ * Returns the alliance that cross-checks a cluster member: the next on the list, so that no two
+ * check each other. Undefined in a cluster of fewer than three.
  */
-export const checkerOf = (members: readonly string[], allianceId: string): string | undefined =>
+export const pickCrossChecker = (
+  members: readonly string[],
+  allianceId: string,
+): string | undefined =>
   members.length < 3 || !members.includes(allianceId)
     ? undefined
     : members[(members.indexOf(allianceId) + 1) % members.length];
 
-/** The sheet after its unit has changed it; `at` moves only when something did. */
-export const scoredAnew = (
+/**
+ * Returns the score sheet with the unit's new lines and timestamp; undefined if nothing changed.
+ */
+export const updateSelfScores = (
   before: ScoreSheet | undefined,
   lines: ScoreLine[],
   at: Instant,
 ): ScoreSheet | undefined =>
-  before && canonical(before.lines) === canonical(lines) ? undefined : { ...before, at, lines };
+  before && canonicalJson(before.lines) === canonicalJson(lines)
+    ? undefined
+    : { ...before, at, lines };

@@ -1,40 +1,44 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import type { NewLink } from "../../../schemas/link.ts";
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { after, dayOf } from "../../../schemas/values/dates.ts";
-import { morningBefore } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
-import { recusals } from "../recusals.ts";
-import { totalOf } from "../scores/scores.rules.ts";
-import { scoresAsked } from "./stages.mails.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import { morningBeforeDue } from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadRecusalCheck } from "../recusals.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
+import { scoresAskedMail } from "./stages.mails.ts";
 
 /**
- * Asks the reviewers of the alliance that checks a score sheet; where it has none, who votes for it. A reminder is
- * written beside, which leaves only if nobody has checked it by then.
+ * Builds the emails that ask the cross-checking alliance's reviewers, or its voters if it has none,
+ * to check a score sheet. Includes a scheduled reminder, sent only if the sheet is still unchecked.
  */
-export const askingToCheck =
-  (world: Pick<World, "clock" | "nominations" | "publicUrl" | "registry">) =>
+export const buildScoreCheckMails =
+  (deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">) =>
   async (nomination: Nomination): Promise<Mail[]> => {
-    const { registry, clock, publicUrl } = world;
+    const { registry, clock, publicUrl } = deps;
     const { scoreSheet, id, dossierVersion, dossierHash, seasonId } = nomination;
     const check = scoreSheet?.check;
-    if (!check || check.due <= clock.now() || totalOf(scoreSheet.lines, "checked") !== undefined)
+    if (
+      !check ||
+      check.due <= clock.now() ||
+      sumScoreColumn(scoreSheet.lines, "checked") !== undefined
+    )
       return [];
     const [holders, season, isRecused] = await Promise.all([
-      registry.holdersAt(check.allianceId, dayOf(clock.now())),
-      registry.season(seasonId),
-      recusals(world)(nomination, "cluster-vote"),
+      registry.listHoldersByOrganisation(check.allianceId, toLocalDate(clock.now())),
+      registry.findSeason(seasonId),
+      loadRecusalCheck(deps)(nomination, "cluster-vote"),
     ]);
-    const may = holders.filter(({ person }) => !isRecused(person));
+    const eligible = holders.filter(({ person }) => !isRecused(person));
     const [seats = []] = (["reviewer", "cluster-voter"] as const)
-      .map((wanted) => may.filter(({ role }) => role.role === wanted))
-      .filter((some) => some.length > 0);
+      .map((roleName) => eligible.filter(({ role }) => role.role === roleName))
+      .filter((group) => group.length > 0);
     const { due } = check;
-    const notBefore = morningBefore(due, scoreRules.daysToRemind);
+    const notBefore = morningBeforeDue(due, scoreRules.reminderWorkingDays);
     return seats.flatMap(({ person: to, role: { role, organisationId } }): Mail[] => {
       const facts = { nomination, to, publicUrl, season: { name: season?.name ?? seasonId } };
-      const button = `${publicUrl}/scores/${linkPlace}`;
+      const linkUrl = `${publicUrl}/scores/${linkTokenPlaceholder}`;
       const link: NewLink = {
         purpose: "scores",
         subjectId: id,
@@ -47,9 +51,9 @@ export const askingToCheck =
         ...(dossierHash !== undefined && { dossierHash }),
       };
       return [
-        { ...scoresAsked(facts, { due, link: button }), link },
-        ...(notBefore > after(clock.now(), 86_400)
-          ? [{ ...scoresAsked(facts, { due, link: button, again: true }), link, notBefore }]
+        { ...scoresAskedMail(facts, { due, link: linkUrl }), link },
+        ...(notBefore > addSeconds(clock.now(), 86_400)
+          ? [{ ...scoresAskedMail(facts, { due, link: linkUrl, again: true }), link, notBefore }]
           : []),
       ];
     });

@@ -1,12 +1,12 @@
 import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
-import { AwaitRevisionInput, Parked } from "../../../schemas/steps.ts";
+import { AwaitRevisionInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
-import { returned } from "../nomination.mails.ts";
-import { toOfficers } from "../tell-people.ts";
-import { openWait } from "./wait.ts";
+import { returnedMail } from "../nomination.mails.ts";
+import { buildMailsForOfficers } from "../tell-people.ts";
+import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [
   providers.clock,
@@ -18,20 +18,25 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Gives a returned dossier back to the cooperative and tells its officers what is missing. */
+/**
+ * Workflow step that hands a returned dossier back to the cooperative and emails its officers what
+ * to correct.
+ */
 export const awaitRevision =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (input: AwaitRevisionInput): Promise<Parked> => {
-    const opened = await openWait(world)(input, ({ ownerId }) => ({
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (input: AwaitRevisionInput): Promise<TaskTokenStepOutput> => {
+    const wait = await parkTaskToken(deps)(input, ({ ownerId }) => ({
       kind: "revision",
       holder: { role: "officer", organisationId: ownerId },
-      due: dueAfter(world.clock.now(), revisionWorkingDays),
+      due: dueAfterWorkingDays(deps.clock.now(), revisionWorkingDays),
     }));
-    if (!opened.parked) return { parked: false };
-    await world.links.void(input.nominationId, "new-version");
-    const { nomination } = opened;
-    await world.mailer.send(
-      ...(await toOfficers(world)(nomination, (facts) => returned(facts, input.visit))),
+    if (!wait.parked) return { parked: false };
+    await deps.links.revoke(input.nominationId, "new-version");
+    const { nomination } = wait;
+    await deps.mailer.send(
+      ...(await buildMailsForOfficers(deps)(nomination, (facts) =>
+        returnedMail(facts, input.visit),
+      )),
     );
     return { parked: true };
   };
@@ -39,6 +44,6 @@ export const awaitRevision =
 export const handler = step({
   name: "await-revision",
   input: AwaitRevisionInput,
-  output: Parked,
+  output: TaskTokenStepOutput,
   run: inject(dependencies, awaitRevision),
 });

@@ -1,14 +1,14 @@
-import type { Ending, Nomination, StageOutcome } from "../../../schemas/nomination.ts";
+import type { NominationEnding, Nomination, StageOutcome } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { listDecided } from "../nomination.mails.ts";
-import { listOf } from "../by-sheet/people-list.rules.ts";
-import { toOfficers } from "../tell-people.ts";
-import { ended } from "./stages.mails.ts";
+import { listDecidedMail } from "../nomination.mails.ts";
+import { submittedListId } from "../by-sheet/people-list.rules.ts";
+import { buildMailsForOfficers } from "../tell-people.ts";
+import { nominationEndedMail } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;
 
@@ -21,39 +21,44 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Ends a nomination, voids its links and tells its officers. A repeat finds it closed. */
+/** Workflow step that closes a nomination, voids its links and emails its officers. Idempotent. */
 export const closeNomination =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ nominationId, outcome }: Input): Promise<CloseNominationOutput> => {
-    const { links, mailer, nominations } = world;
+    const { links, mailer, nominations } = deps;
     const nomination = await nominations.find(nominationId);
-    if (!nomination) throw new NotFound(nominationId);
-    const { ending, reason } = endingOf(outcome);
-    const closes = nomination.state !== "closed";
-    const after = closes ? closed(nomination, { ending, reason }, world.clock.now()) : nomination;
-    const listId = ending === "decided" ? listOf(after) : undefined;
-    const mails = await toOfficers(world)(after, (facts) =>
-      listId === undefined ? ended(facts, ending, reason) : listDecided(facts, listId),
+    if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
+    const { ending, reason } = toEnding(outcome);
+    const isClosing = nomination.state !== "closed";
+    const after = isClosing
+      ? toClosedNomination(nomination, { ending, reason }, deps.clock.now())
+      : nomination;
+    const listId = ending === "decided" ? submittedListId(after) : undefined;
+    const mails = await buildMailsForOfficers(deps)(after, (facts) =>
+      listId === undefined
+        ? nominationEndedMail(facts, ending, reason)
+        : listDecidedMail(facts, listId),
     );
-    // All people of one list share a mail, which whoever is first writes.
-    const together = closes && listId === undefined;
-    if (closes) {
+    // A people list shares one email, so it is sent separately instead of being saved with each
+    // nomination.
+    const saveMailsWithChange = isClosing && listId === undefined;
+    if (isClosing) {
       const event = { kind: "closed", at: after.since, actor: { kind: "system" } } as const;
       await nominations.save({
         before: nomination,
         after,
         events: [{ ...event, facts: { ending, reason } }],
-        ...(together && { mails }),
+        ...(saveMailsWithChange && { mails }),
       });
     }
-    await links.void(nominationId, ending === "withdrawn" ? "withdrawn" : "superseded");
-    await (together ? mailer.sendWritten(...mails) : mailer.send(...mails));
+    await links.revoke(nominationId, ending === "withdrawn" ? "withdrawn" : "superseded");
+    await (saveMailsWithChange ? mailer.sendQueued(...mails) : mailer.send(...mails));
     return { ending };
   };
 
-const closed = (
+const toClosedNomination = (
   { holder: _holder, due: _due, ...nomination }: Nomination,
-  { ending, reason }: ReturnType<typeof endingOf>,
+  { ending, reason }: ReturnType<typeof toEnding>,
   now: Instant,
 ): Nomination => ({
   ...nomination,
@@ -64,8 +69,10 @@ const closed = (
   updatedAt: now,
 });
 
-/** How a nomination ends when its last stage came out like this, and the reason to show. */
-const endingOf = (outcome: StageOutcome): { readonly ending: Ending; readonly reason: string } => {
+/** Maps the last stage's outcome to the nomination's ending and the reason to show. */
+const toEnding = (
+  outcome: StageOutcome,
+): { readonly ending: NominationEnding; readonly reason: string } => {
   switch (outcome.outcome) {
     case "advanced":
       return { ending: "decided", reason: "" };

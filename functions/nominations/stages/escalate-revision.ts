@@ -2,18 +2,21 @@ import { EscalateStageInput, EscalateStageOutput } from "../../../schemas/steps.
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
-import { escalateWait } from "./wait.ts";
+import { handleStageTimeout } from "./wait.ts";
 
-/** A cooperative gets more time three times; then the nomination lapses and may be made anew. */
-const patience = { workingDays: 5, times: 3 };
+/**
+ * A cooperative gets three extensions. After that the nomination lapses, and a new one may be
+ * started.
+ */
+const extensionPolicy = { workingDays: 5, maxExtensions: 3 };
 
 const dependencies = [providers.clock, providers.nominations];
 
-/** Gives the officers of a returned dossier more time, or closes what nobody completes. */
+/** Workflow step that extends an overdue revision, or lets it lapse after the last extension. */
 const escalateRevision =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   (input: EscalateStageInput): Promise<EscalateStageOutput> =>
-    escalateWait(world)(input, patience);
+    handleStageTimeout(deps)(input, extensionPolicy);
 
 export const handler = step({
   name: "escalate-revision",

@@ -2,18 +2,18 @@ import { EscalateStageInput, EscalateStageOutput } from "../../../schemas/steps.
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
-import { escalateWait } from "./wait.ts";
+import { handleStageTimeout } from "./wait.ts";
 
-/** A year of reminders for a stage; after that nobody is left who might answer. */
-const patience = { workingDays: 5, times: 40 };
+/** Close to a year of extensions, after which no answer can be expected. */
+const extensionPolicy = { workingDays: 5, maxExtensions: 40 };
 
 const dependencies = [providers.clock, providers.nominations];
 
-/** Gives an overdue stage more time; `Open stage` follows. */
+/** Workflow step that extends an overdue stage. `Open stage` runs next. */
 export const escalateStage =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   (input: EscalateStageInput): Promise<EscalateStageOutput> =>
-    escalateWait(world)(input, patience);
+    handleStageTimeout(deps)(input, extensionPolicy);
 
 export const handler = step({
   name: "escalate-stage",

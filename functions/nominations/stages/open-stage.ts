@@ -1,21 +1,21 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { stageOf, type StageName } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { OpenStageInput, Parked } from "../../../schemas/steps.ts";
+import { OpenStageInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
-import type { World } from "../../ports/deps.ts";
-import { listOf } from "../by-sheet/people-list.rules.ts";
-import { nextHolder } from "../next-holder.ts";
-import { recusedAt } from "../recusals.ts";
-import { askingForReviewer, receipts } from "../tell-people.ts";
-import { tellHolders } from "../tell-today.ts";
-import { askingToCheck } from "./ask-to-check.ts";
-import { openWait } from "./wait.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { submittedListId } from "../by-sheet/people-list.rules.ts";
+import { determineNextHolder } from "../next-holder.ts";
+import { loadRecusedHolders } from "../recusals.ts";
+import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../tell-people.ts";
+import { sendDigestToHolders } from "../tell-today.ts";
+import { buildScoreCheckMails } from "./ask-to-check.ts";
+import { parkTaskToken } from "./wait.ts";
 
-/** Draws up the decisions that are signed. */
+/** The desk is notified of a signature stage, because it drafts the decision. */
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 
 const dependencies = [
@@ -29,50 +29,63 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Opens a stage: who has it, since when, until when; and asks them. Safe to repeat. */
+/**
+ * Workflow step that opens a stage: assigns its holder and due date, stores the task token, and
+ * notifies the holder. Idempotent.
+ */
 export const openStage =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (input: OpenStageInput): Promise<Parked> => {
-    const opened = await openWait(world)(input, async (nomination, stage) => {
-      const { kind } = stageOf(stage);
-      const next = await nextHolder(world)(nomination, stage);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (input: OpenStageInput): Promise<TaskTokenStepOutput> => {
+    const wait = await parkTaskToken(deps)(input, async (nomination, stage) => {
+      const { kind } = getStageRule(stage);
+      const assignment = await determineNextHolder(deps)(nomination, stage);
       const recused =
-        kind === "review" ? await recusedAt(world)(nomination, stage, next.holder) : [];
-      return { kind, ...next, recused, ...(await publication(world, nomination, stage)) };
+        kind === "review"
+          ? await loadRecusedHolders(deps)(nomination, stage, assignment.holder)
+          : [];
+      return { kind, ...assignment, recused, ...(await startPublication(deps, nomination, stage)) };
     });
-    if (!opened.parked) return { parked: false };
-    const { nomination, stage } = opened;
+    if (!wait.parked) return { parked: false };
+    const { nomination, stage } = wait;
     const mails = await Promise.all([
-      askingForReviewer(world)(nomination, stage, `e${stage.escalations}`),
-      // The page that took a list says so by one mail; after a crash in between, it is said here.
-      stage.visit === 1 && listOf(nomination) !== undefined ? receipts(world)(nomination) : [],
-      askingToCheck(world)(nomination),
+      buildNoReviewerAlerts(deps)(nomination, stage, `e${stage.escalations}`),
+      // Send a people list's receipt here too, in case the submitting request crashed before
+      // sending it.
+      stage.visit === 1 && submittedListId(nomination) !== undefined
+        ? buildSubmissionReceipts(deps)(nomination)
+        : [],
+      buildScoreCheckMails(deps)(nomination),
     ]);
     await Promise.all([
-      world.mailer.send(...mails.flat()),
-      tellHolders(world)(stage.kind === "signature" ? desk : stage.holder),
+      deps.mailer.send(...mails.flat()),
+      sendDigestToHolders(deps)(stage.kind === "signature" ? desk : stage.holder),
     ]);
     return { parked: true };
   };
 
 /**
- * Whoever a council is to vote on is published once, when the desk begins to appraise. It is done so with awards
- * of the State, for ten working days before the council meets (98/2023/NĐ-CP, Art. 46).
+ * Starts the objection period, once, when the desk begins appraising a nomination that a council
+ * will vote on. This follows State awards, whose nominees are published for ten working days before
+ * the council meets (98/2023/NĐ-CP, Art. 46).
  */
-const publication = async (
-  { clock, registry }: Pick<World, "clock" | "registry">,
+const startPublication = async (
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
   { published, route, seasonId }: Nomination,
   stage: StageName,
 ): Promise<Pick<Nomination, "published">> => {
-  const isNext = stage === "appraisal" && route.some(({ name }) => name === "council-vote");
-  const days = published || !isNext ? undefined : (await registry.season(seasonId))?.daysPublished;
+  const precedesCouncilVote =
+    stage === "appraisal" && route.some(({ name }) => name === "council-vote");
+  const days =
+    published || !precedesCouncilVote
+      ? undefined
+      : (await registry.findSeason(seasonId))?.daysPublished;
   const from = clock.now();
-  return days === undefined ? {} : { published: { from, until: dueAfter(from, days) } };
+  return days === undefined ? {} : { published: { from, until: dueAfterWorkingDays(from, days) } };
 };
 
 export const handler = step({
   name: "open-stage",
   input: OpenStageInput,
-  output: Parked,
+  output: TaskTokenStepOutput,
   run: inject(dependencies, openStage),
 });

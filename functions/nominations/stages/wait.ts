@@ -10,58 +10,71 @@ import type {
 } from "../../../schemas/steps.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
-import { resumeAnswered } from "../answer-stage.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resumeWorkflow } from "../answer-stage.ts";
 import { isFrozen } from "../freeze.rules.ts";
 
-/** For whom a workflow waits, for what kind of answer, and until when. */
+/** The holder, kind and due date of a stage that is being opened. */
 type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
   Pick<Nomination, "clusterId" | "published">;
 
-/** Waiting for people; or somebody answered before, and the workflow goes on by itself. */
-type Opened =
+/**
+ * `parked`: the workflow now waits for an answer. Otherwise the stage was already answered and the
+ * workflow continues.
+ */
+type ParkResult =
   | { readonly parked: true; readonly nomination: Nomination; readonly stage: StageRecord }
   | { readonly parked: false };
 
 /**
- * Parks a task token with the stage record of a visit. Safe to repeat: a record that exists keeps
- * its due date and only takes the newer token; one that is answered resumes its workflow at once.
+ * Stores a workflow's task token on a stage record, creating the record if needed. Idempotent: an
+ * existing record retains its due date and takes the new token, and an answered one resumes the
+ * workflow immediately.
  */
-export const openWait =
-  (world: Pick<World, "clock" | "executions" | "nominations">) =>
+export const parkTaskToken =
+  (deps: Pick<Deps, "clock" | "executions" | "nominations">) =>
   async (
     input: OpenStageInput,
-    make: (nomination: Nomination, stage: StageName) => NewWait | Promise<NewWait>,
-  ): Promise<Opened> => {
+    planStage: (nomination: Nomination, stage: StageName) => NewWait | Promise<NewWait>,
+  ): Promise<ParkResult> => {
     const { nominationId, current, visit, taskToken } = input;
-    const { nominations } = world;
+    const { nominations } = deps;
     const [before, existing] = await Promise.all([
       nominations.find(nominationId),
-      nominations.stage(nominationId, visit),
+      nominations.findStage(nominationId, visit),
     ]);
     const planned = before?.route[current];
-    if (!before || !planned) throw new NotFound(nominationId);
+    if (!before || !planned)
+      throw new NotFound(
+        `Nomination ${nominationId} or step ${current} of its route was not found`,
+      );
     if (existing?.answer) {
-      await resumeAnswered(world)({ ...existing, taskToken });
+      await resumeWorkflow(deps)({ ...existing, taskToken });
       return { parked: false };
     }
     const wait = existing
       ? { after: before, events: [], stage: existing }
-      : begun(before, input, planned.name, await make(before, planned.name), world.clock.now());
+      : buildOpenedStage(
+          before,
+          input,
+          planned.name,
+          await planStage(before, planned.name),
+          deps.clock.now(),
+        );
     const stage = { ...wait.stage, taskToken };
     const nomination = await nominations.save({ before, ...wait, stage });
     return { parked: true, nomination, stage: { ...stage, version: stage.version + 1 } };
   };
 
-const begun = (
+const buildOpenedStage = (
   nomination: Nomination,
   { current, visit }: Pick<OpenStageInput, "current" | "visit">,
   stage: StageName,
   { kind, holder, due, clusterId, published, recused = [] }: NewWait,
   at: Instant,
 ): { after: Nomination; events: NewEvent[]; stage: StageRecord } => {
-  const isBack = kind === "revision";
+  const isRevision = kind === "revision";
   return {
     after: {
       ...nomination,
@@ -73,9 +86,9 @@ const begun = (
       updatedAt: at,
       ...(clusterId !== undefined && { clusterId }),
       ...(published && { published }),
-      ...(isBack ? { state: "returned" } : { state: "in-stage", returnReasons: [] }),
+      ...(isRevision ? { state: "returned" } : { state: "in-stage", returnReasons: [] }),
     },
-    events: isBack
+    events: isRevision
       ? []
       : [
           {
@@ -100,26 +113,26 @@ const begun = (
   };
 };
 
-/** How long a wait is prolonged, and how often before it lapses. */
-type Patience = { readonly workingDays: number; readonly times: number };
+/** The length of each extension, and how many are granted before the stage lapses. */
+type ExtensionPolicy = { readonly workingDays: number; readonly maxExtensions: number };
 
 /**
- * Decides what a workflow whose clock ran out does. An answer that came in at the same second wins;
- * a wait that is not yet due waits on; an overdue one is prolonged and counted, which the next mail of the day tells;
- * one that was prolonged too often lapses. While a nomination is frozen its wait is prolonged without counting:
- * nobody is idle. Nothing is ever approved here.
+ * Handles a stage's timeout. An answer that arrived at the last moment wins, and a stage that is
+ * not yet due continues to wait. An overdue stage is extended, which the next daily digest reports,
+ * and lapses after too many extensions. Extensions while frozen are not counted. Never approves.
  */
-export const escalateWait =
-  ({ nominations, clock }: Pick<World, "clock" | "nominations">) =>
+export const handleStageTimeout =
+  ({ nominations, clock }: Pick<Deps, "clock" | "nominations">) =>
   async (
     { nominationId, visit }: EscalateStageInput,
-    { workingDays, times }: Patience,
+    { workingDays, maxExtensions }: ExtensionPolicy,
   ): Promise<EscalateStageOutput> => {
     const [before, stage] = await Promise.all([
       nominations.find(nominationId),
-      nominations.stage(nominationId, visit),
+      nominations.findStage(nominationId, visit),
     ]);
-    if (!before || !stage) throw new NotFound(nominationId);
+    if (!before || !stage)
+      throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
     if (stage.answer) return stage.answer;
 
     const now = clock.now();
@@ -127,7 +140,7 @@ export const escalateWait =
 
     const actor = { kind: "system" } as const;
     const frozen = isFrozen(before);
-    if (!frozen && stage.escalations >= times) {
+    if (!frozen && stage.escalations >= maxExtensions) {
       const lapsed = { outcome: "lapsed" } as const;
       await nominations.save({
         before,
@@ -138,16 +151,16 @@ export const escalateWait =
       return lapsed;
     }
 
-    const due = dueAfter(now, workingDays);
+    const due = dueAfterWorkingDays(now, workingDays);
     const facts = { stage: stage.stage, organisation: stage.holder.organisationId, due };
-    const prolonged = { ...stage, due, escalations: stage.escalations + (frozen ? 0 : 1) };
-    // The nomination keeps the day that was missed: by it everybody sees that it is late.
+    const extended = { ...stage, due, escalations: stage.escalations + (frozen ? 0 : 1) };
+    // The nomination retains the missed due date, so that it shows as overdue.
     const after = { ...before, ...(frozen && { due }), updatedAt: now };
     await nominations.save({
       before,
       after,
       events: frozen ? [] : [{ kind: "stage-escalated", at: now, actor, facts }],
-      stage: prolonged,
+      stage: extended,
     });
     return { outcome: "waiting", seconds: secondsBetween(now, due) };
   };

@@ -2,19 +2,19 @@ import type { AwardCode, NomineeKind } from "../../../schemas/catalogue/awards.t
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import type { World } from "../../ports/deps.ts";
-import { homeOf } from "../../campaigns/home-alliance.ts";
-import { sentInFor } from "../nominated-in.ts";
-import { pastAwardsOf } from "../past-awards.ts";
-import { pledgeObstacles } from "../../campaigns/pledged.ts";
-import { eligibility, type Obstacle, unitObstacles } from "./eligibility.rules.ts";
-import { newNomination, pastAwardLines } from "./new-nomination.rules.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import { loadSubmittedAwards } from "../nominated-in.ts";
+import { loadPastAwards } from "../past-awards.ts";
+import { findPledgeObstacles } from "../../campaigns/pledged.ts";
+import { checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
+import { buildDraftNomination, formatPastAwards } from "./new-nomination.rules.ts";
 
-/** Who shall be nominated for what. `id` comes with the form, so that one form makes one dossier. */
-type Intention = {
+/** The input for a new draft. `id` comes from the form and is the idempotency key. */
+type DraftInput = {
   readonly id: Id;
   readonly season: Season;
   readonly award: AwardCode;
@@ -27,55 +27,58 @@ type Intention = {
   readonly seat: PersonRole;
 };
 
-/** A draft, made now or by the same form before; or what stands against it. */
-type Begun =
+/** The draft, created now or by an earlier submit of the same form, or why it cannot be created. */
+type CreateDraftResult =
   | { readonly outcome: "begun"; readonly nomination: Nomination }
-  | { readonly outcome: "refused"; readonly obstacles: readonly Obstacle[] }
+  | { readonly outcome: "refused"; readonly obstacles: readonly NominationObstacle[] }
   | { readonly outcome: "no-alliance" };
 
-/** Begins a nomination. The same form sent twice finds what it made the first time. */
-export const beginNomination =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
-  async (intention: Intention): Promise<Begun> => {
-    const { season, award, nominee, owner, seat } = intention;
-    const at = world.clock.now();
-    const day = dayOf(at);
-    const [pastAwards, sentIn, campaign, unpledged, home] = await Promise.all([
-      pastAwardsOf(world)({ ...nominee, organisationId: owner.id }),
-      sentInFor(world)(intention, owner.id, nominee.name),
-      world.registry.campaign(season.campaignId),
-      pledgeObstacles(world)({ season, award, owner }),
-      homeOf(world)(owner),
+/**
+ * Checks eligibility and creates a draft nomination. Idempotent: submitting the same form twice
+ * returns the same draft.
+ */
+export const createDraftNomination =
+  (deps: Pick<Deps, "clock" | "nominations" | "registry">) =>
+  async (input: DraftInput): Promise<CreateDraftResult> => {
+    const { season, award, nominee, owner, seat } = input;
+    const at = deps.clock.now();
+    const day = toLocalDate(at);
+    const [pastAwards, submittedAwards, campaign, pledgeProblems, home] = await Promise.all([
+      loadPastAwards(deps)({ ...nominee, organisationId: owner.id }),
+      loadSubmittedAwards(deps)(input, owner.id, nominee.name),
+      deps.registry.findCampaign(season.campaignId),
+      findPledgeObstacles(deps)({ season, award, owner }),
+      findResponsibleAlliance(deps)(owner),
     ]);
     const obstacles = [
       ...unitObstacles(owner, day),
-      ...eligibility({ season, campaign, award, nominee, pastAwards, sentIn }, day),
-      ...unpledged,
+      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
+      ...pledgeProblems,
     ];
     if (obstacles.length > 0) return { outcome: "refused", obstacles };
 
     if (!home) return { outcome: "no-alliance" };
-    const made = newNomination(
+    const draft = buildDraftNomination(
       {
-        id: intention.id,
+        id: input.id,
         seasonId: season.id,
         award,
         nominee: { ...nominee, organisationId: owner.id },
         ownerId: owner.id,
         ...home,
-        earlierAwards: pastAwardLines(pastAwards),
+        earlierAwards: formatPastAwards(pastAwards),
         ...(seat.organisationId !== owner.id && {
           writing: { personId: seat.personId, checked: {} },
         }),
       },
-      { actor: actorIn(seat), at },
+      { actor: actorFromSeat(seat), at },
     );
     try {
-      return { outcome: "begun", nomination: await world.nominations.save(made) };
+      return { outcome: "begun", nomination: await deps.nominations.save(draft) };
     } catch (error) {
-      const earlier = await world.nominations.find(intention.id);
-      if (error instanceof StaleWrite && earlier?.ownerId === owner.id) {
-        return { outcome: "begun", nomination: earlier };
+      const existing = await deps.nominations.find(input.id);
+      if (error instanceof StaleWrite && existing?.ownerId === owner.id) {
+        return { outcome: "begun", nomination: existing };
       }
       throw error;
     }

@@ -1,71 +1,79 @@
 import {
   type Award,
-  awardOf,
+  getAward,
   type AwardCode,
   type NomineeKind,
 } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { FactName } from "../../../schemas/writing.ts";
 import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
-import type { NotPledged } from "../../campaigns/pledge.rules.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
+import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 
-/** Why somebody cannot be nominated like this. */
-export type Obstacle =
+/** A reason why a nomination cannot be started or submitted. */
+export type NominationObstacle =
   | { readonly kind: "season-not-open"; readonly opens: LocalDate }
   | { readonly kind: "season-closed"; readonly closes: LocalDate }
   | { readonly kind: "campaign-not-in-force"; readonly until?: LocalDate }
   | { readonly kind: "award-not-offered" }
   | { readonly kind: "award-not-for-kind"; readonly nominee: NomineeKind }
   | { readonly kind: "granted-before"; readonly year: number }
-  /** The award before it is not on record for these years. */
+  /** The prerequisite award is not on record for these years. */
   | { readonly kind: "years-missing"; readonly award: string; readonly years: readonly number[] }
-  /** For the same achievement the nominee is put forward for another certificate of merit. */
+  /** The nominee is already nominated for another certificate of merit for the same achievement. */
   | { readonly kind: "merit-put-forward"; readonly award: AwardCode }
-  /** Among the earlier awards stands one that was taken back since. */
+  /** One of the listed earlier awards has since been revoked. */
   | { readonly kind: "award-revoked"; readonly line: string; readonly decision: string }
   | { readonly kind: "unit-ended"; readonly until: LocalDate }
-  | NotPledged
-  /** Nobody has confirmed yet that there is such a cooperative, or somebody refused to. */
+  | MissingPledgeObstacle
+  /** The cooperative's request to be listed is unconfirmed or was refused. */
   | { readonly kind: "unit-unconfirmed"; readonly province: string; readonly refused: boolean }
-  /** Somebody wrote it for the cooperative, which has not confirmed everything as it is now. */
+  /**
+   * The dossier was written on the cooperative's behalf, and its current content is not fully
+   * confirmed.
+   */
   | { readonly kind: "facts-unconfirmed"; readonly facts: readonly FactName[] };
 
-/** What is proposed, and what is known about it. */
-export type Proposal = {
+/** A proposed nomination, with the data needed to check its eligibility. */
+export type EligibilityInput = {
   readonly season: Pick<Season, "opens" | "closes" | "awards" | "year">;
   readonly campaign: Pick<Campaign, "from" | "until"> | undefined;
   readonly award: AwardCode;
   readonly nominee: { readonly kind: NomineeKind };
-  /** Of the nominee, under every name that it had; undefined as long as it may be anybody. */
+  /** The nominee's past awards under all its names; undefined while no nominee is chosen. */
   readonly pastAwards: readonly PastAward[] | undefined;
-  /** For what the nominee was sent in already in this season. */
-  readonly sentIn?: readonly AwardCode[];
+  /** Awards for which the nominee has already been submitted this season. */
+  readonly submittedAwards?: readonly AwardCode[];
 };
 
-/** Everything that stands against a proposal on a day; nothing when it may go ahead. */
-export const eligibility = (proposal: Proposal, day: LocalDate): readonly Obstacle[] => [
-  ...seasonObstacles(proposal, day),
-  ...awardObstacles(proposal),
-];
+/**
+ * Returns the season and award obstacles to a proposed nomination on a day; empty if it is
+ * eligible.
+ */
+export const checkEligibility = (
+  input: EligibilityInput,
+  day: LocalDate,
+): readonly NominationObstacle[] => [...seasonObstacles(input, day), ...awardObstacles(input)];
 
-/** Whether an organisation still nominates on a day: one that has ended does not. */
+/** Returns an obstacle if an organisation has ceased to exist by the given day. */
 export const unitObstacles = (
   { until }: Pick<Organisation, "until">,
   day: LocalDate,
-): readonly Obstacle[] =>
+): readonly NominationObstacle[] =>
   until !== undefined && until < day ? [{ kind: "unit-ended", until }] : [];
 
-/** Whether a season takes nominations on a day; so before any award or nominee is chosen. */
+/**
+ * Returns the reasons why a season accepts no nominations on a day, whatever the award or nominee.
+ */
 export const seasonObstacles = (
-  { season, campaign }: Pick<Proposal, "season" | "campaign">,
+  { season, campaign }: Pick<EligibilityInput, "season" | "campaign">,
   day: LocalDate,
-): readonly Obstacle[] => {
+): readonly NominationObstacle[] => {
   const until = campaign?.until;
   return [
     ...(day < season.opens ? [{ kind: "season-not-open", opens: season.opens } as const] : []),
     ...(day > season.closes ? [{ kind: "season-closed", closes: season.closes } as const] : []),
-    ...(campaign !== undefined && inForce(campaign, day)
+    ...(campaign !== undefined && isInForce(campaign, day)
       ? []
       : [{ kind: "campaign-not-in-force", ...(until !== undefined && { until }) } as const]),
   ];
@@ -76,44 +84,56 @@ const awardObstacles = ({
   award,
   nominee,
   pastAwards,
-  sentIn = [],
-}: Proposal): readonly Obstacle[] => {
-  const rule = awardOf(award);
-  const standing = pastAwards?.filter(({ revokedBy }) => revokedBy === undefined);
-  const granted = rule.once ? standing?.find((past) => past.award === award) : undefined;
-  const other = sentIn.find((one) => one !== award && isForMerit(one) && isForMerit(award));
+  submittedAwards = [],
+}: EligibilityInput): readonly NominationObstacle[] => {
+  const rule = getAward(award);
+  const validAwards = pastAwards?.filter(({ revokedBy }) => revokedBy === undefined);
+  const earlierGrant = rule.once ? validAwards?.find((past) => past.award === award) : undefined;
+  const conflictingAward = submittedAwards.find(
+    (submitted) =>
+      submitted !== award && isMeritCertificate(submitted) && isMeritCertificate(award),
+  );
   return [
     ...(season.awards.includes(award) ? [] : [{ kind: "award-not-offered" } as const]),
     ...(rule.for.includes(nominee.kind)
       ? []
       : [{ kind: "award-not-for-kind", nominee: nominee.kind } as const]),
-    ...(granted ? [{ kind: "granted-before", year: granted.year } as const] : []),
-    ...(standing ? yearsMissing(rule.follows, standing, season.year) : []),
-    ...(other === undefined ? [] : [{ kind: "merit-put-forward", award: other } as const]),
+    ...(earlierGrant ? [{ kind: "granted-before", year: earlierGrant.year } as const] : []),
+    ...(validAwards ? findMissingYears(rule.follows, validAwards, season.year) : []),
+    ...(conflictingAward === undefined
+      ? []
+      : [{ kind: "merit-put-forward", award: conflictingAward } as const]),
   ];
 };
 
-/** Certificates of merit reward one achievement, and each achievement is rewarded once. */
-export const isForMerit = (award: AwardCode): boolean => {
-  const { conferred } = awardOf(award);
+/**
+ * Checks whether an award is a certificate of merit. One achievement can earn only one of these.
+ */
+export const isMeritCertificate = (award: AwardCode): boolean => {
+  const { conferred } = getAward(award);
   return conferred !== "title" && conferred.as === "Bằng khen";
 };
 
 /**
- * The years that are not on record, if some must be. A season looks back on its own year or the one before, and
- * the title of that year may be granted at the same time: the run may end in any of the last three.
+ * Returns the years in which a prerequisite award is missing. A season covers its own year or the
+ * one before, and that year's title may be granted at the same time, so the consecutive run may end
+ * in any of the last three years.
  */
-const yearsMissing = (
+const findMissingYears = (
   follows: Award["follows"],
-  standing: readonly PastAward[],
+  validAwards: readonly PastAward[],
   season: number,
-): readonly Obstacle[] => {
+): readonly NominationObstacle[] => {
   if (!follows) return [];
   const { award } = follows;
-  const had = new Set(standing.flatMap((past) => (past.award === award ? [past.year] : [])));
+  const awardedYears = new Set(
+    validAwards.flatMap((past) => (past.award === award ? [past.year] : [])),
+  );
   const [fewest = []] = [season - 1, season, season - 2]
-    .map((end) => Array.from({ length: follows.years }, (_, at) => end - follows.years + 1 + at))
-    .map((run) => run.filter((year) => !had.has(year)))
-    .toSorted((one, two) => one.length - two.length);
+    .map((end) =>
+      Array.from({ length: follows.years }, (_, index) => end - follows.years + 1 + index),
+    )
+    .map((run) => run.filter((year) => !awardedYears.has(year)))
+    .toSorted((a, b) => a.length - b.length);
   return fewest.length === 0 ? [] : [{ kind: "years-missing", award, years: fewest }];
 };

@@ -1,20 +1,23 @@
-import { type AwardCode, awardOf, isAwardCode } from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination, Nominee } from "../../../schemas/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { PastAward } from "../../../schemas/registry.ts";
-import { chainStart } from "../../../schemas/values/audit-chain.ts";
-import type { Changed } from "../editing.rules.ts";
-import type { Obstacle } from "./eligibility.rules.ts";
+import { genesisHash } from "../../../schemas/values/audit-chain.ts";
+import type { NominationUpdate } from "../editing.rules.ts";
+import type { NominationObstacle } from "./eligibility.rules.ts";
 
-/** What the registry knows of a nominee's earlier awards, as its officer would type it. */
-export const pastAwardLines = (pastAwards: readonly PastAward[]): string =>
+/**
+ * Formats unrevoked past awards as Vietnamese text for the `earlierAwards` field, one per line,
+ * oldest first.
+ */
+export const formatPastAwards = (pastAwards: readonly PastAward[]): string =>
   pastAwards
     .filter(({ revokedBy }) => revokedBy === undefined)
-    .toSorted((one, two) => one.year - two.year)
+    .toSorted((a, b) => a.year - b.year)
     .map(({ award, year, citation }) =>
       [
-        isAwardCode(award) ? awardOf(award).name.vi : award,
+        isAwardCode(award) ? getAward(award).name.vi : award,
         String(year),
         citation?.replace(/(\d{4})-(\d\d)-(\d\d)$/u, "ngày $3/$2/$1"),
       ]
@@ -23,22 +26,25 @@ export const pastAwardLines = (pastAwards: readonly PastAward[]): string =>
     )
     .join("\n");
 
-/** Those lines of a nomination that the registry wrote, and that name an award which was taken back since. */
-export const revokedLines = (
+/**
+ * Finds the lines of `earlierAwards` that were prefilled from the registry and name an award that
+ * has since been revoked.
+ */
+export const findRevokedAwardLines = (
   { earlierAwards }: Pick<Nomination, "earlierAwards">,
   pastAwards: readonly PastAward[],
-): readonly Extract<Obstacle, { readonly kind: "award-revoked" }>[] => {
+): readonly Extract<NominationObstacle, { readonly kind: "award-revoked" }>[] => {
   const lines = earlierAwards.split("\n");
   return pastAwards.flatMap(({ revokedBy: decision, ...award }) => {
-    const line = pastAwardLines([award]);
+    const line = formatPastAwards([award]);
     return decision !== undefined && lines.includes(line)
       ? [{ kind: "award-revoked", line, decision }]
       : [];
   });
 };
 
-/** What is known when a nomination begins. */
-type Beginning = {
+/** The initial data of a nomination. */
+type NewNominationInput = {
   readonly id: Id;
   readonly seasonId: string;
   readonly award: AwardCode;
@@ -46,21 +52,21 @@ type Beginning = {
   readonly ownerId: string;
   readonly allianceId: string;
   readonly province: string;
-  /** Awards that the registry knows of, so that nobody has to look them up. */
+  /** Prefilled from the registry, so that the officer need not look them up. */
   readonly earlierAwards: string;
   readonly achievements?: string;
   readonly listId?: Id;
   readonly writing?: Nomination["writing"];
 };
 
-/** A draft of what is known, which may be nothing but its nominee. */
-export const newNomination = (
-  beginning: Beginning,
+/** Builds a draft nomination and its `drafted` event. The text may still be empty. */
+export const buildDraftNomination = (
+  input: NewNominationInput,
   { actor, at }: { readonly actor: Actor; readonly at: Instant },
-): Changed => ({
+): NominationUpdate => ({
   after: {
     achievements: "",
-    ...beginning,
+    ...input,
     state: "draft",
     route: [],
     current: 0,
@@ -72,14 +78,14 @@ export const newNomination = (
     updatedAt: at,
     version: 0,
     eventCount: 0,
-    chainHead: chainStart,
+    chainHead: genesisHash,
   },
   events: [
     {
       kind: "drafted",
       at,
       actor,
-      facts: { award: beginning.award, name: beginning.nominee.name },
+      facts: { award: input.award, name: input.nominee.name },
     },
   ],
 });

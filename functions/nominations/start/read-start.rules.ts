@@ -2,8 +2,8 @@ import type { NomineeKind } from "../../../schemas/catalogue/awards.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 
-/** The form that begins a nomination, as it was sent. */
-export type TypedStart = {
+/** The form input for starting a nomination. */
+export type StartFormInput = {
   readonly organisationId: string;
   readonly who: "unit" | "team" | "person" | undefined;
   readonly teamName: string;
@@ -11,21 +11,21 @@ export type TypedStart = {
   readonly position: string;
 };
 
-/** A field that needs mending, and which words say so. */
+/** A validation error in the start form: the field and its message key. */
 type StartError = {
-  readonly field: keyof Omit<TypedStart, "organisationId">;
-  readonly word: "chooseWho" | "nameMissing" | "nameLong" | "positionMissing";
+  readonly field: keyof Omit<StartFormInput, "organisationId">;
+  readonly messageKey: "chooseWho" | "nameMissing" | "nameLong" | "positionMissing";
 };
 
-/** The nominee that a form means. */
-type StartedNominee = {
+/** The nominee described by the start form. */
+type NewNominee = {
   readonly kind: NomineeKind;
   readonly name: string;
   readonly position?: string;
 };
 
-/** Reads the fields of the form; whatever is not there is empty. */
-export const readStart = (form: URLSearchParams): TypedStart => {
+/** Parses the form for starting a nomination. Missing fields are empty. */
+export const parseStartForm = (form: URLSearchParams): StartFormInput => {
   const who = form.get("who");
   const line = (field: string) => Line.parse(form.get(field) ?? "");
   return {
@@ -37,41 +37,43 @@ export const readStart = (form: URLSearchParams): TypedStart => {
   };
 };
 
-/** The nominee, or what is wrong with the form. */
-export const nomineeOf = (
-  typed: TypedStart,
+/** Validates the start form and returns either the nominee or the errors. */
+export const validateNominee = (
+  formInput: StartFormInput,
   owner: Pick<Organisation, "name">,
 ):
-  | { readonly nominee: StartedNominee; readonly errors?: never }
+  | { readonly nominee: NewNominee; readonly errors?: never }
   | { readonly nominee?: never; readonly errors: readonly StartError[] } => {
-  switch (typed.who) {
+  switch (formInput.who) {
     case undefined:
-      return { errors: [{ field: "who", word: "chooseWho" }] };
+      return { errors: [{ field: "who", messageKey: "chooseWho" }] };
     case "unit":
       return { nominee: { kind: "collective", name: owner.name } };
     case "team": {
-      const errors = nameErrors("teamName", typed.teamName);
+      const errors = validateName("teamName", formInput.teamName);
       return errors.length > 0
         ? { errors }
-        : { nominee: { kind: "collective", name: typed.teamName } };
+        : { nominee: { kind: "collective", name: formInput.teamName } };
     }
     case "person": {
       const errors = [
-        ...nameErrors("personName", typed.personName),
-        ...(typed.position === "" ? [{ field: "position", word: "positionMissing" } as const] : []),
-        ...(typed.position.length > longest
-          ? [{ field: "position", word: "nameLong" } as const]
+        ...validateName("personName", formInput.personName),
+        ...(formInput.position === ""
+          ? [{ field: "position", messageKey: "positionMissing" } as const]
+          : []),
+        ...(formInput.position.length > maxNameChars
+          ? [{ field: "position", messageKey: "nameLong" } as const]
           : []),
       ];
-      const { personName: name, position } = typed;
+      const { personName: name, position } = formInput;
       return errors.length > 0 ? { errors } : { nominee: { kind: "individual", name, position } };
     }
   }
 };
 
-const longest = 200;
+const maxNameChars = 200;
 
-const nameErrors = (field: "teamName" | "personName", name: string): StartError[] => {
-  if (name === "") return [{ field, word: "nameMissing" }];
-  return name.length > longest ? [{ field, word: "nameLong" }] : [];
+const validateName = (field: "teamName" | "personName", name: string): StartError[] => {
+  if (name === "") return [{ field, messageKey: "nameMissing" }];
+  return name.length > maxNameChars ? [{ field, messageKey: "nameLong" }] : [];
 };

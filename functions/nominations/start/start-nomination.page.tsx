@@ -1,54 +1,57 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { isDrawn, slots } from "../../../schemas/catalogue/slots.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { isGeneratedSlot, slots } from "../../../schemas/catalogue/slots.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   SelectField,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import type { TypedStart } from "./read-start.rules.ts";
-import { startWords } from "./start.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { StartFormInput } from "./read-start.rules.ts";
+import { startMessages } from "./start.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly season: Season;
   readonly award: AwardCode;
-  /** For which the visitor may nominate; the choice is shown only when there is one. */
+  /**
+   * Organisations for which the user may nominate. A selector is shown only when there are several.
+   */
   readonly organisations: readonly Organisation[];
-  /** Points for the criteria of the cluster take the place of a score sheet. */
+  /** Points on the cluster's scale replace an uploaded score sheet. */
   readonly isScored: boolean;
-  /** The cooperative for which somebody else writes. */
+  /** Id of the cooperative on whose behalf the user writes. */
   readonly unit: string | undefined;
-  readonly typed: TypedStart;
+  readonly formInput: StartFormInput;
   readonly errors: readonly FieldError[];
   readonly id: string;
 };
 
-/** Who is nominated; sending it creates the draft. */
+/** Renders the form that names the nominee. Submitting it creates the draft. */
 export const StartNominationPage = (props: Props) => {
-  const { frame, season, award, organisations, isScored, unit, typed, errors, id } = props;
-  const { language } = frame;
-  const words = startWords[language];
-  const rule = awardOf(award);
-  const toBring = rule.required.filter(
-    (slot) => !isDrawn(slot) && !(isScored && slot === "score-sheet"),
+  const { pageContext, season, award, organisations, isScored, unit, formInput, errors, id } =
+    props;
+  const { language } = pageContext;
+  const messages = startMessages[language];
+  const rule = getAward(award);
+  const slotsToUpload = rule.required.filter(
+    (slot) => !isGeneratedSlot(slot) && !(isScored && slot === "score-sheet"),
   );
   return (
-    <Layout frame={frame} title={words.nomineeTitle}>
+    <Layout pageContext={pageContext} title={messages.nomineeTitle}>
       <ErrorSummary language={language} errors={errors} />
       <PageHead
-        title={words.nomineeTitle}
-        over={`${rule.name[language]} · ${season.name}`}
-        lead={words.nomineeLead}
+        title={messages.nomineeTitle}
+        caption={`${rule.name[language]} · ${season.name}`}
+        lead={messages.nomineeLead}
       />
-      <form method="post" action={frame.path}>
-        <HiddenNonce frame={frame} />
+      <form method="post" action={pageContext.path}>
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="id" value={id} />
         <input type="hidden" name="season" value={season.id} />
         <input type="hidden" name="award" value={award} />
@@ -57,41 +60,44 @@ export const StartNominationPage = (props: Props) => {
           <SelectField
             language={language}
             name="organisation"
-            label={words.organisation}
-            options={organisations.map((one) => ({ value: one.id, label: one.name }))}
-            value={typed.organisationId}
+            label={messages.organisation}
+            options={organisations.map((organisation) => ({
+              value: organisation.id,
+              label: organisation.name,
+            }))}
+            value={formInput.organisationId}
           />
         )}
         {rule.for.includes("collective") ? (
-          <Who {...props} />
+          <NomineeChoice {...props} />
         ) : (
           <>
             <input type="hidden" name="who" value="person" />
-            <Person {...props} />
+            <PersonFields {...props} />
           </>
         )}
         <div class="acts">
-          <Button>{words.act}</Button>
+          <Button>{messages.act}</Button>
           <a href={`/nominations/new${unit === undefined ? "" : `?unit=${unit}`}`}>
-            {words.otherAward}
+            {messages.otherAward}
           </a>
         </div>
       </form>
       {unit === undefined && rule.for.includes("individual") && (
         <p>
-          <a href={`/nominations/lists/new?season=${season.id}&award=${award}`}>{words.many}</a>
+          <a href={`/nominations/lists/new?season=${season.id}&award=${award}`}>{messages.many}</a>
         </p>
       )}
       <section aria-labelledby="papers">
-        <h2 id="papers">{words.papers}</h2>
+        <h2 id="papers">{messages.papers}</h2>
         <p>
-          {words.drawn} {isScored && words.scored}
+          {messages.drawn} {isScored && messages.scored}
         </p>
-        {toBring.length > 0 && (
+        {slotsToUpload.length > 0 && (
           <>
-            <p>{words.papersHint}</p>
+            <p>{messages.papersHint}</p>
             <ul>
-              {toBring.map((slot) => (
+              {slotsToUpload.map((slot) => (
                 <li>{slots[slot][language]}</li>
               ))}
             </ul>
@@ -99,7 +105,7 @@ export const StartNominationPage = (props: Props) => {
         )}
         {rule.optional.length > 0 && (
           <p class="muted">
-            {words.extraPapers} {rule.optional.map((slot) => slots[slot][language]).join(", ")}.
+            {messages.extraPapers} {rule.optional.map((slot) => slots[slot][language]).join(", ")}.
           </p>
         )}
       </section>
@@ -107,65 +113,65 @@ export const StartNominationPage = (props: Props) => {
   );
 };
 
-const Who = (props: Props) => {
-  const { frame, award, organisations, typed, errors } = props;
-  const { language } = frame;
-  const words = startWords[language];
+const NomineeChoice = (props: Props) => {
+  const { pageContext, award, organisations, formInput, errors } = props;
+  const { language } = pageContext;
+  const messages = startMessages[language];
   const [only] = organisations;
   return (
     <RadioGroup
       language={language}
       name="who"
-      label={words.who}
+      label={messages.who}
       errors={errors}
-      value={typed.who}
+      value={formInput.who}
       options={[
         {
           value: "unit",
-          label: words.wholeUnit(organisations.length === 1 ? only?.name : undefined),
+          label: messages.wholeUnit(organisations.length === 1 ? only?.name : undefined),
         },
         {
           value: "team",
-          label: words.team,
+          label: messages.team,
           more: (
             <TextField
               language={language}
               name="teamName"
-              label={words.teamName}
-              hint={words.teamHint}
-              value={typed.teamName}
+              label={messages.teamName}
+              hint={messages.teamHint}
+              value={formInput.teamName}
               errors={errors}
               maxlength={200}
             />
           ),
         },
-        ...(awardOf(award).for.includes("individual")
-          ? [{ value: "person", label: words.person, more: <Person {...props} /> }]
+        ...(getAward(award).for.includes("individual")
+          ? [{ value: "person", label: messages.person, more: <PersonFields {...props} /> }]
           : []),
       ]}
     />
   );
 };
 
-const Person = ({ frame: { language }, typed, errors }: Props) => {
-  const words = startWords[language];
+const PersonFields = ({ pageContext: { language }, formInput, errors }: Props) => {
+  const messages = startMessages[language];
   return (
     <>
       <TextField
         language={language}
         name="personName"
-        label={words.personName}
-        hint={words.personHint}
-        value={typed.personName}
+        label={messages.personName}
+        hint={messages.personHint}
+        value={formInput.personName}
         errors={errors}
         maxlength={200}
       />
       <TextField
         language={language}
         name="position"
-        label={words.position}
-        hint={words.positionHint}
-        value={typed.position}
+        label={messages.position}
+        hint={messages.positionHint}
+        value={formInput.position}
         errors={errors}
         maxlength={200}
       />

@@ -1,133 +1,146 @@
-import { awardOf, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import type { Campaign, Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import type { FieldError } from "../../platform/components/field.tsx";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { isListed } from "../../platform/pure/listed.ts";
-import { keeperSeat, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import { isListedOrganisation } from "../../platform/pure/listed.ts";
+import { findAllianceManagerSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { Registry } from "../../ports/registry.ts";
-import { homeOf } from "../../campaigns/home-alliance.ts";
-import { pledgeObstacles } from "../../campaigns/pledged.ts";
-import { scaleFor } from "../scale-for.ts";
-import { beginNomination } from "./begin-nomination.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import { findPledgeObstacles } from "../../campaigns/pledged.ts";
+import { loadScoringScale } from "../scale-for.ts";
+import { createDraftNomination } from "./begin-nomination.ts";
 import { ChooseAwardPage } from "./choose-award.page.tsx";
-import { type Obstacle, seasonObstacles, unitObstacles } from "./eligibility.rules.ts";
-import { nomineeOf, readStart, type TypedStart } from "./read-start.rules.ts";
+import { type NominationObstacle, seasonObstacles, unitObstacles } from "./eligibility.rules.ts";
+import { validateNominee, parseStartForm, type StartFormInput } from "./read-start.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
-import { obstacleSentence, startWords } from "./start.messages.ts";
+import { formatObstacle, startMessages } from "./start.messages.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.random, providers.registry];
 
-/** Season and award first, then the nominee; the draft exists from there on. */
+/**
+ * Starts a nomination: the user chooses a season and award, then names the nominee, which creates
+ * the draft.
+ */
 export const startNomination =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const asked = visit.method === "POST" ? visit.form : visit.query;
-    const unit = asked.get("unit") ?? undefined;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const fields = request.method === "POST" ? request.form : request.query;
+    const unit = fields.get("unit") ?? undefined;
     const seats =
       unit === undefined
-        ? visit.viewer.seats.filter(({ role }) => role === "officer")
-        : [await seatToWrite(world, visit.viewer, unit)];
-    if (seats.length === 0) throw new Forbidden("officer");
-    const award = asked.get("award") ?? "";
-    const seasonId = asked.get("season");
-    if (seasonId === null || !isAwardCode(award)) return chooseAward(world, visit, seats, unit);
-    const season = await world.registry.season(seasonId);
-    if (!season?.awards.includes(award)) throw new NotFound("season");
-    return visit.method === "POST"
-      ? begin(world, visit, { season, award, seats, unit })
-      : showForm(world, visit, {
+        ? request.viewer.seats.filter(({ role }) => role === "officer")
+        : [await requireWriterSeat(deps, request.viewer, unit)];
+    if (seats.length === 0) throw new Forbidden("Starting a nomination requires an officer seat");
+    const award = fields.get("award") ?? "";
+    const seasonId = fields.get("season");
+    if (seasonId === null || !isAwardCode(award)) return chooseAward(deps, request, seats, unit);
+    const season = await deps.registry.findSeason(seasonId);
+    if (!season?.awards.includes(award))
+      throw new NotFound(`The requested season was not found or does not offer award ${award}`);
+    return request.method === "POST"
+      ? submitStartForm(deps, request, { season, award, seats, unit })
+      : showForm(deps, request, {
           season,
           award,
           seats,
           unit,
-          typed: readStart(new URLSearchParams()),
+          formInput: parseStartForm(new URLSearchParams()),
         });
   };
 
 const chooseAward = async (
-  world: Pick<World, "clock" | "registry">,
-  { frame }: SignedInVisit,
+  deps: Pick<Deps, "clock" | "registry">,
+  { pageContext }: SignedInRequest,
   seats: readonly PersonRole[],
   unit: string | undefined,
 ) => {
-  const { registry, clock } = world;
-  const day = dayOf(clock.now());
+  const { registry, clock } = deps;
+  const day = toLocalDate(clock.now());
   const [owners, seasons] = await Promise.all([
-    ownedBy(registry, seats, unit),
-    registry.seasons(),
-    // Whether they have pledged is looked up by it.
-    registry.campaignYears(),
+    loadOwners(registry, seats, unit),
+    registry.listSeasons(),
+    // Prefetched for the pledge lookup.
+    registry.listCampaignYears(),
   ]);
   const ended = owners.map((owner) => unitObstacles(owner, day));
-  // Whoever nominates for another one too may go on.
-  const [hindered] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
-  const campaigns = await registry.campaignsOf(seasons);
+  // Block the user only if all their organisations have ended.
+  const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
+  const campaigns = await registry.findCampaignsForSeasons(seasons);
   const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
     campaigns.find(({ id }) => id === campaignId);
-  return show(
+  return htmlReply(
     ChooseAwardPage({
-      frame,
-      hindered,
+      pageContext,
+      blockedBy,
       unit,
-      seasons: await fewAtOnce(seasons, async (season) => {
+      seasons: await mapInBatches(seasons, async (season) => {
         const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
-        const open = obstacles.length === 0;
-        return { season, obstacles, unpledged: open ? await unpledged(world, season, owners) : [] };
+        const isOpen = obstacles.length === 0;
+        return {
+          season,
+          obstacles,
+          unpledged: isOpen ? await unpledged(deps, season, owners) : [],
+        };
       }),
     }),
   );
 };
 
-/** Why none of these can nominate for the titles of a season's year. */
+/**
+ * Returns the pledge obstacles if none of the organisations can nominate for the titles of the
+ * season's year.
+ */
 const unpledged = async (
-  world: Pick<World, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry">,
   season: Season,
   owners: readonly Organisation[],
-): Promise<readonly Obstacle[]> => {
-  const award = season.awards.filter(isAwardCode).find((code) => awardOf(code).pledged);
+): Promise<readonly NominationObstacle[]> => {
+  const award = season.awards.filter(isAwardCode).find((code) => getAward(code).pledged);
   if (!award) return [];
-  const all = await fewAtOnce(owners, (owner) => pledgeObstacles(world)({ season, award, owner }));
-  return all.every((obstacles) => obstacles.length > 0) ? all.flat() : [];
+  const perOwner = await mapInBatches(owners, (owner) =>
+    findPledgeObstacles(deps)({ season, award, owner }),
+  );
+  return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat() : [];
 };
 
-type Chosen = {
+type Selection = {
   readonly season: Season;
   readonly award: AwardCode;
   readonly seats: readonly PersonRole[];
-  /** The cooperative for which somebody else writes. */
+  /** Id of the cooperative on whose behalf the user writes. */
   readonly unit: string | undefined;
 };
 
-type Shown = Chosen & {
-  readonly typed: TypedStart;
+type FormState = Selection & {
+  readonly formInput: StartFormInput;
   readonly errors?: readonly FieldError[];
   readonly id?: Id;
 };
 
 const showForm = async (
-  world: Pick<World, "clock" | "random" | "registry">,
-  { frame }: SignedInVisit,
-  { season, award, seats, unit, typed, errors = [], id = world.random.id("n") }: Shown,
+  deps: Pick<Deps, "clock" | "random" | "registry">,
+  { pageContext }: SignedInRequest,
+  { season, award, seats, unit, formInput, errors = [], id = deps.random.id("n") }: FormState,
 ) => {
-  const organisations = await ownedBy(world.registry, seats, unit);
-  return show(
+  const organisations = await loadOwners(deps.registry, seats, unit);
+  return htmlReply(
     StartNominationPage({
-      frame,
+      pageContext,
       season,
       award,
       organisations,
-      isScored: await hasScale(world, season, award, organisations[0]),
+      isScored: await hasScale(deps, season, award, organisations[0]),
       unit,
-      typed,
+      formInput,
       errors,
       id,
     }),
@@ -135,75 +148,98 @@ const showForm = async (
   );
 };
 
-/** Whether the cluster of a unit scores by criteria, so that nobody brings a score sheet. */
+/**
+ * Checks whether a unit's cluster has a scoring scale, in which case no score sheet is uploaded.
+ */
 const hasScale = async (
-  world: Pick<World, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry">,
   season: Season,
   award: AwardCode,
   owner: Organisation | undefined,
 ): Promise<boolean> => {
-  if (!owner || !awardOf(award).required.includes("score-sheet")) return false;
-  const home = await homeOf(world)(owner);
-  const scale = home && (await scaleFor(world)({ award, seasonId: season.id, ...home }));
+  if (!owner || !getAward(award).required.includes("score-sheet")) return false;
+  const home = await findResponsibleAlliance(deps)(owner);
+  const scale = home && (await loadScoringScale(deps)({ award, seasonId: season.id, ...home }));
   return scale !== undefined;
 };
 
-const begin = async (
-  world: DepsFrom<typeof dependencies>,
-  visit: SignedInVisit,
-  { season, award, seats, unit }: Chosen,
+const submitStartForm = async (
+  deps: DepsFrom<typeof dependencies>,
+  request: SignedInRequest,
+  { season, award, seats, unit }: Selection,
 ): Promise<Reply> => {
-  const { language } = visit.frame;
-  const id = Id.safeParse(visit.form.get("id"));
-  if (!id.success || !id.data.startsWith("n-")) throw new InvalidInput("form id");
-  const typed = readStart(visit.form);
-  const again = (errors: readonly FieldError[]) =>
-    showForm(world, visit, { season, award, seats, unit, typed, errors, id: id.data });
+  const { language } = request.pageContext;
+  const id = Id.safeParse(request.form.get("id"));
+  if (!id.success || !id.data.startsWith("n-"))
+    throw new InvalidInput("The form field id is not a valid nomination id");
+  const formInput = parseStartForm(request.form);
+  const showErrors = (errors: readonly FieldError[]) =>
+    showForm(deps, request, { season, award, seats, unit, formInput, errors, id: id.data });
 
   const seat =
-    seats.find(({ organisationId }) => organisationId === typed.organisationId) ?? seats.at(0);
-  const [owner] = seat ? await ownedBy(world.registry, [seat], unit) : [];
-  if (!seat || !owner) throw new NotFound("organisation");
-  const { nominee, errors } = nomineeOf(typed, owner);
+    seats.find(({ organisationId }) => organisationId === formInput.organisationId) ?? seats.at(0);
+  const [owner] = seat ? await loadOwners(deps.registry, [seat], unit) : [];
+  if (!seat || !owner) throw new NotFound("The nominating organisation was not found");
+  const { nominee, errors } = validateNominee(formInput, owner);
   if (!nominee)
-    return again(errors.map(({ field, word }) => ({ field, message: startWords[language][word] })));
+    return showErrors(
+      errors.map(({ field, messageKey }) => ({
+        field,
+        message: startMessages[language][messageKey],
+      })),
+    );
 
-  const begun = await beginNomination(world)({ id: id.data, season, award, nominee, owner, seat });
-  switch (begun.outcome) {
+  const result = await createDraftNomination(deps)({
+    id: id.data,
+    season,
+    award,
+    nominee,
+    owner,
+    seat,
+  });
+  switch (result.outcome) {
     case "begun":
-      return seeOther(`/nominations/${begun.nomination.id}/details`);
+      return seeOther(`/nominations/${result.nomination.id}/details`);
     case "no-alliance":
-      return again([{ field: "who", message: startWords[language].noAlliance(owner.province) }]);
+      return showErrors([
+        { field: "who", message: startMessages[language].noAlliance(owner.province) },
+      ]);
     case "refused":
-      return again(
-        begun.obstacles.map((obstacle) => ({
+      return showErrors(
+        result.obstacles.map((obstacle) => ({
           field: "who",
-          message: obstacleSentence(obstacle, language),
+          message: formatObstacle(obstacle, language),
         })),
       );
   }
 };
 
-const ownedBy = (
+const loadOwners = (
   registry: Registry,
   seats: readonly PersonRole[],
   unit: string | undefined,
 ): Promise<readonly Organisation[]> =>
-  registry.organisations(
+  registry.findOrganisations(
     unit === undefined ? seats.map(({ organisationId }) => organisationId) : [unit],
   );
 
-/** The seat by which somebody writes for a cooperative of a province that he or she keeps. */
-const seatToWrite = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+/**
+ * Returns the seat with which the viewer may write on behalf of a cooperative in a province that
+ * they manage; otherwise throws `NotFound`.
+ */
+const requireWriterSeat = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
   viewer: Viewer,
   unit: string,
 ): Promise<PersonRole> => {
-  const owner = await registry.organisation(unit);
-  const alliance = owner && (await registry.allianceOf(owner.province, dayOf(clock.now())));
-  const seat = keeperSeat(viewer, alliance?.id);
-  const isWritten = owner && isListed(owner) && owner.kind !== "provincial-alliance";
-  if (!seat || !isWritten || seatOf(viewer, ["officer"], unit)) throw new NotFound("organisation");
+  const owner = await registry.findOrganisation(unit);
+  const alliance =
+    owner && (await registry.findAllianceByProvince(owner.province, toLocalDate(clock.now())));
+  const seat = findAllianceManagerSeat(viewer, alliance?.id);
+  const canBeWrittenFor =
+    owner && isListedOrganisation(owner) && owner.kind !== "provincial-alliance";
+  if (!seat || !canBeWrittenFor || findViewerSeat(viewer, ["officer"], unit))
+    throw new NotFound("The organisation was not found, or the viewer may not write on its behalf");
   return seat;
 };
 

@@ -1,13 +1,13 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { awardTitle } from "../past-awards.rules.ts";
-import { writingWords } from "../confirm/writing.messages.ts";
-import type { Obstacle } from "./eligibility.rules.ts";
+import { writingMessages } from "../confirm/writing.messages.ts";
+import type { NominationObstacle } from "./eligibility.rules.ts";
 
-/** Words of beginning a nomination. */
-export const startWords = catalogue({
+/** Messages for starting a nomination. */
+export const startMessages = defineMessages({
   vi: {
     title: "Đề nghị khen thưởng mới",
     lead: "Chọn hình thức khen thưởng. Sau đó chỉ cần điền tên; mọi thứ được lưu lại, làm tiếp lúc nào cũng được.",
@@ -58,14 +58,14 @@ export const startWords = catalogue({
   },
   en: {
     title: "New nomination",
-    lead: "Choose an award. After that only a name is needed; everything is kept, and you can go on at any time.",
-    openUntil: (day: string) => `Takes nominations until the end of ${day}`,
-    notNow: "Seasons that do not take nominations now",
-    hindered: "Your organisation can nominate nobody any more",
+    lead: "Choose an award. After that only a name is needed; everything is saved, and you can continue at any time.",
+    openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
+    notNow: "Seasons not accepting nominations now",
+    hindered: "Your organisation can no longer nominate",
     unpledged: (year: number) => `Not registered for ${year}`,
     register: "Register",
     keptUnpledged: "This dossier is kept, but can only be submitted once the pledge is signed.",
-    none: "No season takes nominations at present",
+    none: "No season is accepting nominations at present",
     noneNext:
       "The provincial alliance will tell you of a new one. Your earlier dossiers are still in the list.",
     forKinds: {
@@ -74,39 +74,40 @@ export const startWords = catalogue({
       both: "For collectives or individuals",
     },
     nomineeTitle: "Who is nominated?",
-    nomineeLead: "After this step the dossier exists and is kept. It is not sent to anybody yet.",
+    nomineeLead: "This step creates and saves the dossier. It is not submitted yet.",
     who: "Nominee",
     wholeUnit: (name: string | undefined) =>
-      name === undefined ? "The whole body" : `The whole body: ${name}`,
+      name === undefined ? "The whole organisation" : `The whole organisation: ${name}`,
     team: "A team within it",
     teamName: "Name of the team",
     teamHint: "For example: Production team 2, Pô Kô cooperative",
     person: "One person",
     personName: "Full name",
-    personHint: "As it shall be printed. For example: Nguyễn Thị Hoa",
+    personHint: "As it should be printed. For example: Nguyễn Thị Hoa",
     position: "Position and workplace",
     positionHint: "For example: Director of the Pô Kô cooperative",
     organisation: "You nominate on behalf of",
-    papers: "Papers needed",
+    papers: "Documents needed",
     drawn:
-      "Achievement report and submission letter are made of your answers to a few questions; the head of the unit only confirms them.",
-    scored: "Points are typed on a page, by the criteria of the cluster.",
+      "The achievement report and submission letter are generated from your answers to a few questions; the head of the unit only confirms them.",
+    scored: "Points are entered online, using the cluster’s criteria.",
     papersHint:
-      "These are yours to bring. A clear photograph by telephone will do, and they can be sent one at a time.",
-    extraPapers: "If there are any:",
+      "You need to provide these. A clear phone photograph will do, and they can be sent one at a time.",
+    extraPapers: "If available:",
     act: "Create the dossier",
     otherAward: "Choose another award",
     many: "Many people? Send one spreadsheet",
     chooseWho: "Choose who is nominated",
-    nameMissing: "Give the name as it shall be printed. For example: Nguyễn Thị Hoa",
-    nameLong: "The name is longer than 200 letters; write it shorter",
-    positionMissing: "Give position and workplace. For example: Director of the Pô Kô cooperative",
+    nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
+    nameLong: "The name is longer than 200 characters; please shorten it",
+    positionMissing:
+      "Enter the position and workplace. For example: Director of the Pô Kô cooperative",
     noAlliance: (province: string) =>
-      `The registry has no alliance for ${province}, so it is not known where to send the dossier. Please tell the appraisal desk.`,
+      `The registry has no alliance for ${province}, so the dossier cannot be routed. Please tell the appraisal desk.`,
   },
 });
 
-const obstacleWords = catalogue({
+const obstacleMessages = defineMessages({
   vi: {
     notOpen: (day: string) => `Đợt xét này chưa mở; nhận hồ sơ từ ${day}.`,
     closed: (day: string) =>
@@ -142,79 +143,84 @@ const obstacleWords = catalogue({
       "Đơn đăng ký hợp tác xã của ông/bà chưa được chấp nhận. Hãy xem lý do ở trang “Hồ sơ của tôi”, sửa thông tin rồi gửi lại đơn. Hồ sơ được giữ nguyên.",
   },
   en: {
-    notOpen: (day: string) => `This season is not open yet; it takes nominations from ${day}.`,
+    notOpen: (day: string) => `This season is not open yet; it accepts nominations from ${day}.`,
     closed: (day: string) =>
       `This season closed on ${day}. Choose another, or ask the provincial alliance.`,
-    campaign: "The campaign of this season is not in force, so nobody can be nominated.",
+    campaign: "This season’s campaign is not in force, so no one can be nominated.",
     campaignSince: (day: string) =>
-      `The campaign of this season ended on ${day}, so nobody can be nominated.`,
+      `This season’s campaign ended on ${day}, so no one can be nominated.`,
     notOffered: "This season does not consider the chosen award.",
     notForCollective: "This award is for individuals only. Choose “One person”.",
     notForIndividual: "This award is for collectives only. Choose a collective.",
     grantedBefore: (year: number) =>
-      `This person received it in ${year}; the medal is granted once. If it is somebody else of the same name, add a middle name or the year of birth.`,
+      `This person received it in ${year}; the medal is granted only once. If this is someone else with the same name, add a middle name or the year of birth.`,
     yearsMissing: (award: string, years: string) =>
-      `This title asks for three years running as ${award}; ${years} ${years.includes(",") ? "are" : "is"} not on record. If it was granted, phone the appraisal desk, which has it added, and go on then.`,
+      `This title requires three consecutive years as ${award}; ${years} ${years.includes(",") ? "are" : "is"} not on record. If it was granted, phone the appraisal desk to have it added, then continue.`,
     meritPutForward: (award: string) =>
-      `In this season the same nominee is put forward for ${award} already, and one achievement gets one certificate. To change the award, withdraw the other nomination first.`,
+      `This nominee has already been nominated for ${award} this season, and one achievement earns only one certificate. To change the award, withdraw the other nomination first.`,
     ended: (day: string) =>
-      `According to the registry this body existed until ${day}, so it cannot nominate any more. If another body took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or the appraisal desk. Dossiers that exist are kept.`,
+      `According to the registry, this organisation existed until ${day}, so it can no longer nominate. If another organisation took its place, nominate on behalf of that one. If the registry is wrong, tell your provincial cooperative alliance or the appraisal desk. Existing dossiers are kept.`,
     unconfirmed: (province: string) =>
-      `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is kept; a mail tells you as soon as you can submit it.`,
+      `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is saved; you will get an email as soon as you can submit it.`,
     factsUnconfirmed: (facts: string) =>
       `The cooperative has not confirmed: ${facts}. Ask it on the page of the nomination; once everything is confirmed, it can be submitted.`,
     notPledged: (year: number, until: string) =>
-      `Your unit has not signed the pledge for ${year}, so it cannot nominate for the flag or a title of the year yet. It takes a few minutes, until the end of ${until}: open “My nominations” and press “Register”.`,
+      `Your unit has not signed the pledge for ${year}, so it cannot nominate for the flag or a title of the year yet. Registering takes a few minutes and is open until the end of ${until}: open “My nominations” and press “Register”.`,
     notPledgedLate: (year: number) =>
       `Your unit may register late for ${year} and has not signed the pledge. Open “My nominations” and press “Register”; then you can nominate at once.`,
     neverPledged: (year: number, until: string) =>
       `Your unit did not sign the pledge for ${year}, and registration ended on ${until}, so it cannot nominate for the flag or a title of the year. If there is a good reason, phone the appraisal desk, which can admit it late. Certificates of merit and the medal are open to you.`,
     awardRevoked: (line, decision) =>
-      `“${line}” was revoked by decision ${decision}. Please take this line out of the earlier awards, then submit.`,
+      `“${line}” was revoked by decision ${decision}. Please remove this line from the earlier awards, then submit.`,
     unitRefused:
       "The request to list your cooperative was not accepted. See the reason under “My nominations”, correct the request and send it again. Your dossier is kept.",
   },
 });
 
-/** Why somebody cannot be nominated, and what can be done instead. */
-export const obstacleSentence = (obstacle: Obstacle, language: Language): string => {
-  const said = obstacleWords[language];
+/** Formats why a nomination is blocked, and what the user can do instead. */
+export const formatObstacle = (obstacle: NominationObstacle, language: Language): string => {
+  const sentences = obstacleMessages[language];
   switch (obstacle.kind) {
     case "season-not-open":
-      return said.notOpen(shortDate(obstacle.opens));
+      return sentences.notOpen(formatShortDate(obstacle.opens));
     case "season-closed":
-      return said.closed(shortDate(obstacle.closes));
+      return sentences.closed(formatShortDate(obstacle.closes));
     case "campaign-not-in-force":
       return obstacle.until === undefined
-        ? said.campaign
-        : said.campaignSince(shortDate(obstacle.until));
+        ? sentences.campaign
+        : sentences.campaignSince(formatShortDate(obstacle.until));
     case "award-not-offered":
-      return said.notOffered;
+      return sentences.notOffered;
     case "award-not-for-kind":
-      return obstacle.nominee === "collective" ? said.notForCollective : said.notForIndividual;
+      return obstacle.nominee === "collective"
+        ? sentences.notForCollective
+        : sentences.notForIndividual;
     case "granted-before":
-      return said.grantedBefore(obstacle.year);
+      return sentences.grantedBefore(obstacle.year);
     case "years-missing":
-      return said.yearsMissing(awardTitle(obstacle.award, language), obstacle.years.join(", "));
+      return sentences.yearsMissing(
+        awardTitle(obstacle.award, language),
+        obstacle.years.join(", "),
+      );
     case "award-revoked":
-      return said.awardRevoked(obstacle.line, obstacle.decision);
+      return sentences.awardRevoked(obstacle.line, obstacle.decision);
     case "merit-put-forward":
-      return said.meritPutForward(awardOf(obstacle.award).name[language]);
+      return sentences.meritPutForward(getAward(obstacle.award).name[language]);
     case "unit-ended":
-      return said.ended(shortDate(obstacle.until));
+      return sentences.ended(formatShortDate(obstacle.until));
     case "not-pledged": {
       const { year, until } = obstacle.year;
-      if (obstacle.state === "late") return said.notPledgedLate(year);
-      return said[obstacle.state === "open" ? "notPledged" : "neverPledged"](
+      if (obstacle.state === "late") return sentences.notPledgedLate(year);
+      return sentences[obstacle.state === "open" ? "notPledged" : "neverPledged"](
         year,
-        shortDate(until),
+        formatShortDate(until),
       );
     }
     case "facts-unconfirmed":
-      return said.factsUnconfirmed(
-        obstacle.facts.map((name) => writingWords[language].facts[name]).join(", "),
+      return sentences.factsUnconfirmed(
+        obstacle.facts.map((name) => writingMessages[language].facts[name]).join(", "),
       );
     case "unit-unconfirmed":
-      return obstacle.refused ? said.unitRefused : said.unconfirmed(obstacle.province);
+      return obstacle.refused ? sentences.unitRefused : sentences.unconfirmed(obstacle.province);
   }
 };

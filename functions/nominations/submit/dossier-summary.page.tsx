@@ -1,87 +1,95 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { type Checklist, type Gap, type SlotEntry, slotPlace } from "../checklist.rules.ts";
-import { placeOf } from "../describe/parts.rules.ts";
-import { dossierWords, fieldLabel } from "../dossier.messages.ts";
-import { type DetailField, detailsOf, editableFields } from "../editing.rules.ts";
-import { totalOf } from "../scores/scores.rules.ts";
-import { scoreWords } from "../scores/scores.messages.ts";
-import { submitWords } from "./submit.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import {
+  type Checklist,
+  type DossierGap,
+  type SlotEntry,
+  slotEditPath,
+} from "../checklist.rules.ts";
+import { detailFieldUrl } from "../describe/parts.rules.ts";
+import { dossierMessages, detailFieldLabel } from "../dossier.messages.ts";
+import { type DetailField, getNominationDetails, editableFields } from "../editing.rules.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
+import { submitMessages } from "./submit.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly season: Season;
   readonly owner: Organisation;
   readonly list: Checklist;
 };
 
-/** The whole dossier as answers to check, each with the way to change it. */
+/** Renders the whole dossier for a final check, with a link to change each item. */
 export const DossierSummary = (props: Props) => {
-  const { frame, nomination, season, owner, list } = props;
-  const { language } = frame;
-  const words = dossierWords[language];
+  const { pageContext, nomination, season, owner, list } = props;
+  const { language } = pageContext;
+  const messages = dossierMessages[language];
   return (
     <>
-      <h2>{submitWords[language].text}</h2>
+      <h2>{submitMessages[language].text}</h2>
       <SummaryList
         rows={[
-          { label: words.award, value: awardOf(nomination.award).name[language] },
-          { label: words.season, value: season.name },
-          { label: words.organisation, value: owner.name },
+          { label: messages.award, value: getAward(nomination.award).name[language] },
+          { label: messages.season, value: season.name },
+          { label: messages.organisation, value: owner.name },
           ...list.texts.map(({ field, required }) => textRow(props, field, required)),
         ]}
       />
-      <h2>{submitWords[language].files}</h2>
+      <h2>{submitMessages[language].files}</h2>
       <SummaryList rows={list.slots.map((entry) => slotRow(props, entry))} />
     </>
   );
 };
 
-/** Where a gap can be filled. */
-export const gapPlace = (nominationId: string, gap: Gap): string =>
+/** Returns the URL at which a missing field or document is filled in. */
+export const gapEditUrl = (nominationId: string, gap: DossierGap): string =>
   gap.kind === "text"
-    ? placeOf(nominationId, gap.field)
-    : `/nominations/${nominationId}/${slotPlace(gap)}`;
+    ? detailFieldUrl(nominationId, gap.field)
+    : `/nominations/${nominationId}/${slotEditPath(gap)}`;
 
 const textRow = (
-  { frame: { language }, nomination }: Props,
+  { pageContext: { language }, nomination }: Props,
   field: DetailField,
   required: boolean,
 ): SummaryRow => {
-  const words = dossierWords[language];
-  const value = detailsOf(nomination)[field];
-  const empty = required ? words.empty : words.none;
+  const messages = dossierMessages[language];
+  const value = getNominationDetails(nomination)[field];
+  const empty = required ? messages.empty : messages.none;
   return {
-    label: fieldLabel(field, nomination.nominee, language),
+    label: detailFieldLabel(field, nomination.nominee, language),
     value: value === "" ? <span class="muted">{empty}</span> : value,
     ...(editableFields(nomination).includes(field) && {
-      change: { href: placeOf(nomination.id, field), label: words.change },
+      change: { href: detailFieldUrl(nomination.id, field), label: messages.change },
     }),
   };
 };
 
-const slotRow = ({ frame: { language }, nomination }: Props, entry: SlotEntry): SummaryRow => {
-  const words = submitWords[language];
+const slotRow = (
+  { pageContext: { language }, nomination }: Props,
+  entry: SlotEntry,
+): SummaryRow => {
+  const messages = submitMessages[language];
   const { slot, files, required, byScale } = entry;
-  const change = { href: `/nominations/${nomination.id}/${slotPlace(entry)}` };
+  const change = { href: `/nominations/${nomination.id}/${slotEditPath(entry)}` };
   if (byScale) {
-    const points = totalOf(nomination.scoreSheet?.lines ?? [], "self");
+    const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
     return {
       label: slots[slot][language],
-      value: points === undefined ? words.noFile : scoreWords[language].points(points),
-      change: { ...change, label: dossierWords[language].change },
+      value: points === undefined ? messages.noFile : scoreMessages[language].points(points),
+      change: { ...change, label: dossierMessages[language].change },
     };
   }
   return {
     label: slots[slot][language],
     value:
       files.length === 0 ? (
-        <span class="muted">{required ? words.noFile : dossierWords[language].none}</span>
+        <span class="muted">{required ? messages.noFile : dossierMessages[language].none}</span>
       ) : (
         files.map(({ id, name }) => (
           <div class="file-link">
@@ -89,6 +97,6 @@ const slotRow = ({ frame: { language }, nomination }: Props, entry: SlotEntry): 
           </div>
         ))
       ),
-    change: { ...change, label: words.changeFiles },
+    change: { ...change, label: messages.changeFiles },
   };
 };

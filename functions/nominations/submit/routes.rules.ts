@@ -1,5 +1,5 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { stageOf, type StageName } from "../../../schemas/catalogue/stages.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination, PlannedStage } from "../../../schemas/nomination.ts";
 import type {
   Organisation,
@@ -7,32 +7,41 @@ import type {
   Season,
   SeasonKind,
 } from "../../../schemas/registry.ts";
-import { secondsFor } from "../../../schemas/values/working-days.ts";
+import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 
-/** What decides a route. */
-export type RouteFacts = {
+/** The inputs that determine a nomination's route through the stages. */
+export type StageRouteInput = {
   readonly award: AwardCode;
   readonly season: SeasonKind;
-  /** Kind of the organisation that nominates. */
+  /** Kind of the nominating organisation. */
   readonly owner: OrganisationKind;
 };
 
-/** The stages of a nomination: those it was given when it was submitted, or would be given now. */
-export const routeOf = (
+/**
+ * Returns a nomination's route: the one fixed at submission, or for a draft the one it would get
+ * now.
+ */
+export const getStageRoute = (
   { award, route }: Pick<Nomination, "award" | "route">,
   season: Pick<Season, "kind">,
   owner: Pick<Organisation, "kind">,
 ): readonly PlannedStage[] =>
-  route.length > 0 ? route : routeFor({ award, season: season.kind, owner: owner.kind });
+  route.length > 0 ? route : planStageRoute({ award, season: season.kind, owner: owner.kind });
 
-/** The stages that these facts ask for in order, each with the seconds that its workflow waits. */
-export const routeFor = (facts: RouteFacts): PlannedStage[] =>
-  awardOf(facts.award)
-    .routes[facts.season].filter((stage) => !skipped(facts).includes(stage))
-    .map((name) => ({ name, secondsToAnswer: secondsFor(stageOf(name).workingDays) }));
+/**
+ * Plans the stages for an award, season and organisation kind, in order, each with its timeout in
+ * seconds.
+ */
+export const planStageRoute = (input: StageRouteInput): PlannedStage[] =>
+  getAward(input.award)
+    .routes[input.season].filter((stage) => !skippedStages(input).includes(stage))
+    .map((name) => ({
+      name,
+      secondsToAnswer: workingDaysToTimeoutSeconds(getStageRule(name).workingDays),
+    }));
 
-/** A provincial alliance does not appraise its own dossier, and a national unit has no province. */
-const skipped = ({ owner }: RouteFacts): readonly StageName[] => {
+/** A provincial alliance does not review its own dossier, and a national unit has no province. */
+const skippedStages = ({ owner }: StageRouteInput): readonly StageName[] => {
   if (owner === "provincial-alliance") return ["province-review"];
   if (owner === "unit" || owner === "national-alliance") return ["province-review", "cluster-vote"];
   return [];

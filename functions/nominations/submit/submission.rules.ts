@@ -4,38 +4,38 @@ import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination, PlannedStage } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import type { Changed } from "../editing.rules.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import type { NominationUpdate } from "../editing.rules.ts";
 import { currentFiles } from "../file-order.rules.ts";
 
-/** What a submission is made from. */
-type SubmissionFacts = {
+/** The data from which a submission is built. */
+type SubmissionInput = {
   readonly nomination: Nomination;
   readonly files: readonly DossierFile[];
   readonly route: readonly PlannedStage[];
   readonly stage: StageName;
-  /** Who gets it, and until when. */
+  /** The next holder and due date. */
   readonly next: {
     readonly holder: Seat;
     readonly clusterId?: string;
     readonly due: Instant;
   };
-  /** Who wrote it for the cooperative, and who confirmed it. */
+  /** Who wrote the dossier on the cooperative's behalf, and who confirmed it. */
   readonly written?: DossierVersion["written"];
   readonly actor: Actor;
   readonly at: Instant;
 };
 
 /**
- * Seals a dossier and hands it to the stage that it goes to: the first, or the one that returned it.
- * Holder and due date are known at once, so that nothing is ever with nobody; the workflow confirms
- * them when it opens the stage a moment later.
+ * Builds a hashed dossier version and the update that moves the nomination to its first stage, or
+ * back to the one that returned it. Holder and due date are set immediately, so that there is
+ * always a holder; the workflow confirms them when it opens the stage.
  */
-export const submission = (
-  { nomination, files, route, stage, next, written, actor, at }: SubmissionFacts,
+export const buildSubmission = (
+  { nomination, files, route, stage, next, written, actor, at }: SubmissionInput,
   sha256: (text: string) => string,
-): Changed & { readonly dossier: DossierVersion } => {
-  const sealed = currentFiles(files);
+): NominationUpdate & { readonly dossier: DossierVersion } => {
+  const includedFiles = currentFiles(files);
   const number = nomination.dossierVersion + 1;
   const { scoreSheet } = nomination;
   const content = {
@@ -48,11 +48,11 @@ export const submission = (
     ...(scoreSheet && {
       scores: scoreSheet.lines.map(({ criterion, self }) => ({ criterion, self })),
     }),
-    fileIds: sealed.map(({ id }) => id),
+    fileIds: includedFiles.map(({ id }) => id),
     ordered: true as const,
   };
-  const hash = dossierHash({ ...content, files: sealed }, sha256);
-  const again = nomination.dossierVersion > 0;
+  const hash = hashDossier({ ...content, files: includedFiles }, sha256);
+  const isResubmission = nomination.dossierVersion > 0;
   return {
     after: {
       ...nomination,
@@ -66,7 +66,7 @@ export const submission = (
     },
     events: [
       {
-        kind: again ? "resubmitted" : "submitted",
+        kind: isResubmission ? "resubmitted" : "submitted",
         at,
         actor,
         facts: { version: String(number), hash, stage },
@@ -76,8 +76,11 @@ export const submission = (
   };
 };
 
-/** What the hash of a dossier version covers: whose, which, its text, and its files by digest. */
-type SealedContent = Pick<
+/**
+ * What a dossier version's hash covers: nomination id, version number, text, scores and file
+ * hashes.
+ */
+type HashedContent = Pick<
   DossierVersion,
   | "nominationId"
   | "number"
@@ -91,10 +94,13 @@ type SealedContent = Pick<
     readonly files: readonly Pick<AcceptedFile, "id" | "slot" | "sha256">[];
   };
 
-/** The seal of a dossier version; can be made again from the version and its files. */
-export const dossierHash = (content: SealedContent, sha256: (text: string) => string): string =>
+/**
+ * Computes a dossier version's hash, which can be recomputed from the version and its files to
+ * detect tampering.
+ */
+export const hashDossier = (content: HashedContent, sha256: (text: string) => string): string =>
   sha256(
-    canonical({
+    canonicalJson({
       nominationId: content.nominationId,
       number: content.number,
       nomineeName: content.nomineeName,
@@ -105,6 +111,6 @@ export const dossierHash = (content: SealedContent, sha256: (text: string) => st
       ...(content.ordered && { order: content.fileIds }),
       files: content.files
         .map(({ id, slot, sha256: digest }) => ({ id, slot, sha256: digest }))
-        .sort((one, two) => (one.id < two.id ? -1 : 1)),
+        .sort((a, b) => (a.id < b.id ? -1 : 1)),
     }),
   );

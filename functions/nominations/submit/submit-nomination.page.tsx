@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
@@ -6,85 +6,87 @@ import type { Organisation, Season } from "../../../schemas/registry.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dayOf, longDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import type { Checklist, Gap } from "../checklist.rules.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { Checklist, DossierGap } from "../checklist.rules.ts";
 import type { Doubt } from "../describe/doubts.rules.ts";
 import { DoubtNotice } from "../dossier-parts.page.tsx";
-import { dossierWords, gapLabel } from "../dossier.messages.ts";
-import type { Obstacle } from "../start/eligibility.rules.ts";
-import { obstacleSentence } from "../start/start.messages.ts";
-import { DossierSummary, gapPlace } from "./dossier-summary.page.tsx";
-import { submitWords } from "./submit.messages.ts";
+import { dossierMessages, gapLabel } from "../dossier.messages.ts";
+import type { NominationObstacle } from "../start/eligibility.rules.ts";
+import { formatObstacle } from "../start/start.messages.ts";
+import { DossierSummary, gapEditUrl } from "./dossier-summary.page.tsx";
+import { submitMessages } from "./submit.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly season: Season;
   readonly owner: Organisation;
   readonly list: Checklist;
-  readonly gaps: readonly Gap[];
-  readonly obstacles: readonly Obstacle[];
+  readonly gaps: readonly DossierGap[];
+  readonly obstacles: readonly NominationObstacle[];
   readonly doubts: readonly Doubt[];
-  readonly next: { readonly place: string; readonly due: Instant };
-  /** Something changed between the showing and the sending. */
+  readonly next: { readonly holderName: string; readonly due: Instant };
+  /** The dossier changed between showing the page and submitting it. */
   readonly changed: boolean;
 };
 
-/** Check your answers: everything in one page, what is missing first, then the act. */
+/**
+ * Renders the check-your-answers page: what is missing, the whole dossier, then the submit button.
+ */
 export const SubmitNominationPage = (props: Props) => {
-  const { frame, nomination, gaps, obstacles, doubts, list, next, changed } = props;
-  const { language } = frame;
-  const words = submitWords[language];
-  const again = nomination.dossierVersion > 0;
-  const title = again ? words.titleAgain : words.title;
+  const { pageContext, nomination, gaps, obstacles, doubts, list, next, changed } = props;
+  const { language } = pageContext;
+  const messages = submitMessages[language];
+  const isResubmission = nomination.dossierVersion > 0;
+  const title = isResubmission ? messages.titleAgain : messages.title;
   const ready = gaps.length === 0 && obstacles.length === 0;
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       {changed && (
-        <Notice kind="warning" title={words.changedTitle}>
-          <p>{words.changedNext}</p>
+        <Notice kind="warning" title={messages.changedTitle}>
+          <p>{messages.changedNext}</p>
         </Notice>
       )}
       <Gaps {...props} />
       <Obstacles language={language} obstacles={obstacles} />
       <PageHead
         title={title}
-        over={`${nomination.nominee.name} · ${awardOf(nomination.award).name[language]}`}
-        lead={words.lead}
+        caption={`${nomination.nominee.name} · ${getAward(nomination.award).name[language]}`}
+        lead={messages.lead}
       />
-      <Unmended language={language} list={list} />
+      <UnaddressedReasons language={language} list={list} />
       <DoubtNotice language={language} doubts={doubts} />
       <DossierSummary {...props} />
       {ready && (
         <>
-          <h2>{words.nextTitle}</h2>
-          <p>{words.next(next.place, longDate(dayOf(next.due), language))}</p>
+          <h2>{messages.nextTitle}</h2>
+          <p>{messages.next(next.holderName, formatLongDate(toLocalDate(next.due), language))}</p>
           <ConfirmStep
-            frame={frame}
+            pageContext={pageContext}
             action={`/nominations/${nomination.id}/submit`}
-            act={again ? words.actAgain : words.act}
+            submitLabel={isResubmission ? messages.actAgain : messages.act}
             values={{ seen: String(nomination.version) }}
-            back={{ href: `/nominations/${nomination.id}`, label: dossierWords[language].back }}
+            back={{ href: `/nominations/${nomination.id}`, label: dossierMessages[language].back }}
           />
         </>
       )}
       {!ready && (
         <p>
-          <a href={`/nominations/${nomination.id}`}>{dossierWords[language].back}</a>
+          <a href={`/nominations/${nomination.id}`}>{dossierMessages[language].back}</a>
         </p>
       )}
     </Layout>
   );
 };
 
-const Gaps = ({ frame: { language }, nomination, gaps }: Props) =>
+const Gaps = ({ pageContext: { language }, nomination, gaps }: Props) =>
   gaps.length === 0 ? null : (
-    <Notice kind="problem" title={submitWords[language].missingTitle}>
+    <Notice kind="problem" title={submitMessages[language].missingTitle}>
       <ul>
         {gaps.map((gap) => (
           <li>
-            <a href={gapPlace(nomination.id, gap)}>{gapLabel(gap, nomination, language)}</a>
+            <a href={gapEditUrl(nomination.id, gap)}>{gapLabel(gap, nomination, language)}</a>
           </li>
         ))}
       </ul>
@@ -93,39 +95,39 @@ const Gaps = ({ frame: { language }, nomination, gaps }: Props) =>
 
 const Obstacles = (props: {
   readonly language: Language;
-  readonly obstacles: readonly Obstacle[];
+  readonly obstacles: readonly NominationObstacle[];
 }) =>
   props.obstacles.length === 0 ? null : (
-    <Notice kind="problem" title={submitWords[props.language].obstaclesTitle}>
+    <Notice kind="problem" title={submitMessages[props.language].obstaclesTitle}>
       {props.obstacles.map((obstacle) => (
-        <p>{obstacleSentence(obstacle, props.language)}</p>
+        <p>{formatObstacle(obstacle, props.language)}</p>
       ))}
     </Notice>
   );
 
-/** A return that was not answered is said once more, but does not forbid anything. */
-const Unmended = ({
+/** Warns about return reasons that have not been addressed. They do not block submission. */
+const UnaddressedReasons = ({
   language,
   list,
 }: {
   readonly language: Language;
   readonly list: Checklist;
 }) => {
-  const words = submitWords[language];
-  const unmended = [
-    ...list.textReasons.map((reason) => words.unmended(words.text, reason)),
+  const messages = submitMessages[language];
+  const unaddressed = [
+    ...list.textReasons.map((reason) => messages.unaddressed(messages.text, reason)),
     ...list.slots.flatMap(({ slot, reasons }) =>
-      reasons.map((reason) => words.unmended(slots[slot][language], reason)),
+      reasons.map((reason) => messages.unaddressed(slots[slot][language], reason)),
     ),
   ];
-  return unmended.length === 0 ? null : (
-    <Notice kind="warning" title={words.unmendedTitle}>
+  return unaddressed.length === 0 ? null : (
+    <Notice kind="warning" title={messages.unaddressedTitle}>
       <ul>
-        {unmended.map((line) => (
+        {unaddressed.map((line) => (
           <li>{line}</li>
         ))}
       </ul>
-      <p>{words.unmendedNext}</p>
+      <p>{messages.unaddressedNext}</p>
     </Notice>
   );
 };

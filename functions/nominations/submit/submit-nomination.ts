@@ -1,97 +1,110 @@
-import { outlineOf } from "../../../schemas/catalogue/outlines.ts";
+import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { checklist, describedAt } from "../checklist.rules.ts";
-import { doubtsIn } from "../describe/doubts.rules.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { findEditable } from "../find-nomination.ts";
-import { nextHolder } from "../next-holder.ts";
-import { scaleFor } from "../scale-for.ts";
-import { routeOf } from "./routes.rules.ts";
-import { hindrances, submitDossier, type SubmittingWorld } from "../submit-dossier.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildChecklist, textEditedAt } from "../checklist.rules.ts";
+import { findDoubts } from "../describe/doubts.rules.ts";
+import { isEditable } from "../editing.rules.ts";
+import { loadNominationForAuthor } from "../find-nomination.ts";
+import { determineNextHolder } from "../next-holder.ts";
+import { loadScoringScale } from "../scale-for.ts";
+import { getStageRoute } from "./routes.rules.ts";
+import {
+  loadSubmissionBlockers,
+  submitDossier,
+  type SubmitDossierDeps,
+} from "../submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 
-/** Everything once more before it goes out; the POST sends it. */
+/** Shows a dossier for a final check (GET) and submits it (POST). */
 export const submitNomination =
-  (world: SubmittingWorld) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { nomination, seat } = await findEditable(world)(visit.viewer, visit.params["id"]);
-    const there = `/nominations/${nomination.id}`;
-    if (visit.method === "GET") {
-      return mayEdit(nomination) ? review(world, visit, nomination) : seeOther(there);
+  (deps: SubmitDossierDeps) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { nomination, seat } = await loadNominationForAuthor(deps)(
+      request.viewer,
+      request.params["id"],
+    );
+    const nominationUrl = `/nominations/${nomination.id}`;
+    if (request.method === "GET") {
+      return isEditable(nomination)
+        ? showSummary(deps, request, nomination)
+        : seeOther(nominationUrl);
     }
-    const done = await submitDossier(world)({
+    const result = await submitDossier(deps)({
       nominationId: nomination.id,
       seat,
-      seenVersion: Number(visit.form.get("seen") ?? Number.NaN),
+      seenVersion: Number(request.form.get("seen") ?? Number.NaN),
     });
-    switch (done.outcome) {
+    switch (result.outcome) {
       case "submitted":
       case "already":
-        return seeOther(`${there}?said=submitted`);
+        return seeOther(`${nominationUrl}?said=submitted`);
       case "closed":
-        return seeOther(there);
+        return seeOther(nominationUrl);
       case "changed-meanwhile": {
-        const now = await findEditable(world)(visit.viewer, nomination.id);
-        return review(world, visit, now.nomination, "changed");
+        const reloaded = await loadNominationForAuthor(deps)(request.viewer, nomination.id);
+        return showSummary(deps, request, reloaded.nomination, "changed");
       }
       case "refused":
-        return review(world, visit, nomination, "refused");
+        return showSummary(deps, request, nomination, "refused");
     }
   };
 
-const review = async (
-  world: Pick<World, "clock" | "digester" | "nominations" | "registry">,
-  { frame }: SignedInVisit,
+const showSummary = async (
+  deps: Pick<Deps, "clock" | "digester" | "nominations" | "registry">,
+  { pageContext }: SignedInRequest,
   nomination: Nomination,
-  after?: "changed" | "refused",
+  failure?: "changed" | "refused",
 ): Promise<Reply> => {
-  const { nominations, registry } = world;
+  const { nominations, registry } = deps;
   const [season, owner, files, events, obstacles] = await Promise.all([
-    registry.season(nomination.seasonId),
-    registry.organisation(nomination.ownerId),
-    nominations.files(nomination.id),
-    nominations.events(nomination.id),
-    hindrances(world, nomination),
+    registry.findSeason(nomination.seasonId),
+    registry.findOrganisation(nomination.ownerId),
+    nominations.listFiles(nomination.id),
+    nominations.listEvents(nomination.id),
+    loadSubmissionBlockers(deps, nomination),
   ]);
-  if (!season || !owner) throw new NotFound("season");
-  const stage = routeOf(nomination, season, owner)[nomination.current];
-  if (!stage) throw new NotFound("stage");
-  const { holder, due } = await nextHolder(world)(nomination, stage.name);
+  if (!season || !owner)
+    throw new NotFound(`The season or owner of nomination ${nomination.id} was not found`);
+  const stage = getStageRoute(nomination, season, owner)[nomination.current];
+  if (!stage)
+    throw new NotFound(
+      `The route of nomination ${nomination.id} has no step ${nomination.current}`,
+    );
+  const { holder, due } = await determineNextHolder(deps)(nomination, stage.name);
   const [body, scale] = await Promise.all([
-    registry.organisation(holder.organisationId),
-    scaleFor(world)(nomination),
+    registry.findOrganisation(holder.organisationId),
+    loadScoringScale(deps)(nomination),
   ]);
-  return show(
+  return htmlReply(
     SubmitNominationPage({
-      frame,
+      pageContext,
       nomination,
       season,
       owner,
-      list: checklist({ nomination, files, describedAt: describedAt(events), scale }),
+      list: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
       ...obstacles,
-      doubts: doubtsIn(
+      doubts: findDoubts(
         nomination,
-        dayOf(world.clock.now()),
-        outlineOf(nomination.award, nomination.nominee.kind, owner.kind),
+        toLocalDate(deps.clock.now()),
+        getReportOutline(nomination.award, nomination.nominee.kind, owner.kind),
       ),
-      next: { place: body?.name ?? holder.organisationId, due },
-      changed: after === "changed",
+      next: { holderName: body?.name ?? holder.organisationId, due },
+      changed: failure === "changed",
     }),
-    after === "changed" ? 409 : after === "refused" ? 422 : 200,
+    failure === "changed" ? 409 : failure === "refused" ? 422 : 200,
   );
 };
 
 export const handler = page({
   name: "submit-nomination",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.nominations.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(
     [
       providers.clock,

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of checking a dossier before it goes out, and of taking it back. */
-export const submitWords = catalogue({
+/** Messages for the final check before a dossier is submitted. */
+export const submitMessages = defineMessages({
   vi: {
     title: "Xem lại trước khi nộp",
     titleAgain: "Xem lại trước khi nộp lại",
@@ -11,9 +11,9 @@ export const submitWords = catalogue({
     changedTitle: "Hồ sơ vừa thay đổi",
     changedNext:
       "Có tệp vừa kiểm tra xong hoặc có người vừa sửa. Hãy xem lại bản mới dưới đây rồi nộp.",
-    unmendedTitle: "Những mục này chưa được sửa kể từ khi trả lại",
-    unmendedNext: "Vẫn nộp lại được nếu ông/bà thấy không cần sửa.",
-    unmended: (what: string, reason: string) => `${what}: ${reason}`,
+    unaddressedTitle: "Những mục này chưa được sửa kể từ khi trả lại",
+    unaddressedNext: "Vẫn nộp lại được nếu ông/bà thấy không cần sửa.",
+    unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
     text: "Nội dung đề nghị",
     files: "Giấy tờ",
     noFile: "Chưa có",
@@ -27,21 +27,21 @@ export const submitWords = catalogue({
   en: {
     title: "Check before submitting",
     titleAgain: "Check before submitting again",
-    lead: "Read it once more. After this the dossier stays as it is until it is returned or you withdraw it.",
+    lead: "Read it once more. After this, the dossier cannot be changed until it is returned or you withdraw it.",
     missingTitle: "It cannot be submitted yet. Missing:",
     obstaclesTitle: "It cannot be submitted",
     changedTitle: "The dossier has just changed",
     changedNext:
-      "A file was checked, or somebody edited the text. Look at it again below, then submit.",
-    unmendedTitle: "These points have not been corrected since the return",
-    unmendedNext: "You may submit all the same if nothing has to change.",
-    unmended: (what: string, reason: string) => `${what}: ${reason}`,
+      "A file was checked, or someone edited the text. Check it again below, then submit.",
+    unaddressedTitle: "These points have not been corrected since the return",
+    unaddressedNext: "You can still submit if nothing needs to change.",
+    unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
     text: "Text of the nomination",
-    files: "Papers",
+    files: "Documents",
     noFile: "None yet",
-    nextTitle: "What happens then?",
+    nextTitle: "What happens next?",
     next: (place: string, due: string) =>
-      `The dossier goes to ${place}, due ${due}. A mail confirms it at once, and another tells you the result or what is missing.`,
+      `The dossier goes to ${place}, due ${due}. You will get a confirmation email at once, and another with the result or with what is missing.`,
     act: "Submit the dossier",
     actAgain: "Submit again",
     changeFiles: "Change",

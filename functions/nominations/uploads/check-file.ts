@@ -1,12 +1,12 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import { CheckedFile, ReceivedFile } from "../../../schemas/received-file.ts";
+import { FileCheckResult, ReceivedFile } from "../../../schemas/received-file.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
-import type { Digester } from "../../ports/system.ts";
-import { judgeUpload } from "./judge-upload.ts";
-import { papersOf } from "./papers-of.ts";
-import { receiveScan } from "./receive-scan.ts";
+import type { Hasher } from "../../ports/system.ts";
+import { inspectAndStoreUpload } from "./judge-upload.ts";
+import { loadUploadDestination } from "./papers-of.ts";
+import { receiveOpinionScan } from "./receive-scan.ts";
 
 const dependencies = [
   providers.clock,
@@ -20,38 +20,43 @@ const dependencies = [
 ];
 
 /**
- * Looks into an uploaded file and puts it into the dossier or list, or beside its session, or says why not.
- * The same event again finds what it did; the same form sent again with another file is another file.
+ * Inspects an uploaded file and records it, accepted or refused, on its dossier, people list or
+ * session. Idempotent per event; another upload through the same form is a new file.
  */
 export const checkFile =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (event: ReceivedFile): Promise<CheckedFile> => {
-    const { clock, files } = world;
-    const id = fileIdOf(world.digester, event);
-    const unclean = uncleanOf(event.verdict);
-    const opinion = files.opinionPlaceOf(event.key);
-    if (opinion) return receiveScan(world)(opinion, id, event, unclean);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (event: ReceivedFile): Promise<FileCheckResult> => {
+    const { clock, files } = deps;
+    const id = deriveFileId(deps.digester, event);
+    const scanRefusal = scanRefusalReason(event.verdict);
+    const opinionTarget = files.parseOpinionKey(event.key);
+    if (opinionTarget) return receiveOpinionScan(deps)(opinionTarget, id, event, scanRefusal);
 
-    const place = files.placeOf(event.key);
-    const papers = place && (await papersOf(world)(place.nominationId));
-    if (!papers) return { outcome: "ignored" };
-    const earlier = papers.files.find((file) => file.id === id);
-    if (earlier) return { outcome: earlier.state };
+    const location = files.parseUploadKey(event.key);
+    const target = location && (await loadUploadDestination(deps)(location.nominationId));
+    if (!target) return { outcome: "ignored" };
+    const existing = target.files.find((file) => file.id === id);
+    if (existing) return { outcome: existing.state };
 
-    const uploaded = unclean ?? (await files.receive(event.key, event.versionId));
+    const uploaded = scanRefusal ?? (await files.download(event.key, event.versionId));
     if (uploaded === undefined) return { outcome: "ignored" };
-    const { nominationId, slot, formId, index, replaces } = place;
-    const judged = await judgeUpload(world)(nominationId, id, uploaded);
+    const { nominationId, slot, formId, index, replaces } = location;
+    const inspection = await inspectAndStoreUpload(deps)(nominationId, id, uploaded);
     const received = { receivedAt: clock.now(), removed: false, batch: { formId, index } };
-    return papers.put({ id, nominationId, slot, ...received, ...judged }, replaces);
+    return target.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
   };
 
-/** One upload is one version of one object, so its file has one id however often it is told. */
-const fileIdOf = (digester: Digester, { key, versionId }: ReceivedFile): Id =>
+/**
+ * Derives the file id from the S3 key and version, so that a redelivered event yields the same id.
+ */
+const deriveFileId = (digester: Hasher, { key, versionId }: ReceivedFile): Id =>
   `f-${digester(`${key} ${versionId}`).slice(0, 16)}`;
 
-/** Why a file is refused without being opened; undefined when nothing speaks against opening it. */
-const uncleanOf = (verdict: ReceivedFile["verdict"]) => {
+/**
+ * Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may
+ * be opened.
+ */
+const scanRefusalReason = (verdict: ReceivedFile["verdict"]) => {
   if (verdict === undefined || verdict === "NO_THREATS_FOUND") return undefined;
   return verdict === "THREATS_FOUND" ? "malware" : "not-scanned";
 };
@@ -59,6 +64,6 @@ const uncleanOf = (verdict: ReceivedFile["verdict"]) => {
 export const handler = step({
   name: "check-file",
   input: ReceivedFile,
-  output: CheckedFile,
+  output: FileCheckResult,
   run: inject(dependencies, checkFile),
 });

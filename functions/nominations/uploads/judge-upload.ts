@@ -1,46 +1,53 @@
-import { type AcceptedFile, largestFile } from "../../../schemas/dossier.ts";
+import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { cleanFileName, fittingFileName } from "../../platform/pure/file-name.ts";
-import type { World } from "../../ports/deps.ts";
+import { sanitiseFileName, fileNameForType } from "../../platform/pure/file-name.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { UploadedFile } from "../../ports/files.ts";
 
-/** Why a file was refused unread; its name and true size are then not known. */
-export type Unopened = "too-large" | "malware" | "not-scanned";
+/** Why an upload was refused without being read. Its name and true size are then unknown. */
+export type UnreadRefusalReason = "too-large" | "malware" | "not-scanned";
 
-type Common = { readonly name: string; readonly size: number };
+type NameAndSize = { readonly name: string; readonly size: number };
 
-/** An upload after its check: kept and pinned, or why not. */
-export type Judged =
-  | (Common & { readonly state: "accepted" } & Pick<
+/**
+ * The result of inspecting an upload: accepted and stored as a fixed object version, or refused
+ * with a reason.
+ */
+export type InspectedUpload =
+  | (NameAndSize & { readonly state: "accepted" } & Pick<
         AcceptedFile,
         "type" | "mediaType" | "sha256" | "pages" | "key" | "versionId" | "thumbnail"
       >)
-  | (Common & {
+  | (NameAndSize & {
       readonly state: "refused";
       readonly reason: string;
       readonly details: string[];
     });
 
-/** Looks into an upload by its content and keeps the very bytes that passed. */
-export const judgeUpload =
-  ({ files, inspector }: Pick<World, "files" | "inspector">) =>
-  async (ownerId: Id, fileId: Id, uploaded: UploadedFile | Unopened): Promise<Judged> => {
+/** Inspects an upload's content and, if it passes, stores exactly the bytes that were inspected. */
+export const inspectAndStoreUpload =
+  ({ files, inspector }: Pick<Deps, "files" | "inspector">) =>
+  async (
+    ownerId: Id,
+    fileId: Id,
+    uploaded: UploadedFile | UnreadRefusalReason,
+  ): Promise<InspectedUpload> => {
     if (typeof uploaded !== "object") {
-      const name = cleanFileName("");
-      return { name, size: largestFile, state: "refused", reason: uploaded, details: [] };
+      const name = sanitiseFileName("");
+      return { name, size: maxDossierFileBytes, state: "refused", reason: uploaded, details: [] };
     }
     const { bytes, declaredType } = uploaded;
-    const known = { name: cleanFileName(uploaded.name), size: bytes.length };
-    const found = await inspector({ bytes, declaredType });
-    if (found.outcome === "refused") {
-      const { reason, details = [] } = found;
-      return { ...known, state: "refused", reason, details };
+    const nameAndSize = { name: sanitiseFileName(uploaded.name), size: bytes.length };
+    const inspection = await inspector({ bytes, declaredType });
+    if (inspection.outcome === "refused") {
+      const { reason, details = [] } = inspection;
+      return { ...nameAndSize, state: "refused", reason, details };
     }
-    const { type, mediaType, sha256, pages, thumbnail } = found;
-    const pinned = await files.keep(ownerId, fileId, bytes, mediaType);
-    const name = fittingFileName(uploaded.name, type);
+    const { type, mediaType, sha256, pages, thumbnail } = inspection;
+    const stored = await files.save(ownerId, fileId, bytes, mediaType);
+    const name = fileNameForType(uploaded.name, type);
     return {
-      ...known,
+      ...nameAndSize,
       name,
       state: "accepted",
       type,
@@ -48,6 +55,6 @@ export const judgeUpload =
       sha256,
       pages,
       ...(thumbnail && { thumbnail }),
-      ...pinned,
+      ...stored,
     };
   };

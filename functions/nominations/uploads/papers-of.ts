@@ -1,68 +1,71 @@
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { CheckedFile } from "../../../schemas/received-file.ts";
+import type { FileCheckResult } from "../../../schemas/received-file.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { changeDraft } from "../change-draft.ts";
-import { mayEdit } from "../editing.rules.ts";
-import { receiveFile } from "../papers/files.rules.ts";
-import { exceededLimit, intoSlot } from "../papers/pages.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import { isEditable } from "../editing.rules.ts";
+import { addCheckedFile } from "../papers/files.rules.ts";
+import { exceededFileLimit, insertIntoSlot } from "../papers/pages.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 
-type Papers = {
-  /** What has come in before. */
+type UploadDestination = {
+  /** The files received so far. */
   readonly files: readonly DossierFile[];
-  readonly put: (file: DossierFile, replaces?: string) => Promise<CheckedFile>;
+  readonly addFile: (file: DossierFile, replaces?: string) => Promise<FileCheckResult>;
 };
 
-/** The papers of a dossier, or those of a list of people; undefined where none may be added. */
-export const papersOf =
-  (world: Pick<World, "nominations" | "peopleLists">) =>
-  async (id: Id): Promise<Papers | undefined> => {
+/**
+ * Loads the dossier or people list that an upload belongs to, with a function to add the file;
+ * undefined if it no longer accepts files.
+ */
+export const loadUploadDestination =
+  (deps: Pick<Deps, "nominations" | "peopleLists">) =>
+  async (id: Id): Promise<UploadDestination | undefined> => {
     if (id.startsWith("l-")) {
-      const list = await world.peopleLists.find(id);
+      const list = await deps.peopleLists.find(id);
       if (!list || list.state === "submitted") return undefined;
-      return { files: await world.peopleLists.files(id), put: putIntoList(world) };
+      return { files: await deps.peopleLists.listFiles(id), addFile: addToList(deps) };
     }
-    const nomination = await world.nominations.find(id);
-    if (!nomination || !mayEdit(nomination)) return undefined;
-    return { files: await world.nominations.files(id), put: putIntoDossier(world) };
+    const nomination = await deps.nominations.find(id);
+    if (!nomination || !isEditable(nomination)) return undefined;
+    return { files: await deps.nominations.listFiles(id), addFile: addToDossier(deps) };
   };
 
-const putIntoDossier =
-  ({ nominations }: Pick<World, "nominations">) =>
-  async (file: DossierFile, replaces?: string): Promise<CheckedFile> => {
+const addToDossier =
+  ({ nominations }: Pick<Deps, "nominations">) =>
+  async (file: DossierFile, replaces?: string): Promise<FileCheckResult> => {
     let { state } = file;
-    const put = await changeDraft({ nominations })(file.nominationId, async (nomination) => {
-      const files = await nominations.files(nomination.id);
+    const result = await changeDraft({ nominations })(file.nominationId, async (nomination) => {
+      const files = await nominations.listFiles(nomination.id);
       if (files.some(({ id }) => id === file.id)) return undefined;
-      const kept = fitting(file, files, replaces);
-      state = kept.state;
-      return receiveFile(nomination, files, kept, replaces);
+      const toSave = enforceFileLimits(file, files, replaces);
+      state = toSave.state;
+      return addCheckedFile(nomination, files, toSave, replaces);
     });
-    return { outcome: put.outcome === "sealed" ? "ignored" : state };
+    return { outcome: result.outcome === "sealed" ? "ignored" : state };
   };
 
-const putIntoList =
-  ({ peopleLists }: Pick<World, "peopleLists">) =>
-  (file: DossierFile, replaces?: string): Promise<CheckedFile> =>
+const addToList =
+  ({ peopleLists }: Pick<Deps, "peopleLists">) =>
+  (file: DossierFile, replaces?: string): Promise<FileCheckResult> =>
     retryOnConflict(async () => {
       const list = await peopleLists.find(file.nominationId);
       if (!list || list.state === "submitted") return { outcome: "ignored" };
-      const files = await peopleLists.files(list.id);
-      const earlier = files.find(({ id }) => id === file.id);
-      if (earlier) return { outcome: earlier.state };
-      const kept = fitting(file, files, replaces);
-      await peopleLists.save(list, intoSlot(files, kept, replaces));
-      return { outcome: kept.state };
+      const files = await peopleLists.listFiles(list.id);
+      const existing = files.find(({ id }) => id === file.id);
+      if (existing) return { outcome: existing.state };
+      const toSave = enforceFileLimits(file, files, replaces);
+      await peopleLists.save(list, insertIntoSlot(files, toSave, replaces));
+      return { outcome: toSave.state };
     });
 
-/** Turns a file for which there is no room into a refusal. */
-const fitting = (
+/** Turns a file that would exceed a limit into a refused file. */
+const enforceFileLimits = (
   file: DossierFile,
   files: readonly DossierFile[],
   replaces: string | undefined,
 ): DossierFile => {
-  const reason = file.state === "accepted" ? exceededLimit(files, file, replaces) : undefined;
+  const reason = file.state === "accepted" ? exceededFileLimit(files, file, replaces) : undefined;
   if (reason === undefined) return file;
   return {
     id: file.id,

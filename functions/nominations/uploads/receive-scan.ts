@@ -1,45 +1,57 @@
 import { maxOpinionFiles, type OpinionScan } from "../../../schemas/ballots/opinion.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { CheckedFile } from "../../../schemas/received-file.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import type { DossierFiles } from "../../ports/files.ts";
-import { type Judged, judgeUpload, type Unopened } from "./judge-upload.ts";
+import type { FileCheckResult } from "../../../schemas/received-file.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { DossierFileStore } from "../../ports/files.ts";
+import {
+  type InspectedUpload,
+  inspectAndStoreUpload,
+  type UnreadRefusalReason,
+} from "./judge-upload.ts";
 
-type Place = NonNullable<ReturnType<DossierFiles["opinionPlaceOf"]>>;
+type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinionKey"]>>;
 
-/** Checks a scan and keeps it for its member, while the session is open. The same again changes nothing. */
-export const receiveScan =
-  (world: Pick<World, "clock" | "files" | "inspector" | "opinionScans" | "sessions">) =>
+/**
+ * Inspects a scanned written opinion and stores it for its voter while the session is open.
+ * Idempotent.
+ */
+export const receiveOpinionScan =
+  (deps: Pick<Deps, "clock" | "files" | "inspector" | "opinionScans" | "sessions">) =>
   async (
-    { sessionId, personId, adds }: Place,
+    { sessionId, personId, isExtraPage }: OpinionUploadTarget,
     id: Id,
     event: { readonly key: string; readonly versionId: string },
-    unclean?: Unopened,
-  ): Promise<CheckedFile> => {
-    const session = await world.sessions.find(sessionId);
-    const voter = session && asHeld(session).electorate.find((one) => one.personId === personId);
+    scanRefusal?: UnreadRefusalReason,
+  ): Promise<FileCheckResult> => {
+    const session = await deps.sessions.find(sessionId);
+    const voter =
+      session &&
+      withCurrentHolders(session).electorate.find((entry) => entry.personId === personId);
     if (session?.state !== "open" || !voter) return { outcome: "ignored" };
-    const scans = await world.opinionScans.of(sessionId, personId);
-    const earlier = scans.find((one) => one.id === id);
-    if (earlier) return { outcome: earlier.state };
-    const uploaded = unclean ?? (await world.files.receive(event.key, event.versionId));
+    const scans = await deps.opinionScans.listByMember(sessionId, personId);
+    const existing = scans.find((entry) => entry.id === id);
+    if (existing) return { outcome: existing.state };
+    const uploaded = scanRefusal ?? (await deps.files.download(event.key, event.versionId));
     if (uploaded === undefined) return { outcome: "ignored" };
-    const judged = onlyScans(await judgeUpload(world)(sessionId, id, uploaded));
+    const inspected = refuseWordFiles(await inspectAndStoreUpload(deps)(sessionId, id, uploaded));
     const received: OpinionScan = {
       sessionId,
       personId,
-      receivedAt: world.clock.now(),
+      receivedAt: deps.clock.now(),
       id,
-      ...judged,
+      ...inspected,
     };
-    const scan = adds ? asFurtherPage(received, scans) : received;
-    await world.opinionScans.keep(scan);
+    const scan = isExtraPage ? appendPage(received, scans) : received;
+    await deps.opinionScans.save(scan);
     return { outcome: scan.state };
   };
 
-/** The newest scan with one more page. It takes the page's id, so earlier readings no longer count. */
-const asFurtherPage = (page: OpinionScan, scans: readonly OpinionScan[]): OpinionScan => {
+/**
+ * Appends a page to the newest scan. The scan takes the page's id, so earlier readings of it no
+ * longer count.
+ */
+const appendPage = (page: OpinionScan, scans: readonly OpinionScan[]): OpinionScan => {
   const current = scans.findLast((scan) => scan.state === "accepted");
   if (page.state === "refused" || !current) return page;
   const { sessionId, personId, receivedAt, state: _state, ...file } = page;
@@ -50,8 +62,16 @@ const asFurtherPage = (page: OpinionScan, scans: readonly OpinionScan[]): Opinio
     : { sessionId, personId, receivedAt, id, name, state: "refused", reason: "too-many-pages" };
 };
 
-/** A signed paper is scanned or photographed; a text that anyone can change is no opinion. */
-const onlyScans = (judged: Judged): Judged =>
-  judged.state === "accepted" && judged.type === "docx"
-    ? { name: judged.name, size: judged.size, state: "refused", reason: "not-a-scan", details: [] }
-    : judged;
+/**
+ * Refuses Word files: an opinion must be a scan or photograph of a signed page, not editable text.
+ */
+const refuseWordFiles = (inspected: InspectedUpload): InspectedUpload =>
+  inspected.state === "accepted" && inspected.type === "docx"
+    ? {
+        name: inspected.name,
+        size: inspected.size,
+        state: "refused",
+        reason: "not-a-scan",
+        details: [],
+      }
+    : inspected;

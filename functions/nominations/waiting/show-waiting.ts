@@ -1,22 +1,22 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { followReviews } from "../follow-review-link.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resolveReviewerLink } from "../follow-review-link.ts";
 import {
   isSingleDossierLink,
-  placeAfter,
-  placeOfReview,
-  readPlace,
+  nextReviewPath,
+  buildReviewPath,
+  parseReviewPath,
   reviewPathOfLink,
 } from "./waiting.rules.ts";
-import { WaitingPage } from "./waiting.page.tsx";
-import { reviewingSeats, waitsFor } from "../waits-for.ts";
+import { PendingReviewsPage } from "./waiting.page.tsx";
+import { loadReviewingSeats, loadPendingWork } from "../waits-for.ts";
 
-type LinkVisit = Pick<Visit, "frame" | "query"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token: string };
 
 const dependencies = [
   providers.clock,
@@ -27,54 +27,63 @@ const dependencies = [
   providers.registry,
 ];
 
-/** All reviews that wait for whoever has the link, as they stand now. A single-dossier link redirects to its review. */
-export const showWaiting =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, token, query }: LinkVisit): Promise<Reply> => {
-    const reviewPath = await linkedReviewPath(world, token);
-    const followed = await followReviews(world)(token, reviewPath);
-    if (reviewPath !== undefined && isSingleDossierLink(followed.link)) {
-      const { subjectId, occasion } = followed.link;
+/**
+ * Shows the page that a reviewer's emailed link opens: all their pending reviews. A single-dossier
+ * link redirects to its review.
+ */
+export const showPendingReviews =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, token, query }: LinkRequest): Promise<Reply> => {
+    const reviewPath = await loadLinkedReviewPath(deps, token);
+    const resolved = await resolveReviewerLink(deps)(token, reviewPath);
+    if (reviewPath !== undefined && isSingleDossierLink(resolved.link)) {
+      const { subjectId, occasion } = resolved.link;
       // A link that can no longer act still shows the answer that was recorded for its review.
       const hasPage =
-        followed.outcome === "live" || (await world.nominations.stage(subjectId, occasion))?.answer;
-      if (hasPage) return seeOther(`${pathOf(frame)}/${reviewPath}`);
+        resolved.outcome === "live" ||
+        (await deps.nominations.findStage(subjectId, occasion))?.answer;
+      if (hasPage) return seeOther(`${pagePathname(pageContext)}/${reviewPath}`);
     }
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { registry, clock } = world;
-    const seats = await reviewingSeats(world)(followed.link.personId);
-    const bodies = seats.map(({ organisationId }) => organisationId);
-    const { reviews, more } = await waitsFor(world)(seats);
-    const past = reviews.find(({ nomination }) => nomination.id === query.get("past"));
-    const next = past && placeAfter(reviews, past.nomination);
-    if (next !== undefined) return seeOther(`${pathOf(frame)}/${next}`);
-    const ids = reviews.map(({ nomination }) => nomination.ownerId);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { registry, clock } = deps;
+    const seats = await loadReviewingSeats(deps)(resolved.link.personId);
+    const organisationIds = seats.map(({ organisationId }) => organisationId);
+    const { reviews, more } = await loadPendingWork(deps)(seats);
+    const skipped = reviews.find(({ nomination }) => nomination.id === query.get("past"));
+    const next = skipped && nextReviewPath(reviews, skipped.nomination);
+    if (next !== undefined) return seeOther(`${pagePathname(pageContext)}/${next}`);
+    const ownerIds = reviews.map(({ nomination }) => nomination.ownerId);
     const [person, organisations] = await Promise.all([
-      registry.person(followed.link.personId),
-      registry.organisations([...ids, ...bodies]),
+      registry.findPerson(resolved.link.personId),
+      registry.findOrganisations([...ownerIds, ...organisationIds]),
     ]);
     const names = new Map(organisations.map(({ id, name }) => [id, name]));
-    const done = query.get("after") ?? "";
-    return show(
-      WaitingPage({
-        frame,
+    const previousPath = query.get("after") ?? "";
+    return htmlReply(
+      PendingReviewsPage({
+        pageContext,
         reviews,
         more,
         now: clock.now(),
         owners: names,
-        reader: [person?.name, ...new Set(bodies.map((id) => names.get(id)))]
+        reviewerLabel: [person?.name, ...new Set(organisationIds.map((id) => names.get(id)))]
           .filter((name) => name !== undefined)
           .join(", "),
-        desk: seats.some(({ role }) => role === "desk"),
-        done: readPlace(...done.split("/")) && `${pathOf(frame)}/${done}`,
-        acceptsAnswer: reviews.some(({ nomination }) => placeOfReview(nomination) === reviewPath),
+        isDesk: seats.some(({ role }) => role === "desk"),
+        done:
+          parseReviewPath(...previousPath.split("/")) &&
+          `${pagePathname(pageContext)}/${previousPath}`,
+        acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
       }),
     );
   };
 
-/** Undefined for a single-dossier link whose dossier has a newer version, so that it is replaced by a link to the list. */
-const linkedReviewPath = async (
-  { links, nominations }: Pick<World, "links" | "nominations">,
+/**
+ * Returns the review path that a link names. Undefined for a single-dossier link whose dossier has
+ * a newer version, so that it is replaced by a link to the list.
+ */
+const loadLinkedReviewPath = async (
+  { links, nominations }: Pick<Deps, "links" | "nominations">,
   token: string,
 ): Promise<string | undefined> => {
   const link = await links.find(token);
@@ -89,5 +98,5 @@ const linkedReviewPath = async (
 export const handler = page({
   name: "show-waiting",
   for: "link",
-  run: inject(dependencies, showWaiting),
+  run: inject(dependencies, showPendingReviews),
 });

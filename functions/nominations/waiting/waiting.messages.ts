@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the list of all that waits for a reviewer. */
-export const waitingWords = catalogue({
+/** Messages for a reviewer's list of pending reviews. */
+export const pendingReviewMessages = defineMessages({
   vi: {
     title: (count: number, more: boolean) =>
       `${more ? "Hơn " : ""}${count} hồ sơ chờ ý kiến của ông/bà`,
@@ -27,15 +27,15 @@ export const waitingWords = catalogue({
   },
   en: {
     title: (count, more) =>
-      `${more ? "More than " : ""}${count} ${count === 1 ? "nomination waits" : "nominations wait"} for your answer`,
-    lead: "What is due first stands on top. After each answer the next one opens.",
+      `${more ? "More than " : ""}${count} ${count === 1 ? "nomination is" : "nominations are"} waiting for your answer`,
+    lead: "The earliest due date is at the top. After each answer, the next nomination opens.",
     begin: "Open the first",
-    none: "Nothing waits for you any more",
+    none: "Nothing is waiting for you any more",
     noneLead:
-      "There is nothing left to do. When there is, a mail comes in the morning of a working day.",
+      "There is nothing left to do. When there is, you will get an email on the morning of a working day.",
     soon: "Not all are shown yet",
     soonNext:
-      "Those you have just answered are moving on. Please load the page again in some seconds.",
+      "Those you have just answered are still being processed. Please reload the page in a few seconds.",
     more: "Those due later appear when these are answered.",
     listOf: (name, others) =>
       `${name} and ${others} ${others === 1 ? "other" : "others"} on one list`,
@@ -45,9 +45,9 @@ export const waitingWords = catalogue({
     answerRefused: "Your answer was not recorded: it does not say which nomination it is for",
     answerRefusedNext: "Open the nomination from the list and answer there.",
     recordedShow: "See what was recorded",
-    left: (count) => `Left with you, this one included: ${count}.`,
+    left: (count) => `Remaining, including this one: ${count}.`,
     later: "Leave it for later, and open the next",
-    back: "Back to what waits for you",
+    back: "Back to your pending reviews",
     desk: "Sessions to open, decisions to draw up, and what is overdue elsewhere: see the board",
   },
 });

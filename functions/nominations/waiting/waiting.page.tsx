@@ -1,106 +1,110 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { Recorded } from "../dossier-parts.page.tsx";
+import { AnswerRecordedNotice } from "../dossier-parts.page.tsx";
 import {
-  dueOf,
-  openAmong,
-  placeOfRow,
-  rowsOf,
+  pendingDueDate,
+  excludeFrozen,
+  pendingRowPath,
+  groupPendingRows,
   type Urgency,
-  urgencyOf,
-  type Waiting,
-  type WaitingRow,
+  classifyUrgency,
+  type PendingStage,
+  type PendingRow,
 } from "./waiting.rules.ts";
-import { waitingWords } from "./waiting.messages.ts";
+import { pendingReviewMessages } from "./waiting.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly reviews: readonly Waiting[];
-  /** Whether there are others behind them. */
+  readonly pageContext: PageContext;
+  readonly reviews: readonly PendingStage[];
+  /** Whether there are more reviews beyond those listed. */
   readonly more: boolean;
   readonly now: Instant;
-  /** Whose list it is, and for which bodies. */
-  readonly reader: string;
-  /** Units that nominate, by id. */
+  /** The reviewer's name and organisations. */
+  readonly reviewerLabel: string;
+  /** Names of the nominating units, by id. */
   readonly owners: ReadonlyMap<string, string>;
-  /** Where the answer is shown that was recorded just now. */
+  /** URL of the answer that was just recorded. */
   readonly done: string | undefined;
-  /** Whether the reader runs the desk, too. */
-  readonly desk: boolean;
-  /** Whether the link names one of these reviews, so that a program may POST its answer to this address. */
+  /** Whether the reviewer also has a desk seat. */
+  readonly isDesk: boolean;
+  /**
+   * Whether the link names one of these reviews, so that a program may POST its answer to this URL.
+   */
   readonly acceptsAnswer?: boolean;
 };
 
-/** All that waits for a reviewer, the first due first. */
-export const WaitingPage = (props: Props) => {
-  const { frame, reviews, more, reader, done, desk } = props;
-  const { language } = frame;
-  const words = waitingWords[language];
-  const open = openAmong(reviews);
-  const [first] = rowsOf(open);
-  const rows = rowsOf([...open, ...reviews.filter((one) => !open.includes(one))]);
-  const title = first ? words.title(open.length, more) : more ? words.soon : words.none;
+/** Renders a reviewer's pending reviews, earliest due date first. */
+export const PendingReviewsPage = (props: Props) => {
+  const { pageContext, reviews, more, reviewerLabel, done, isDesk } = props;
+  const { language } = pageContext;
+  const messages = pendingReviewMessages[language];
+  const open = excludeFrozen(reviews);
+  const [first] = groupPendingRows(open);
+  const rows = groupPendingRows([...open, ...reviews.filter((review) => !open.includes(review))]);
+  const title = first ? messages.title(open.length, more) : more ? messages.soon : messages.none;
   return (
-    <Layout frame={frame} title={title}>
-      <Recorded language={language} done={done} />
+    <Layout pageContext={pageContext} title={title}>
+      <AnswerRecordedNotice language={language} done={done} />
       <PageHead
         title={title}
-        over={reader}
-        lead={first ? words.lead : more ? words.soonNext : words.noneLead}
+        caption={reviewerLabel}
+        lead={first ? messages.lead : more ? messages.soonNext : messages.noneLead}
       />
       {first && (
         <p>
-          <ButtonLink href={`${pathOf(frame)}/${placeOfRow(first)}`}>{words.begin}</ButtonLink>
+          <ButtonLink href={`${pagePathname(pageContext)}/${pendingRowPath(first)}`}>
+            {messages.begin}
+          </ButtonLink>
         </p>
       )}
       {rows.length > 0 && (
-        <TaskList language={language} items={rows.map((row) => taskOf(row, props))} />
+        <TaskList language={language} items={rows.map((row) => toTask(row, props))} />
       )}
-      {first && more && <p class="hint">{words.more}</p>}
-      {desk && (
+      {first && more && <p class="hint">{messages.more}</p>}
+      {isDesk && (
         <p>
-          <a href="/desk">{words.desk}</a>
+          <a href="/desk">{messages.desk}</a>
         </p>
       )}
       {props.acceptsAnswer === true && (
-        // Clients of the first release take their CSRF token from a form at this address.
-        <form method="post" action={pathOf(frame)} hidden>
-          <HiddenNonce frame={frame} />
+        // Clients of the first release take their CSRF token from a form at this URL.
+        <form method="post" action={pagePathname(pageContext)} hidden>
+          <CsrfField pageContext={pageContext} />
         </form>
       )}
     </Layout>
   );
 };
 
-const shapes: Readonly<Record<Urgency, Task["state"]>> = {
+const taskStates: Readonly<Record<Urgency, Task["state"]>> = {
   late: "fix",
   due: "missing",
   frozen: "waiting",
   open: "missing",
 };
 
-const taskOf = (row: WaitingRow, { frame, owners, now }: Props): Task => {
-  const { language } = frame;
-  const words = waitingWords[language];
+const toTask = (row: PendingRow, { pageContext, owners, now }: Props): Task => {
+  const { language } = pageContext;
+  const messages = pendingReviewMessages[language];
   const { nomination } = row.first;
   const { nominee, award, ownerId, province } = nomination;
-  const urgency = urgencyOf(row.first, now);
+  const urgency = classifyUrgency(row.first, now);
   const owner = owners.get(ownerId);
   return {
-    title: row.people > 1 ? words.listOf(nominee.name, row.people - 1) : nominee.name,
-    href: `${pathOf(frame)}/${placeOfRow(row)}`,
+    title: row.people > 1 ? messages.listOf(nominee.name, row.people - 1) : nominee.name,
+    href: `${pagePathname(pageContext)}/${pendingRowPath(row)}`,
     hint: [
-      awardOf(award).name[language],
+      getAward(award).name[language],
       owner === undefined || owner === nominee.name ? province : owner,
-      words.due(shortDate(dayOf(dueOf(row.first)))),
+      messages.due(formatShortDate(toLocalDate(pendingDueDate(row.first)))),
     ].join(" · "),
-    state: shapes[urgency],
-    stateLabel: words.states[urgency],
+    state: taskStates[urgency],
+    stateLabel: messages.states[urgency],
   };
 };

@@ -1,119 +1,147 @@
-import { stageOf, type StageName } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Id, type Instant } from "../../../schemas/primitives.ts";
-import type { SessionHead } from "../../../schemas/session.ts";
-import type { Link, VoidReason } from "../../../schemas/link.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
+import type { Link, LinkVoidReason } from "../../../schemas/link.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import { listOf } from "../by-sheet/people-list.rules.ts";
+import { submittedListId } from "../by-sheet/people-list.rules.ts";
 import { isFrozen } from "../freeze.rules.ts";
 
-/** A nomination that waits for somebody's answer: a review, or a dossier to complete. */
-export type Waiting = { readonly nomination: Nomination; readonly stage: StageRecord };
+/** A nomination with its unanswered stage. */
+export type PendingStage = { readonly nomination: Nomination; readonly stage: StageRecord };
 
-/** What waits for somebody's answer, the first due first; more of it follows when this is answered. */
-export type WaitsFor = {
-  readonly reviews: readonly Waiting[];
-  readonly returned: readonly Waiting[];
+/**
+ * A person's pending reviews and returned dossiers, earliest due date first. `more` is true if the
+ * lists are truncated.
+ */
+export type PendingWork = {
+  readonly reviews: readonly PendingStage[];
+  readonly returned: readonly PendingStage[];
   readonly more: boolean;
 };
 
-/** What else somebody has to see to, on a page for whoever is signed in. */
-export type Errand = {
+/**
+ * A task other than a review, such as opening a session, that the daily digest lists. It is done
+ * after signing in.
+ */
+export type DigestTask = {
   readonly title: string;
   readonly path: string;
   readonly since: Instant;
   readonly due?: Instant | undefined;
 };
 
-/** How something stands today. */
+/** How urgent a pending stage is today. */
 export type Urgency = "late" | "due" | "frozen" | "open";
 
-/** Until when it should be answered. Its workflow waits longer for what is overdue; that makes nobody punctual. */
-export const dueOf = ({ nomination, stage }: Waiting): Instant => nomination.due ?? stage.due;
+/**
+ * Returns a pending stage's due date. The nomination's date takes precedence, because extending an
+ * overdue stage does not make it punctual.
+ */
+export const pendingDueDate = ({ nomination, stage }: PendingStage): Instant =>
+  nomination.due ?? stage.due;
 
-/** Whether a wait has run out, or ends with the next working day. */
-export const urgencyOf = (waiting: Waiting, now: Instant): Urgency =>
-  isFrozen(waiting.nomination) ? "frozen" : urgencyBy(dueOf(waiting), now);
+/** Classifies a pending stage as frozen, late, due by the next working day, or open. */
+export const classifyUrgency = (pending: PendingStage, now: Instant): Urgency =>
+  isFrozen(pending.nomination) ? "frozen" : urgencyForDueDate(pendingDueDate(pending), now);
 
-const urgencyBy = (due: Instant, now: Instant): Urgency => {
+const urgencyForDueDate = (due: Instant, now: Instant): Urgency => {
   if (due < now) return "late";
   return workingDaysBetween(now, due) <= 1 ? "due" : "open";
 };
 
-/** What a mail of today has to say. */
-export type News = Readonly<Record<"late" | "due" | "fresh", readonly Waiting[]>> & {
-  /** Whether any of it is a reason to write. */
-  readonly any: boolean;
+/** The pending stages that a daily digest highlights. */
+export type DigestNews = Readonly<Record<"late" | "due" | "fresh", readonly PendingStage[]>> & {
+  /** Whether anything justifies sending a digest. */
+  readonly hasNews: boolean;
 };
 
 /**
- * What is late, what is due, and what has come or changed since somebody was told the last time. Of a return the
- * cooperative heard at once, so that is never new.
+ * Selects what is late, due, or new since the last digest. A return never counts as new, because
+ * the cooperative was emailed immediately.
  */
-export const newsIn = (
-  waiting: readonly Waiting[],
-  errands: readonly Errand[],
-  told: Instant,
+export const selectDigestNews = (
+  pending: readonly PendingStage[],
+  tasks: readonly DigestTask[],
+  lastDigestAt: Instant,
   now: Instant,
-): News => {
-  const by = (wanted: Urgency) => waiting.filter((one) => urgencyOf(one, now) === wanted);
-  const [late, due] = [by("late"), by("due")];
-  const fresh = by("open").filter(
-    ({ nomination, stage }) => stage.kind === "review" && nomination.updatedAt > told,
+): DigestNews => {
+  const withUrgency = (urgency: Urgency) =>
+    pending.filter((item) => classifyUrgency(item, now) === urgency);
+  const [late, due] = [withUrgency("late"), withUrgency("due")];
+  const fresh = withUrgency("open").filter(
+    ({ nomination, stage }) => stage.kind === "review" && nomination.updatedAt > lastDigestAt,
   );
-  const urgent = errands.some(
-    (errand) => errand.since > told || (errand.due && urgencyBy(errand.due, now) !== "open"),
+  const hasUrgentTask = tasks.some(
+    (task) =>
+      task.since > lastDigestAt || (task.due && urgencyForDueDate(task.due, now) !== "open"),
   );
-  return { late, due, fresh, any: urgent || late.length + due.length + fresh.length > 0 };
+  return {
+    late,
+    due,
+    fresh,
+    hasNews: hasUrgentTask || late.length + due.length + fresh.length > 0,
+  };
 };
 
-/** One nomination, or all people on one list, who are answered together. */
-export type WaitingRow = {
-  readonly first: Waiting;
+/** A row of pending work: one nomination, or a whole people list, which is answered together. */
+export type PendingRow = {
+  readonly first: PendingStage;
   readonly listId: Id | undefined;
   readonly people: number;
 };
 
-/** What waits as it is shown: whoever came by one list shares a row. */
-export const rowsOf = (waiting: readonly Waiting[]): readonly WaitingRow[] => {
-  const groups = Map.groupBy(waiting, ({ nomination }) => listOf(nomination) ?? nomination.id);
+/** Groups pending stages into display rows, one per people list or single nomination. */
+export const groupPendingRows = (pending: readonly PendingStage[]): readonly PendingRow[] => {
+  const groups = Map.groupBy(
+    pending,
+    ({ nomination }) => submittedListId(nomination) ?? nomination.id,
+  );
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
-    return first ? [{ first, listId: listOf(first.nomination), people: group.length }] : [];
+    return first
+      ? [{ first, listId: submittedListId(first.nomination), people: group.length }]
+      : [];
   });
 };
 
-/** Which dossier is looked at, and at which visit: an answer counts for nothing else. */
-type Looked = { readonly id: Id; readonly visit: number; readonly dossierHash: string };
+/** The nomination, stage sequence number and dossier version that an answer applies to. */
+type ReviewTarget = { readonly id: Id; readonly visit: number; readonly dossierHash: string };
 
-/** Where a review lies below the list of whoever answers it. */
-export const placeOfReview = ({
+/**
+ * Builds a review's path below the reviewer's link: `{nomination}/{stage sequence number}-{dossier
+ * hash}`.
+ */
+export const buildReviewPath = ({
   id,
   visit,
   dossierHash = "",
 }: Pick<Nomination, "dossierHash" | "id" | "visit">): string => `${id}/${visit}-${dossierHash}`;
 
-/** Whether a review link opens one dossier only. The first release emailed such a link for every review. */
+/**
+ * Checks whether a review link opens only one dossier. The first release emailed such a link for
+ * every review.
+ */
 export const isSingleDossierLink = (link: Link): boolean => link.subjectId !== link.personId;
 
-/** The review that a link names by itself, as a path below the link; undefined if its email listed several. */
+/** Returns the path of the one review that a link names; undefined if its email listed several. */
 export const reviewPathOfLink = (link: Link): string | undefined =>
   isSingleDossierLink(link)
-    ? placeOfReview({
+    ? buildReviewPath({
         id: link.subjectId,
         visit: link.occasion,
         dossierHash: link.dossierHash,
       })
     : link.soleReview;
 
-/** The list of all that waits for a reviewer, above whatever page it has led to. */
-export const listAbove = (frame: Pick<Frame, "path">): string =>
-  pathOf(frame).split("/").slice(0, 3).join("/");
+/** Returns the URL of the reviewer's pending list, `/review/{token}`, from any page below it. */
+export const pendingReviewsUrl = (pageContext: Pick<PageContext, "path">): string =>
+  pagePathname(pageContext).split("/").slice(0, 3).join("/");
 
-/** Reads such a place; undefined when it is none. */
-export const readPlace = (nomination = "", seen = ""): Looked | undefined => {
+/** Parses the two segments of a review path; undefined if they are malformed. */
+export const parseReviewPath = (nomination = "", seen = ""): ReviewTarget | undefined => {
   const id = Id.safeParse(nomination);
   const [, visit, dossierHash] = /^([1-9]\d{0,4})-([0-9a-f]{64})$/.exec(seen) ?? [];
   return id.success && visit !== undefined && dossierHash !== undefined
@@ -121,38 +149,44 @@ export const readPlace = (nomination = "", seen = ""): Looked | undefined => {
     : undefined;
 };
 
-/** Where a row leads. */
-export const placeOfRow = ({ first, listId }: WaitingRow): string =>
-  listId ?? placeOfReview(first.nomination);
+/** Returns a pending row's path below the reviewer's link. */
+export const pendingRowPath = ({ first, listId }: PendingRow): string =>
+  listId ?? buildReviewPath(first.nomination);
 
-/** Those that can be answered now. What rests is not offered, and not counted. */
-export const openAmong = (reviews: readonly Waiting[]): readonly Waiting[] =>
+/** Filters out pending stages whose nomination is frozen; those are neither offered nor counted. */
+export const excludeFrozen = (reviews: readonly PendingStage[]): readonly PendingStage[] =>
   reviews.filter(({ nomination }) => !isFrozen(nomination));
 
-/** Where the review lies that follows one in the list; after the last the first that is left. */
-export const placeAfter = (
-  reviews: readonly Waiting[],
-  done: Pick<Nomination, "due" | "id">,
+/**
+ * Returns the path of the next unfrozen review after the given one, wrapping around to the first;
+ * undefined if none is left.
+ */
+export const nextReviewPath = (
+  reviews: readonly PendingStage[],
+  current: Pick<Nomination, "due" | "id">,
 ): string | undefined => {
-  const others = openAmong(reviews).filter(({ nomination }) => nomination.id !== done.id);
-  const next = others.find(({ nomination }) => orderOf(nomination) > orderOf(done)) ?? others[0];
-  const [row] = next ? rowsOf([next]) : [];
-  return row && placeOfRow(row);
+  const others = excludeFrozen(reviews).filter(({ nomination }) => nomination.id !== current.id);
+  const next =
+    others.find(({ nomination }) => pendingSortKey(nomination) > pendingSortKey(current)) ??
+    others[0];
+  const [row] = next ? groupPendingRows([next]) : [];
+  return row && pendingRowPath(row);
 };
 
-/** By due date, the same for everybody who looks. */
-export const orderOf = ({ due = "", id }: Pick<Nomination, "due" | "id">): string => `${due} ${id}`;
+/** Returns a stable sort key for pending nominations: due date, then id. */
+export const pendingSortKey = ({ due = "", id }: Pick<Nomination, "due" | "id">): string =>
+  `${due} ${id}`;
 
-/** What is known of a session that may have a nomination on its list. */
-export type Voting = Pick<SessionHead, "seasonId" | "body" | "clusterId" | "state">;
+/** The fields of a session that determine which nominations it covers. */
+export type SessionScope = Pick<SessionSummary, "seasonId" | "body" | "clusterId" | "state">;
 
-/** Whether one of these sessions, none of them finished, votes on what waits in a stage. */
-export const isVotedOn = (
-  sessions: readonly Voting[],
+/** Checks whether an unannounced session covers a nomination's voting stage. */
+export const isCoveredBySession = (
+  sessions: readonly SessionScope[],
   nomination: Pick<Nomination, "clusterId" | "seasonId">,
   stage: StageName,
 ): boolean =>
-  stageOf(stage).kind === "vote" &&
+  getStageRule(stage).kind === "vote" &&
   sessions.some(
     ({ seasonId, body, clusterId, state }) =>
       state !== "announced" &&
@@ -162,8 +196,11 @@ export const isVotedOn = (
         : stage === "council-vote"),
   );
 
-/** Whether the desk has yet to draw up what is to be signed; after a council's vote that is done by itself. */
-export const waitsForDraft = ({
+/**
+ * Checks whether the desk still has to draft a nomination's decision. After a council vote, it is
+ * drafted automatically.
+ */
+export const needsDecisionDraft = ({
   state,
   route,
   current,
@@ -174,21 +211,25 @@ export const waitsForDraft = ({
   decisionId === undefined &&
   !route.some(({ name }) => name === "council-vote");
 
-/** Why a link no longer fits what it was made for: another visit, dossier or holder. */
-export const outdated = (
+/**
+ * Returns why a review link no longer matches its nomination's stage, dossier version or holder;
+ * undefined if it still does.
+ */
+export const outdatedLinkReason = (
   link: Link,
   nomination: Nomination,
   stage: StageRecord | undefined,
-): VoidReason | undefined => {
+): LinkVoidReason | undefined => {
   if (nomination.ending === "withdrawn") return "withdrawn";
   if (link.dossierHash !== nomination.dossierHash) return "new-version";
   if (nomination.state !== "in-stage" || nomination.visit !== link.occasion) return "superseded";
-  if (stage && reassigned(link, stage)) return "reassigned";
-  return seatDiffers(link, nomination.holder) ? "reassigned" : undefined;
+  if (stage && isStageReassigned(link, stage)) return "reassigned";
+  return isDifferentSeat(link, nomination.holder) ? "reassigned" : undefined;
 };
 
-/** Whether a stage is with another seat than the one that a link names. */
-export const reassigned = (link: Link, { holder }: StageRecord) => seatDiffers(link, holder);
+/** Checks whether a stage is held by a different seat than the link names. */
+export const isStageReassigned = (link: Link, { holder }: StageRecord) =>
+  isDifferentSeat(link, holder);
 
-const seatDiffers = (link: Link, holder: Nomination["holder"]) =>
+const isDifferentSeat = (link: Link, holder: Nomination["holder"]) =>
   holder?.role !== link.role || holder.organisationId !== link.organisationId;

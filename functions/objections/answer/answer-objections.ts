@@ -1,16 +1,16 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { freezeSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { findReadable } from "../../nominations/find-nomination.ts";
-import { objectionsIn } from "../../nominations/objections/objections.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { findFreezeSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadReadableNomination } from "../../nominations/find-nomination.ts";
+import { extractAnsweredObjections } from "../../nominations/objections/objections.rules.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
-import { answerErrors, typedAnswer } from "./answer.rules.ts";
-import { answerWords } from "./answer.messages.ts";
-import { writeAnswer } from "./write-answer.ts";
+import { invalidAnswerFields, readObjectionAnswerForm } from "./answer.rules.ts";
+import { objectionAnswerMessages } from "./answer.messages.ts";
+import { saveObjectionAnswer } from "./write-answer.ts";
 
 const dependencies = [
   providers.clock,
@@ -20,36 +20,44 @@ const dependencies = [
   providers.registry,
 ];
 
-/** The desk answers what the public has against a nominee, one after the other or all at once. */
+/**
+ * Handles the page on which the desk answers public objections to a nominee, one at a time or in
+ * bulk.
+ */
 export const answerObjections =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const seat = freezeSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const nomination = await findReadable(world)(viewer, params["id"]);
-    const [all, events] = await Promise.all([
-      world.nominations.objections(nomination.id),
-      world.nominations.events(nomination.id),
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findFreezeSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may answer objections");
+    const nomination = await loadReadableNomination(deps)(viewer, params["id"]);
+    const [objections, events] = await Promise.all([
+      deps.nominations.listObjections(nomination.id),
+      deps.nominations.listEvents(nomination.id),
     ]);
-    const open = all.filter(({ answeredAt }) => answeredAt === undefined);
-    const shown = { frame, nomination, open, answered: objectionsIn(events) };
-    if (method === "GET") return show(AnswerObjectionsPage(shown));
-    const typed = typedAnswer(form);
-    const errors = answerErrors(typed);
-    const { finding } = typed;
+    const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
+    const pageProps = {
+      pageContext,
+      nomination,
+      open,
+      answered: extractAnsweredObjections(events),
+    };
+    if (method === "GET") return htmlReply(AnswerObjectionsPage(pageProps));
+    const formInput = readObjectionAnswerForm(form);
+    const errors = invalidAnswerFields(formInput);
+    const { finding } = formInput;
     if (finding === undefined || errors.length > 0)
-      return show(AnswerObjectionsPage({ ...shown, typed, errors }), 422);
-    await writeAnswer(world)(
+      return htmlReply(AnswerObjectionsPage({ ...pageProps, formInput, errors }), 422);
+    await saveObjectionAnswer(deps)(
       nomination.id,
       { person: viewer.person, seat },
       Number(form.get("shown")),
       {
-        all: typed.all,
+        all: formInput.all,
         finding,
-        answer: typed.answer === "" ? answerWords.vi.vague : typed.answer,
+        answer: formInput.answer === "" ? objectionAnswerMessages.vi.vague : formInput.answer,
       },
     );
-    return seeOther(pathOf(frame));
+    return seeOther(pagePathname(pageContext));
   };
 
 export const handler = page({

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which the desk answers objections. */
-export const answerWords = catalogue({
+/** Messages for the page on which the desk answers objections. */
+export const objectionAnswerMessages = defineMessages({
   vi: {
     title: "Trả lời ý kiến phản đối",
     lead: "Hồ sơ tạm dừng cho đến khi mọi ý kiến được trả lời. Người gửi nhận câu trả lời qua thư điện tử.",
@@ -31,22 +31,23 @@ export const answerWords = catalogue({
   },
   en: {
     title: "Answer objections",
-    lead: "The nomination rests until every objection is answered. Whoever objected gets the answer by mail.",
-    none: "No objection waits for an answer",
-    noneNext: "The nomination goes on, unless it rests for another reason.",
+    lead: "The nomination is paused until every objection is answered. The objector receives the answer by email.",
+    none: "No objections are waiting for an answer",
+    noneNext: "The nomination continues, unless it is paused for another reason.",
     foundedNext:
-      "If an objection is founded, return or reject the dossier when you appraise it, or put it on hold while it is looked into.",
-    waiting: (count: number) => (count === 1 ? "One objection waits" : `${count} objections wait`),
+      "If an objection is founded, return or reject the dossier when you appraise it, or put it on hold while it is investigated.",
+    waiting: (count: number) =>
+      count === 1 ? "One objection is waiting" : `${count} objections are waiting`,
     from: (name: string, email: string, at: string) => `${name}, ${email}, ${at}`,
     secret: "Only the appraisal desk can read this name and address.",
     finding: "What you found",
     vagueHint:
-      "Answered at a look: leave the next field empty and the answer is written for you. Nobody else sees what was objected.",
+      "Quick answer: leave the next field empty and a standard answer is sent. No one else sees the objection.",
     openHint: "The unit, the appraisers and the voters can read the objection with its answer.",
     answer: "Answer",
     answerHint:
-      "What you looked into, where, and what came of it. Once sent, it cannot be changed.",
-    all: (count: number) => `Answer all ${count} that wait like this`,
+      "What you checked, where, and with what result. Once sent, the answer cannot be changed.",
+    all: (count: number) => `Give this answer to all ${count} waiting objections`,
     act: "Send the answer",
     back: "Back to the nomination",
     answered: "Answered",
@@ -54,7 +55,7 @@ export const answerWords = catalogue({
       "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
     errors: {
       finding: "Choose what you found",
-      answer: "Write the answer, in 10 to 2000 characters",
+      answer: "Enter an answer of 10 to 2000 characters",
     },
   },
 });

@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Objection } from "../../../schemas/objection.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
@@ -7,54 +7,60 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { CheckboxField, ErrorSummary, TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { type AnsweredObjection, findings } from "../../nominations/objections/objections.rules.ts";
-import { objectionWords } from "../../nominations/objections/objections.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import {
+  type AnsweredObjection,
+  objectionFindings,
+} from "../../nominations/objections/objections.rules.ts";
+import { objectionMessages } from "../../nominations/objections/objections.messages.ts";
 import { ObjectionList } from "../../nominations/questions.page.tsx";
-import type { TypedAnswer } from "./answer.rules.ts";
-import { answerWords } from "./answer.messages.ts";
+import type { ObjectionAnswerForm } from "./answer.rules.ts";
+import { objectionAnswerMessages } from "./answer.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
-  /** Those that wait, the oldest first. */
+  /** Unanswered objections, oldest first. */
   readonly open: readonly Objection[];
   readonly answered: readonly AnsweredObjection[];
-  readonly typed?: TypedAnswer;
+  readonly formInput?: ObjectionAnswerForm;
   readonly errors?: readonly ("answer" | "finding")[];
 };
 
-/** The oldest objection that waits, and the form that answers it; then what was answered before. */
+/**
+ * Renders the oldest unanswered objection with its answer form, followed by the answered
+ * objections.
+ */
 export const AnswerObjectionsPage = (props: Props) => {
-  const { frame, nomination, open, answered } = props;
-  const { language } = frame;
-  const words = answerWords[language];
-  const errors = (props.errors ?? []).map((field) => ({ field, message: words.errors[field] }));
-  const here = `/nominations/${nomination.id}`;
+  const { pageContext, nomination, open, answered } = props;
+  const { language } = pageContext;
+  const messages = objectionAnswerMessages[language];
+  const errors = (props.errors ?? []).map((field) => ({ field, message: messages.errors[field] }));
+  const nominationUrl = `/nominations/${nomination.id}`;
   const [first] = open;
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary language={language} errors={errors} />
       {!first && (
-        <Notice kind="done" title={words.none}>
-          <p>{words.noneNext}</p>
-          {answered.some(({ finding }) => finding === "founded") && <p>{words.foundedNext}</p>}
+        <Notice kind="done" title={messages.none}>
+          <p>{messages.noneNext}</p>
+          {answered.some(({ finding }) => finding === "founded") && <p>{messages.foundedNext}</p>}
         </Notice>
       )}
       <PageHead
-        title={words.title}
-        over={`${nomination.nominee.name} · ${awardOf(nomination.award).name[language]}`}
-        {...(first && { lead: words.lead })}
+        title={messages.title}
+        caption={`${nomination.nominee.name} · ${getAward(nomination.award).name[language]}`}
+        {...(first && { lead: messages.lead })}
       />
       {first ? (
-        <AnswerForm {...props} errors={errors} first={first} back={here} />
+        <AnswerForm {...props} errors={errors} first={first} back={nominationUrl} />
       ) : (
-        <ButtonLink href={here}>{words.back}</ButtonLink>
+        <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
       )}
       {answered.length > 0 && (
         <section aria-labelledby="answered">
-          <h2 id="answered">{words.answered}</h2>
+          <h2 id="answered">{messages.answered}</h2>
           <ObjectionList language={language} objections={answered} />
         </section>
       )}
@@ -68,48 +74,49 @@ type FormProps = Omit<Props, "errors"> & {
   readonly back: string;
 };
 
-const AnswerForm = ({ frame, open, first, typed, errors, back }: FormProps) => {
-  const { language } = frame;
-  const words = answerWords[language];
+const AnswerForm = ({ pageContext, open, first, formInput, errors, back }: FormProps) => {
+  const { language } = pageContext;
+  const messages = objectionAnswerMessages[language];
   const shared = { language, errors };
   return (
     <section aria-labelledby="objection">
-      <h2 id="objection">{words.waiting(open.length)}</h2>
+      <h2 id="objection">{messages.waiting(open.length)}</h2>
       <p class="as-typed">{first.text}</p>
       <p class="hint">
-        {words.from(first.name, first.email, dateAndTime(first.at, language))}. {words.secret}
+        {messages.from(first.name, first.email, formatDateTime(first.at, language))}.{" "}
+        {messages.secret}
       </p>
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.act}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
         values={{ shown: String(first.number) }}
-        back={{ href: back, label: words.back }}
+        back={{ href: back, label: messages.back }}
       >
         <RadioGroup
           {...shared}
           name="finding"
-          label={words.finding}
-          value={typed?.finding}
-          options={findings.map((value) => ({
+          label={messages.finding}
+          value={formInput?.finding}
+          options={objectionFindings.map((value) => ({
             value,
-            label: objectionWords[language].findings[value],
-            hint: value === "vague" ? words.vagueHint : words.openHint,
+            label: objectionMessages[language].findings[value],
+            hint: value === "vague" ? messages.vagueHint : messages.openHint,
           }))}
         />
         <TextArea
           {...shared}
           name="answer"
-          label={words.answer}
-          hint={words.answerHint}
-          value={typed?.answer}
+          label={messages.answer}
+          hint={messages.answerHint}
+          value={formInput?.answer}
         />
         {open.length > 1 && (
           <CheckboxField
             language={language}
             name="all"
-            label={words.all(open.length)}
-            checked={typed?.all ?? false}
+            label={messages.all(open.length)}
+            checked={formInput?.all ?? false}
           />
         )}
       </ConfirmStep>

@@ -1,45 +1,56 @@
 import type { Objection } from "../../../schemas/objection.ts";
 import { Prose } from "../../../schemas/primitives.ts";
-import { type Finding, findingIn } from "../../nominations/objections/objections.rules.ts";
+import {
+  type ObjectionFinding,
+  parseFinding,
+} from "../../nominations/objections/objections.rules.ts";
 
-/** So many are answered by one text at once; each is a mail and some rows. */
-const mostAtOnce = 20;
+/**
+ * Limit on objections answered in one submission; each adds an email and several rows to the write.
+ */
+const maxAnswersPerSubmission = 20;
 
-/** The answer to an objection, as it was typed. */
-export type TypedAnswer = {
-  readonly finding: Finding | undefined;
+/** Input of the form that answers an objection. */
+export type ObjectionAnswerForm = {
+  readonly finding: ObjectionFinding | undefined;
   readonly answer: string;
-  /** Whether it answers all that wait. */
+  /** Whether the answer applies to all unanswered objections. */
   readonly all: boolean;
 };
 
-/** Takes what was posted. */
-export const typedAnswer = (form: URLSearchParams): TypedAnswer => ({
-  finding: findingIn(form.get("finding")),
+/** Reads the answer to an objection from a posted form. */
+export const readObjectionAnswerForm = (form: URLSearchParams): ObjectionAnswerForm => ({
+  finding: parseFinding(form.get("finding")),
   answer: Prose.parse(form.get("answer") ?? ""),
   all: form.has("all"),
 });
 
-/** The fields that have to be mended. One that names no facts needs no words of its own. */
-export const answerErrors = ({
+/**
+ * Lists the invalid fields of an answer to an objection. The text is optional when the finding is
+ * `vague`.
+ */
+export const invalidAnswerFields = ({
   finding,
   answer,
-}: TypedAnswer): readonly ("answer" | "finding")[] => [
+}: ObjectionAnswerForm): readonly ("answer" | "finding")[] => [
   ...(finding === undefined ? (["finding"] as const) : []),
   ...(answer.length > 2000 || (answer.length < 10 && finding !== "vague")
     ? (["answer"] as const)
     : []),
 ];
 
-/** Which of those that wait are answered: the one that was shown, or as many as can be at once. */
-export const toAnswer = (
+/**
+ * Selects the unanswered objections that a submission answers: the one shown or, with `all`, as
+ * many as the batch limit allows.
+ */
+export const selectObjectionsToAnswer = (
   objections: readonly Objection[],
-  shown: number,
-  { all }: Pick<TypedAnswer, "all">,
+  shownNumber: number,
+  { all }: Pick<ObjectionAnswerForm, "all">,
 ): readonly Objection[] => {
   const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
-  // Sent twice, the form answers nothing else.
-  return open.some(({ number }) => number === shown)
-    ? open.filter(({ number }) => all || number === shown).slice(0, mostAtOnce)
+  // If the form is submitted twice, the second submission must not answer other objections.
+  return open.some(({ number }) => number === shownNumber)
+    ? open.filter(({ number }) => all || number === shownNumber).slice(0, maxAnswersPerSubmission)
     : [];
 };

@@ -1,55 +1,61 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { goingOn } from "../../nominations/freeze.rules.ts";
-import type { Finding } from "../../nominations/objections/objections.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import { objectionAnswered } from "./answer.mails.ts";
-import { toAnswer } from "./answer.rules.ts";
+import { resumeAfterHold } from "../../nominations/freeze.rules.ts";
+import type { ObjectionFinding } from "../../nominations/objections/objections.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { objectionAnswerMail } from "./answer.mails.ts";
+import { selectObjectionsToAnswer } from "./answer.rules.ts";
 
-type Answer = { readonly finding: Finding; readonly answer: string; readonly all: boolean };
+type ObjectionAnswer = {
+  readonly finding: ObjectionFinding;
+  readonly answer: string;
+  readonly all: boolean;
+};
 
 /**
- * Writes the answer to the objection that was shown, or to all that wait, and mails it. With the last one the
- * nomination goes on. What was answered before stands.
+ * Stores and emails the answer to the objection shown, or to all unanswered ones. Answering the
+ * last one resumes the nomination. Existing answers are never overwritten.
  */
-export const writeAnswer =
-  (world: Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
+export const saveObjectionAnswer =
+  (deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
   async (
     id: Id,
     { person, seat }: { readonly person: Person; readonly seat: PersonRole },
-    shown: number,
-    { finding, answer, all }: Answer,
+    shownNumber: number,
+    { finding, answer, all }: ObjectionAnswer,
   ): Promise<void> => {
-    const { clock, mailer, nominations, publicUrl, registry } = world;
-    const body = await registry.organisation(seat.organisationId);
-    const from = [person.name, body?.name].filter(Boolean).join(", ");
+    const { clock, mailer, nominations, publicUrl, registry } = deps;
+    const organisation = await registry.findOrganisation(seat.organisationId);
+    const from = [person.name, organisation?.name].filter(Boolean).join(", ");
     return retryOnConflict(async () => {
       const [before, objections] = await Promise.all([
         nominations.find(id),
-        nominations.objections(id),
+        nominations.listObjections(id),
       ]);
-      if (!before) throw new NotFound("nomination");
-      const answered = toAnswer(objections, shown, { all });
+      if (!before) throw new NotFound(`Nomination ${id} was not found`);
+      const answered = selectObjectionsToAnswer(objections, shownNumber, { all });
       if (answered.length === 0) return;
       const at = clock.now();
-      const left = objections.filter((one) => !one.answeredAt && !answered.includes(one));
-      const { objected: _objected, ...free } = before;
-      const mails = answered.map((one) =>
-        objectionAnswered(before, one, { finding, answer, from, publicUrl }),
+      const remaining = objections.filter(
+        (entry) => !entry.answeredAt && !answered.includes(entry),
+      );
+      const { objected: _objected, ...withoutObjection } = before;
+      const mails = answered.map((entry) =>
+        objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }),
       );
       await nominations.save({
         before,
-        ...(left.length === 0 && before.state !== "closed"
-          ? goingOn(free, await nominations.stage(id, before.visit), at)
-          : { after: { ...(left.length === 0 ? free : before), updatedAt: at } }),
-        objections: answered.map((one) => ({ ...one, answeredAt: at })),
+        ...(remaining.length === 0 && before.state !== "closed"
+          ? resumeAfterHold(withoutObjection, await nominations.findStage(id, before.visit), at)
+          : { after: { ...(remaining.length === 0 ? withoutObjection : before), updatedAt: at } }),
+        objections: answered.map((entry) => ({ ...entry, answeredAt: at })),
         events: answered.map(({ number, text }) => ({
           kind: "objection-answered",
           at,
-          actor: actorIn(seat),
+          actor: actorFromSeat(seat),
           facts: {
             to: String(number),
             finding,
@@ -60,7 +66,7 @@ export const writeAnswer =
         })),
         mails,
       });
-      await mailer.sendWritten(...mails);
+      await mailer.sendQueued(...mails);
       return;
     });
   };

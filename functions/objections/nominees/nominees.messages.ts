@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the public list of who is nominated. */
-export const nomineesWords = catalogue({
+/** Messages for the public list of nominees. */
+export const nomineesMessages = defineMessages({
   vi: {
     title: "Danh sách đề nghị khen thưởng đang lấy ý kiến",
     lead: "Trước khi Hội đồng bỏ phiếu, tên các tập thể, cá nhân được đề nghị được công khai ở đây. Nếu biết điều gì không đúng, ông/bà gửi ý kiến đến hết ngày ghi ở từng dòng và được trả lời bằng văn bản.",
@@ -15,15 +15,15 @@ export const nomineesWords = catalogue({
     first: "Về đầu danh sách",
   },
   en: {
-    title: "Nominees on whom you can comment",
-    lead: "Before the council votes, the collectives and people nominated are published here. If you know that something is wrong, say so until the end of the day in their row; you get a written answer.",
-    none: "Nobody is published at present.",
+    title: "Nominees open for comment",
+    lead: "Before the council votes, the nominated collectives and individuals are published here. If you know that something is wrong, tell us by the end of the day shown in their row; you will receive a written answer.",
+    none: "No nominees are published at present.",
     name: "Nominated",
     award: "Award",
     province: "Province or city",
     until: "Until the end of",
     object: "Object",
     more: "Show more",
-    first: "Back to the beginning",
+    first: "Back to the first page",
   },
 });

@@ -1,32 +1,39 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
-import type { Published } from "../../../schemas/nomination.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import type { PublishedNomination } from "../../../schemas/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { nomineesWords } from "./nominees.messages.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { nomineesMessages } from "./nominees.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly nominees: readonly Published[];
+  readonly pageContext: PageContext;
+  readonly nominees: readonly PublishedNomination[];
   readonly units: readonly Pick<Organisation, "id" | "name">[];
   readonly seasons: readonly Pick<Season, "id" | "name">[];
-  /** Where the list goes on. */
+  /** Cursor of the next page. */
   readonly next: string | undefined;
-  readonly isFirst: boolean;
+  readonly isFirstPage: boolean;
 };
 
-/** Everybody who is published, by season, each with the way to object. */
-export const NomineesPage = ({ frame, nominees, units, seasons, next, isFirst }: Props) => {
-  const { language } = frame;
-  const words = nomineesWords[language];
-  const unitOf = ({ nominee }: Published) =>
+/** Renders the public list of nominees, grouped by season, each with a link to object. */
+export const NomineesPage = ({
+  pageContext,
+  nominees,
+  units,
+  seasons,
+  next,
+  isFirstPage,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = nomineesMessages[language];
+  const unitName = ({ nominee }: PublishedNomination) =>
     units.find(({ id }) => id === nominee.organisationId)?.name ?? "";
   return (
-    <Layout frame={frame} title={words.title} width="board">
-      <PageHead title={words.title} lead={words.lead} />
-      {nominees.length === 0 && <p class="empty">{words.none}</p>}
+    <Layout pageContext={pageContext} title={messages.title} width="board">
+      <PageHead title={messages.title} lead={messages.lead} />
+      {nominees.length === 0 && <p class="empty">{messages.none}</p>}
       {seasons.map((season) => {
         const rows = nominees.filter(({ seasonId }) => seasonId === season.id);
         return rows.length === 0 ? null : (
@@ -36,27 +43,29 @@ export const NomineesPage = ({ frame, nominees, units, seasons, next, isFirst }:
               caption={season.name}
               captionHidden
               columns={[
-                { key: "name", title: words.name },
-                { key: "award", title: words.award },
-                { key: "province", title: words.province },
-                { key: "until", title: words.until },
+                { key: "name", title: messages.name },
+                { key: "award", title: messages.award },
+                { key: "province", title: messages.province },
+                { key: "until", title: messages.until },
               ]}
-              rows={rows.map((one) => ({
+              rows={rows.map((entry) => ({
                 name: (
                   <div>
-                    {one.nominee.name}
-                    {one.nominee.kind === "individual" && <span class="facts">{unitOf(one)}</span>}
+                    {entry.nominee.name}
+                    {entry.nominee.kind === "individual" && (
+                      <span class="facts">{unitName(entry)}</span>
+                    )}
                   </div>
                 ),
-                award: awardOf(one.award).name[language],
-                province: one.province,
+                award: getAward(entry.award).name[language],
+                province: entry.province,
                 until: (
                   <div>
-                    <span class="date">{shortDate(dayOf(one.published.until))}</span>
+                    <span class="date">{formatShortDate(toLocalDate(entry.published.until))}</span>
                     <div class="row-acts">
-                      <a href={`/nominees/${one.id}`}>
-                        {words.object}
-                        <span class="hidden"> – {one.nominee.name}</span>
+                      <a href={`/nominees/${entry.id}`}>
+                        {messages.object}
+                        <span class="hidden"> – {entry.nominee.name}</span>
                       </a>
                     </div>
                   </div>
@@ -68,9 +77,9 @@ export const NomineesPage = ({ frame, nominees, units, seasons, next, isFirst }:
       })}
       <div class="acts">
         {next !== undefined && (
-          <a href={`/nominees?after=${encodeURIComponent(next)}`}>{words.more}</a>
+          <a href={`/nominees?after=${encodeURIComponent(next)}`}>{messages.more}</a>
         )}
-        {!isFirst && <a href="/nominees">{words.first}</a>}
+        {!isFirstPage && <a href="/nominees">{messages.first}</a>}
       </div>
     </Layout>
   );

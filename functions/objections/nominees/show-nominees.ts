@@ -1,27 +1,27 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { show, type Reply } from "../../platform/reply.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { NomineesPage } from "./nominees.page.tsx";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];
 
-/** Who is nominated and published now, for everybody. */
+/** Shows the public list of nominees currently open for objections. */
 export const showNominees =
   ({ clock, nominations, registry }: DepsFrom<typeof dependencies>) =>
-  async ({ frame, query }: Pick<Visit, "frame" | "query">): Promise<Reply> => {
+  async ({ pageContext, query }: Pick<PageRequest, "pageContext" | "query">): Promise<Reply> => {
     const cursor = query.get("after") ?? undefined;
-    const { items, next } = await nominations.published(clock.now(), cursor);
+    const { items, next } = await nominations.listPublished(clock.now(), cursor);
     const [units, seasons] = await Promise.all([
-      registry.organisations([...new Set(items.map(({ nominee }) => nominee.organisationId))]),
-      Promise.all([...new Set(items.map(({ seasonId }) => seasonId))].map(registry.season)),
+      registry.findOrganisations([...new Set(items.map(({ nominee }) => nominee.organisationId))]),
+      Promise.all([...new Set(items.map(({ seasonId }) => seasonId))].map(registry.findSeason)),
     ]);
-    return show(
+    return htmlReply(
       NomineesPage({
-        frame,
+        pageContext,
         units,
         next,
-        isFirst: cursor === undefined,
+        isFirstPage: cursor === undefined,
         seasons: seasons.filter((season) => season !== undefined),
         nominees: items.filter(({ state }) => state !== "closed"),
       }),

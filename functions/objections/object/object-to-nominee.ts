@@ -1,18 +1,23 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
-import { toKnownBrowser } from "../../platform/browser.ts";
+import { withBrowserCookie } from "../../platform/browser.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
-import { ProofPage } from "../../auth/proof.page.tsx";
-import { askForProof, proven } from "../../auth/proof.ts";
-import { codeInLink } from "../../auth/sign-in/sign-in.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import { objectCode } from "./object.mails.ts";
-import { ObjectedPage, ObjectPage } from "./object.page.tsx";
-import { mostObjections, objectionErrors, textOf, typedObjection } from "./object.rules.ts";
+import { VerifyEmailPage } from "../../auth/proof.page.tsx";
+import { sendVerificationCode, redeemVerificationCode } from "../../auth/proof.ts";
+import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { objectionCodeMail } from "./object.mails.ts";
+import { ObjectionOutcomePage, ObjectionFormPage } from "./object.page.tsx";
+import {
+  maxObjectionsPerHour,
+  invalidObjectionFields,
+  formatObjectionText,
+  readObjectionForm,
+} from "./object.rules.ts";
 import { raiseObjection } from "./raise-objection.ts";
 
 const dependencies = [
@@ -26,69 +31,99 @@ const dependencies = [
   providers.webSessions,
 ];
 
-type Objecting = DepsFrom<typeof dependencies>;
+type ObjectToNomineeDeps = DepsFrom<typeof dependencies>;
 
-/** Anybody objects to a nominee who is published: fills in the form, proves the own address by a mailed code. */
+/**
+ * Handles the public form for objecting to a published nominee. The objector verifies their email
+ * address with an emailed code.
+ */
 export const objectToNominee =
-  (world: Objecting) =>
-  async (visit: Visit): Promise<Reply> => {
-    const { frame, method, params, query, form } = visit;
-    const said = query.get("said");
-    if (method === "GET" && (said === "sent" || said === "stood" || said === "over"))
-      return show(ObjectedPage({ frame, said }));
+  (deps: ObjectToNomineeDeps) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, params, query, form } = request;
+    const outcome = query.get("said");
+    if (method === "GET" && (outcome === "sent" || outcome === "stood" || outcome === "over"))
+      return htmlReply(ObjectionOutcomePage({ pageContext, outcome }));
     const { data: id } = Id.safeParse(params["nomination"]);
-    const nomination = id && (await world.nominations.find(id));
-    if (!nomination || !isPublished(nomination, world.clock.now()))
-      return show(ObjectedPage({ frame, said: "over" }), 410);
+    const nomination = id && (await deps.nominations.find(id));
+    if (!nomination || !isPublished(nomination, deps.clock.now()))
+      return htmlReply(ObjectionOutcomePage({ pageContext, outcome: "over" }), 410);
 
-    const here = pathOf(frame);
-    const typed = typedObjection(form);
-    const unit = await world.registry.organisation(nomination.nominee.organisationId);
-    const shown = { frame, nomination, unit: unit?.name ?? "", typed };
-    const proof = { frame, at: { form: here, code: here }, typed };
+    const formPath = pagePathname(pageContext);
+    const formInput = readObjectionForm(form);
+    const unit = await deps.registry.findOrganisation(nomination.nominee.organisationId);
+    const pageProps = { pageContext, nomination, unit: unit?.name ?? "", formInput };
+    const verificationProps = { pageContext, paths: { form: formPath, code: formPath }, formInput };
     if (method === "GET") {
       const code = query.get("code");
-      if (code !== null) return show(ProofPage({ ...proof, code: codeInLink(code) }));
-      return toKnownBrowser(visit, world.random, await show(ObjectPage(shown)));
+      if (code !== null)
+        return htmlReply(VerifyEmailPage({ ...verificationProps, code: sanitiseLinkCode(code) }));
+      return withBrowserCookie(request, deps.random, await htmlReply(ObjectionFormPage(pageProps)));
     }
-    if (form.has("change")) return show(ObjectPage(shown));
+    if (form.has("change")) return htmlReply(ObjectionFormPage(pageProps));
     if (form.has("code")) {
-      const way = await proven(world)("object", visit);
-      const objecting = typeof way === "string" ? undefined : way.objecting;
-      if (typeof way === "string" || objecting?.nominationId !== nomination.id) {
-        const refused = typeof way === "string" ? way : "code";
+      const verification = await redeemVerificationCode(deps)("object", request);
+      const objection = typeof verification === "string" ? undefined : verification.objecting;
+      if (typeof verification === "string" || objection?.nominationId !== nomination.id) {
+        const failure = typeof verification === "string" ? verification : "code";
         const code = form.get("code") ?? "";
-        return show(ProofPage({ ...proof, code, refused }), refused === "code" ? 422 : 429);
+        return htmlReply(
+          VerifyEmailPage({ ...verificationProps, code, refused: failure }),
+          failure === "code" ? 422 : 429,
+        );
       }
-      if (!(await mayObject(world, way.email, nomination.id))) {
-        const kept = { what: objecting.text, evidence: "", name: objecting.name, email: way.email };
-        return show(ObjectPage({ ...shown, typed: kept, errors: ["busy"] }), 429);
+      if (!(await isWithinRateLimits(deps, verification.email, nomination.id))) {
+        const restoredInput = {
+          what: objection.text,
+          evidence: "",
+          name: objection.name,
+          email: verification.email,
+        };
+        return htmlReply(
+          ObjectionFormPage({ ...pageProps, formInput: restoredInput, errors: ["busy"] }),
+          429,
+        );
       }
-      return seeOther(`${here}?said=${await raiseObjection(world)(objecting, way.email)}`);
+      return seeOther(
+        `${formPath}?said=${await raiseObjection(deps)(objection, verification.email)}`,
+      );
     }
-    const errors = objectionErrors(typed);
-    if (errors.length > 0) return show(ObjectPage({ ...shown, errors }), 422);
-    const { email, name } = typed;
-    const objecting = { nominationId: nomination.id, name, text: textOf(typed) };
-    const way = { email, returnTo: here, objecting };
-    const asked = await askForProof(world)("object", visit, way, (mailId, expires) =>
-      objectCode(mailId, email, { url: `${world.publicUrl}${here}`, expires }),
+    const errors = invalidObjectionFields(formInput);
+    if (errors.length > 0) return htmlReply(ObjectionFormPage({ ...pageProps, errors }), 422);
+    const { email, name } = formInput;
+    const objection = { nominationId: nomination.id, name, text: formatObjectionText(formInput) };
+    const verification = { email, returnTo: formPath, objecting: objection };
+    const codeRequest = await sendVerificationCode(deps)(
+      "object",
+      request,
+      verification,
+      (mailId, expires) =>
+        objectionCodeMail(mailId, email, { url: `${deps.publicUrl}${formPath}`, expires }),
     );
-    if (asked.outcome !== "sent") {
-      const status = asked.outcome === "tooOften" ? 429 : 503;
-      return show(ObjectPage({ ...shown, errors: [asked.outcome] }), status);
+    if (codeRequest.outcome !== "sent") {
+      const status = codeRequest.outcome === "tooOften" ? 429 : 503;
+      return htmlReply(ObjectionFormPage({ ...pageProps, errors: [codeRequest.outcome] }), status);
     }
-    return { ...(await show(ProofPage(proof))), cookies: asked.cookies };
+    return {
+      ...(await htmlReply(VerifyEmailPage(verificationProps))),
+      cookies: codeRequest.cookies,
+    };
   };
 
-/** Of a flood, the desk answers only so much; and who floods one nominee keeps nobody from objecting to another. */
-const mayObject = async (
-  { webSessions }: Pick<World, "webSessions">,
+/**
+ * Applies the hourly rate limits on objections. They are per email address and per nominee, so
+ * flooding one nominee does not block objections to another.
+ */
+const isWithinRateLimits = async (
+  { webSessions }: Pick<Deps, "webSessions">,
   email: string,
   nominationId: Id,
 ): Promise<boolean> =>
-  (await webSessions.allows(`objections of ${email}`, mostObjections.ofAddress)) &&
-  webSessions.allows(`objections to ${nominationId}`, mostObjections.aboutNominee);
+  (await webSessions.tryConsumeRateLimit(
+    `objections of ${email}`,
+    maxObjectionsPerHour.perAddress,
+  )) &&
+  webSessions.tryConsumeRateLimit(`objections to ${nominationId}`, maxObjectionsPerHour.perNominee);
 
 export const handler = page({
   name: "object-to-nominee",

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the form by which anybody objects to a nominee. */
-export const objectWords = catalogue({
+/** Messages for the public form for objecting to a nominee. */
+export const objectionFormMessages = defineMessages({
   vi: {
     title: "Gửi ý kiến về một đề nghị khen thưởng",
     lead: (until: string) =>
@@ -38,7 +38,7 @@ export const objectWords = catalogue({
   en: {
     title: "Object to a nomination",
     lead: (until: string) =>
-      `You can object until the end of ${until}. The nomination rests until you are answered.`,
+      `You can object until the end of ${until}. The nomination is paused until you receive an answer.`,
     nominee: "Nominated",
     unit: "Unit",
     award: "Award",
@@ -46,26 +46,27 @@ export const objectWords = catalogue({
     whatHint:
       "Say what happened, where and when. For example: in 2021 the cooperative owed wages to 12 workers. Please do not give your name here.",
     evidence: "Where can that be checked?",
-    evidenceHint: "For example: the number of a document, an office that has the file, an article.",
+    evidenceHint:
+      "For example: a document number, an office that holds the file, or a news article.",
     name: "Your name",
-    email: "Your mail address",
-    emailHint: "A code is sent to it. The answer comes there, too.",
-    seen: "Only the appraisal desk learns your name and address. The unit, the appraisers and the voters can read your objection with its answer.",
-    act: "Get a code to send it",
+    email: "Your email address",
+    emailHint: "A verification code is sent to this address, and later the answer.",
+    seen: "Only the appraisal desk sees your name and email address. The unit, the appraisers and the voters can read your objection and its answer.",
+    act: "Get a verification code",
     back: "Back to the list",
     sentTitle: "Your objection was sent",
-    sent: "The appraisal desk answers in writing, by mail. There is nothing more for you to do.",
-    stoodTitle: "You have objected to this nomination before",
+    sent: "The appraisal desk will answer by email. There is nothing more for you to do.",
+    stoodTitle: "You have already objected to this nomination",
     stood:
-      "Everybody can do so once. Your earlier objection stands; what you have just filled in was not sent. To add something, please phone the appraisal desk.",
-    overTitle: "Nobody can object to this nomination",
-    over: "The time for it is over, or the nomination has ended. Nothing was sent.",
+      "Each person can object once. Your earlier objection still applies; what you just entered was not sent. To add something, please phone the appraisal desk.",
+    overTitle: "This nomination is not open to objections",
+    over: "The objection period is over, or the nomination has ended. Nothing was sent.",
     errors: {
       what: "Say what is wrong, in 10 to 2000 characters",
-      evidence: "Make this shorter, at most 1000 characters",
-      name: "Give your name, 3 to 120 characters",
-      email: "Give the whole mail address, for example lan.nguyen@gmail.com",
-      busy: "There have just been very many objections, so yours was not sent. What you filled in is below; try again in an hour",
+      evidence: "Shorten this to at most 1000 characters",
+      name: "Enter your name, in 3 to 120 characters",
+      email: "Enter a full email address, for example lan.nguyen@gmail.com",
+      busy: "Too many objections have been received recently, so yours was not sent. What you entered is shown below; try again in an hour",
     },
   },
 });

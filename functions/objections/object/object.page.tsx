@@ -1,84 +1,104 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { proofWords } from "../../auth/proof.messages.ts";
-import type { TypedObjection } from "./object.rules.ts";
-import { objectWords } from "./object.messages.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { verifyEmailMessages } from "../../auth/proof.messages.ts";
+import type { ObjectionForm } from "./object.rules.ts";
+import { objectionFormMessages } from "./object.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
-  readonly typed: TypedObjection;
-  readonly errors?: readonly (keyof TypedObjection | "busy" | "notSent" | "tooOften")[];
+  readonly formInput: ObjectionForm;
+  readonly errors?: readonly (keyof ObjectionForm | "busy" | "notSent" | "tooOften")[];
 };
 
-/** Says who is nominated for what, and asks what is wrong, and who says so. */
-export const ObjectPage = ({ frame, nomination, unit, typed, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = objectWords[language];
-  const said = { ...proofWords[language].errors, ...words.errors };
-  const mistakes = errors.map((error) => ({
+/**
+ * Renders the objection form: the nominee and award, then fields for the objection and the
+ * objector's contact details.
+ */
+export const ObjectionFormPage = ({
+  pageContext,
+  nomination,
+  unit,
+  formInput,
+  errors = [],
+}: Props) => {
+  const { language } = pageContext;
+  const messages = objectionFormMessages[language];
+  const errorMessages = { ...verifyEmailMessages[language].errors, ...messages.errors };
+  const fieldErrors = errors.map((error) => ({
     field: error === "busy" || error === "notSent" || error === "tooOften" ? "email" : error,
-    message: said[error],
+    message: errorMessages[error],
   }));
-  const field = (name: keyof TypedObjection) => ({
+  const field = (name: keyof ObjectionForm) => ({
     language,
     name,
-    label: words[name],
-    value: typed[name],
-    errors: mistakes,
+    label: messages[name],
+    value: formInput[name],
+    errors: fieldErrors,
   });
   const { nominee, award, published, updatedAt } = nomination;
-  const until = longDate(dayOf(published?.until ?? updatedAt), language);
+  const until = formatLongDate(toLocalDate(published?.until ?? updatedAt), language);
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.title} lead={words.lead(until)} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.title} lead={messages.lead(until)} />
       <SummaryList
         rows={[
-          { label: words.nominee, value: nominee.name },
-          ...(nominee.name === unit ? [] : [{ label: words.unit, value: unit }]),
-          { label: words.award, value: awardOf(award).name[language] },
+          { label: messages.nominee, value: nominee.name },
+          ...(nominee.name === unit ? [] : [{ label: messages.unit, value: unit }]),
+          { label: messages.award, value: getAward(award).name[language] },
         ]}
       />
-      <form method="post" action={pathOf(frame)}>
-        <TextArea {...field("what")} hint={words.whatHint} />
-        <TextArea {...field("evidence")} hint={words.evidenceHint} rows={3} optional />
+      <form method="post" action={pagePathname(pageContext)}>
+        <TextArea {...field("what")} hint={messages.whatHint} />
+        <TextArea {...field("evidence")} hint={messages.evidenceHint} rows={3} optional />
         <TextField {...field("name")} autocomplete="name" maxlength={120} />
-        <TextField {...field("email")} hint={words.emailHint} type="email" autocomplete="email" />
-        <p>{words.seen}</p>
+        <TextField
+          {...field("email")}
+          hint={messages.emailHint}
+          type="email"
+          autocomplete="email"
+        />
+        <p>{messages.seen}</p>
         <div class="acts">
-          <Button>{words.act}</Button>
-          <a href="/nominees">{words.back}</a>
+          <Button>{messages.act}</Button>
+          <a href="/nominees">{messages.back}</a>
         </div>
       </form>
     </Layout>
   );
 };
 
-type SaidProps = { readonly frame: Frame; readonly said: "over" | "sent" | "stood" };
+type OutcomeProps = {
+  readonly pageContext: PageContext;
+  readonly outcome: "over" | "sent" | "stood";
+};
 
-/** What became of an objection, or why there can be none. */
-export const ObjectedPage = ({ frame, said }: SaidProps) => {
-  const { language, helpLine } = frame;
-  const words = objectWords[language];
+/**
+ * Renders the outcome of an objection: `sent`, `stood` (this address had already objected) or
+ * `over` (the nominee is no longer open to objections).
+ */
+export const ObjectionOutcomePage = ({ pageContext, outcome }: OutcomeProps) => {
+  const { language, helpLine } = pageContext;
+  const messages = objectionFormMessages[language];
   return (
-    <Layout frame={frame} title={words[`${said}Title`]}>
-      <PageHead title={words[`${said}Title`]} lead={words[said]} />
-      {said === "stood" && (
+    <Layout pageContext={pageContext} title={messages[`${outcome}Title`]}>
+      <PageHead title={messages[`${outcome}Title`]} lead={messages[outcome]} />
+      {outcome === "stood" && (
         <p>
           <HelpLine language={language} line={helpLine} />
         </p>
       )}
       <p>
-        <a href="/nominees">{words.back}</a>
+        <a href="/nominees">{messages.back}</a>
       </p>
     </Layout>
   );

@@ -1,40 +1,45 @@
-import type { Objecting } from "../../../schemas/objection.ts";
-import { mailboxOf } from "../../platform/pure/same-person.ts";
+import type { ObjectionInput } from "../../../schemas/objection.ts";
+import { normaliseMailbox } from "../../platform/pure/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 
 /**
- * Writes an objection, with which the nomination rests until the desk has answered. The mail of the day
- * tells the desk; whoever sends a second one about the same nominee changes nothing.
+ * Stores an objection, which pauses the nomination until the desk answers. The desk is notified in
+ * the daily digest. Returns `stood` if the same mailbox has already sent a different objection, and
+ * `over` if the nominee is not published; neither changes anything.
  */
 export const raiseObjection =
-  (world: Pick<World, "clock" | "nominations">) =>
+  (deps: Pick<Deps, "clock" | "nominations">) =>
   async (
-    { nominationId, name, text }: Objecting,
+    { nominationId, name, text }: ObjectionInput,
     email: string,
   ): Promise<"over" | "sent" | "stood"> => {
-    const { clock, nominations } = world;
+    const { clock, nominations } = deps;
     return retryOnConflict(async () => {
-      const [before, all] = await Promise.all([
+      const [before, objections] = await Promise.all([
         nominations.find(nominationId),
-        nominations.objections(nominationId),
+        nominations.listObjections(nominationId),
       ]);
       const at = clock.now();
       if (!before || !isPublished(before, at)) return "over";
-      const earlier = all.find((one) => mailboxOf(one.email) === mailboxOf(email));
+      const earlier = objections.find(
+        (objection) => normaliseMailbox(objection.email) === normaliseMailbox(email),
+      );
       if (earlier) return earlier.text === text ? "sent" : "stood";
-      const number = all.length + 1;
+      const number = objections.length + 1;
       const after = { ...before, objected: before.objected ?? at, updatedAt: at };
       await nominations.save({
         before,
         after,
         objections: [{ nominationId, number, name, email, text, nominee: before.nominee.name, at }],
-        events: [{ kind: "objected", at, actor: { kind: "body", name: someone }, facts: {} }],
+        events: [
+          { kind: "objected", at, actor: { kind: "body", name: anonymousObjectorName }, facts: {} },
+        ],
       });
       return "sent";
     });
   };
 
-/** As the story of a nomination calls whoever objected. */
-const someone = "Người gửi ý kiến";
+/** Actor name that the nomination's history shows in place of the objector's. */
+const anonymousObjectorName = "Người gửi ý kiến";

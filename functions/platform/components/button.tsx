@@ -1,17 +1,20 @@
 import type { Child } from "hono/jsx";
 
-/** `primary` once a page; `agree` approves or casts; `danger` cannot be taken back. */
+/**
+ * A button's style. Use `primary` once per page, `agree` to approve or vote, and `danger` for
+ * irreversible actions.
+ */
 export type ButtonKind = "primary" | "secondary" | "danger" | "agree";
 
 type Props = {
   readonly kind?: ButtonKind;
-  /** With `value`: what is posted when this button was the one. */
+  /** Posted with `value` when this button submits the form. */
   readonly name?: string;
   readonly value?: string;
   readonly children?: Child;
 };
 
-/** Sends its form. Says the act itself: "Trả lại hồ sơ", never "OK". */
+/** A submit button. Its label names the action ("Trả lại hồ sơ"), never "OK". */
 export const Button = ({ kind = "primary", name, value, children }: Props) => (
   <button class={`button ${kind}`} type="submit" name={name} value={value}>
     {children}
@@ -24,7 +27,7 @@ type ButtonLinkProps = {
   readonly children?: Child;
 };
 
-/** A link with a button's weight: goes somewhere, changes nothing. */
+/** A link styled as a button. It only navigates. */
 export const ButtonLink = ({ href, kind = "primary", children }: ButtonLinkProps) => (
   <a class={`button ${kind}`} href={href}>
     {children}

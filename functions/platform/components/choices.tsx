@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import {
-  described,
-  errorOf,
+  fieldAriaAttributes,
+  fieldErrorMessage,
   FieldHint,
   FieldMessage,
   type FieldProps,
@@ -13,21 +13,23 @@ type Props = FieldProps & {
     readonly value: string;
     readonly label: string;
     readonly hint?: string | undefined;
-    /** Fields that belong to this choice, shown under it when it is made (no script needed). */
+    /** Extra fields shown under this option while it is selected. Needs no script. */
     readonly more?: Child;
   }[];
   readonly value?: string | undefined;
-  /** Side by side where there is room: for two to four short answers. */
+  /** Lays out options in a row if they fit. For two to four short options. */
   readonly inline?: boolean;
   /** The browser asks for a choice before it submits the form. */
   readonly required?: boolean;
 };
 
-/** One of a few, all in sight. The first choice carries the group's id, where an error link lands. */
+/**
+ * A group of radio buttons. The first one carries the group's id, which the error summary links to.
+ */
 export const RadioGroup = ({ options, value, inline = false, required, ...field }: Props) => (
   <fieldset
-    class={errorOf(field) === undefined ? "field" : "field wrong"}
-    {...described(field)}
+    class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}
+    {...fieldAriaAttributes(field)}
     aria-invalid={undefined}
   >
     <legend>
@@ -67,17 +69,19 @@ type CheckboxGroupProps = FieldProps & {
   readonly options: readonly {
     readonly value: string;
     readonly label: string;
-    /** What is known of it; it may link to more. */
+    /** Details about the option. May contain links. */
     readonly hint?: Child;
   }[];
   readonly values: readonly string[];
 };
 
-/** Several of many, all in sight. The first box carries the group's id, where an error link lands. */
+/**
+ * A group of checkboxes. The first one carries the group's id, which the error summary links to.
+ */
 export const CheckboxGroup = ({ options, values, ...field }: CheckboxGroupProps) => (
   <fieldset
-    class={errorOf(field) === undefined ? "field" : "field wrong"}
-    {...described(field)}
+    class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}
+    {...fieldAriaAttributes(field)}
     aria-invalid={undefined}
   >
     <legend>

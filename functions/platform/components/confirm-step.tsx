@@ -1,29 +1,32 @@
 import type { Child } from "hono/jsx";
-import type { Frame } from "../pure/page-context.ts";
+import type { PageContext } from "../pure/page-context.ts";
 import { Button, type ButtonKind } from "./button.tsx";
-import { HiddenNonce } from "./field.tsx";
+import { CsrfField } from "./field.tsx";
 
 type Props = {
-  readonly frame: Frame;
-  /** Where the form posts to. */
+  readonly pageContext: PageContext;
+  /** The URL that the form posts to. */
   readonly action: string;
-  /** The act in a verb: "Trả lại hồ sơ". */
-  readonly act: string;
+  /** The submit button's label, which names the action: "Trả lại hồ sơ". */
+  readonly submitLabel: string;
   readonly kind?: ButtonKind;
-  /** After a preview: what the button posts as `step`, and the one that leads back to what was typed. */
+  /**
+   * For a preview page: the `step` value that the submit button posts, and the label of the button
+   * that returns to editing.
+   */
   readonly preview?: { readonly step: string; readonly edit: string };
-  /** Answers already given, posted along. */
+  /** Earlier form input, posted again as hidden fields. */
   readonly values?: Readonly<Record<string, string | readonly string[]>>;
   readonly back?: { readonly href: string; readonly label: string } | undefined;
-  /** What will follow, said before the button; more fields if the act needs them. */
+  /** The consequences of the action and any extra fields, shown above the button. */
   readonly children?: Child;
 };
 
-/** The last step before an act: its consequence, then a button that names it. */
+/** A confirmation form: the consequences of an action, then a button that names it. */
 export const ConfirmStep = ({
-  frame,
+  pageContext,
   action,
-  act,
+  submitLabel,
   kind = "primary",
   preview,
   values = {},
@@ -31,14 +34,14 @@ export const ConfirmStep = ({
   children,
 }: Props) => (
   <form class="confirm" method="post" action={action}>
-    <HiddenNonce frame={frame} />
+    <CsrfField pageContext={pageContext} />
     {Object.entries(values).flatMap(([name, value]) =>
-      [value].flat().map((one) => <input type="hidden" name={name} value={one} />),
+      [value].flat().map((item) => <input type="hidden" name={name} value={item} />),
     )}
     {children}
     <div class="acts">
       <Button kind={kind} {...(preview && { name: "step", value: preview.step })}>
-        {act}
+        {submitLabel}
       </Button>
       {preview && (
         <Button kind="secondary" name="step" value="edit">

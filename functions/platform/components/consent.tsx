@@ -1,31 +1,33 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Consent } from "../pure/consent.ts";
-import { kitWords } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
 import { CheckboxField, type FieldError } from "./field.tsx";
 
 // Some mail scanners open a link and submit its forms as served. A form that decides something
 // therefore carries the decision in an unticked box, never in a button or a hidden field.
 
-/** The error for a box that was left unticked; `field` is the id of the box. */
+/**
+ * Builds the error for a required checkbox that was left unticked. `field` is the checkbox's id.
+ */
 export const untickedError = (field: string, language: Language): FieldError => ({
   field,
-  message: kitWords[language].unticked,
+  message: uiMessages[language].unticked,
 });
 
-/** The errors of a `ConsentField`. */
+/** Returns the validation errors of a `ConsentField`. */
 export const consentErrors = (consent: Consent, language: Language): readonly FieldError[] =>
   consent === "missing" ? [untickedError("consent", language)] : [];
 
 type Props = {
   readonly language: Language;
-  /** The decision in the first person: "I confirm both papers". */
+  /** The decision in the first person: "I confirm both documents". */
   readonly label: string;
   readonly consent: Consent;
 };
 
 /**
- * The box for a form that has no field naming its action; `readConsent` reads it. Where there is
- * such a field (`action=sign`), make that field a `CheckboxField` instead.
+ * A consent checkbox for a form that has no field naming its action; `readConsent` parses it. If
+ * there is such a field (`action=sign`), make that field a `CheckboxField` instead.
  */
 export const ConsentField = ({ language, label, consent }: Props) =>
   consent === "not-asked" ? null : (

@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 
-/** One column; `numeric` ones are set flush right in even figures. */
+/** A table column. `numeric` columns are right-aligned with tabular figures. */
 type Column<Key extends string> = {
   readonly key: Key;
   readonly title: string;
@@ -9,18 +9,18 @@ type Column<Key extends string> = {
 
 type Props<Key extends string> = {
   readonly caption: string;
-  /** Kept for screen readers only, where a heading beside it says the same. */
+  /** Shows the caption only to screen readers, for when a nearby heading repeats it. */
   readonly captionHidden?: boolean;
-  /** The first column names the row. */
+  /** The first column is the row header. */
   readonly columns: readonly Column<Key>[];
   readonly rows: readonly Readonly<Record<Key, Child>>[];
-  /** A last row of totals. */
+  /** A footer row of totals. */
   readonly total?: Readonly<Record<Key, Child>> | undefined;
-  /** Said in place of a table without rows. */
+  /** Text shown instead of the table when there are no rows. */
   readonly empty?: string;
 };
 
-/** A table that becomes a list of cards where there is no room for one. */
+/** A responsive table that becomes a list of cards on narrow screens. */
 export const DataTable = <Key extends string>({
   caption,
   captionHidden = false,
@@ -43,12 +43,12 @@ export const DataTable = <Key extends string>({
           ))}
         </tr>
       </thead>
-      <tbody>{rows.map((row) => rowOf(columns, row))}</tbody>
-      {total !== undefined && <tfoot>{rowOf(columns, total)}</tfoot>}
+      <tbody>{rows.map((row) => renderRow(columns, row))}</tbody>
+      {total !== undefined && <tfoot>{renderRow(columns, total)}</tfoot>}
     </table>
   );
 
-const rowOf = <Key extends string>(
+const renderRow = <Key extends string>(
   columns: readonly Column<Key>[],
   row: Readonly<Record<Key, Child>>,
 ) => (

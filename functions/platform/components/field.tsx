@@ -1,13 +1,16 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Frame } from "../pure/page-context.ts";
-import { kitWords } from "../messages/kit.messages.ts";
-import { numberWords } from "../messages/numbers.messages.ts";
+import type { PageContext } from "../pure/page-context.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
+import { numberMessages } from "../messages/numbers.messages.ts";
 
-/** What is wrong with one field, in words for the person who filled it in. */
+/** A validation error of one form field, with a message for the user. */
 export type FieldError = { readonly field: string; readonly message: string };
 
-/** What every field takes. `name` is also its id; give all fields the form's whole `errors`. */
+/**
+ * Props shared by all form fields. `name` is also the element id. Pass the form's full `errors`
+ * list to every field.
+ */
 export type FieldProps = {
   readonly language: Language;
   readonly name: string;
@@ -17,20 +20,20 @@ export type FieldProps = {
   readonly optional?: boolean | undefined;
 };
 
-/** The message for a field, if anything is wrong with it. */
-export const errorOf = ({ errors, name }: Pick<FieldProps, "errors" | "name">) =>
+/** Returns a field's validation message, if it has one. */
+export const fieldErrorMessage = ({ errors, name }: Pick<FieldProps, "errors" | "name">) =>
   errors?.find(({ field }) => field === name)?.message;
 
-/** The attributes by which a control is joined to its hint and its error. */
-export const described = (field: FieldProps, understood = false) => {
-  const error = errorOf(field);
-  const by = [
+/** Returns the ARIA attributes that link a control to its hint, error message and parsed value. */
+export const fieldAriaAttributes = (field: FieldProps, hasParsedValue = false) => {
+  const error = fieldErrorMessage(field);
+  const describedBy = [
     field.hint && `${field.name}-hint`,
     error && `${field.name}-error`,
-    understood && `${field.name}-understood`,
+    hasParsedValue && `${field.name}-understood`,
   ].filter(Boolean);
   return {
-    ...(by.length > 0 && { "aria-describedby": by.join(" ") }),
+    ...(describedBy.length > 0 && { "aria-describedby": describedBy.join(" ") }),
     ...(error !== undefined && { "aria-invalid": "true" as const }),
   };
 };
@@ -43,28 +46,28 @@ export const FieldHint = ({ name, hint }: FieldProps) =>
     </p>
   );
 
-/** The message above a control that was filled in wrongly. */
+/** The validation message above an invalid control. */
 export const FieldMessage = (field: FieldProps) => {
-  const error = errorOf(field);
+  const error = fieldErrorMessage(field);
   return error === undefined ? null : (
     <p class="field-error" id={`${field.name}-error`}>
-      <span class="hidden">{kitWords[field.language].errorPrefix} </span>
+      <span class="hidden">{uiMessages[field.language].errorPrefix} </span>
       {error}
     </p>
   );
 };
 
-/** The text of a label, with the word for optional fields. */
+/** A label's text, followed by "(optional)" for an optional field. */
 export const LabelText = ({ language, label, optional }: FieldProps) => (
   <>
     {label}
-    {optional === true && <span class="optional"> {kitWords[language].optional}</span>}
+    {optional === true && <span class="optional"> {uiMessages[language].optional}</span>}
   </>
 );
 
-/** A labelled control with its hint and its message; the control itself comes as a child. */
+/** Wraps a control, passed as the child, with its label, hint and validation message. */
 export const Field = ({ children, ...field }: FieldProps & { readonly children?: Child }) => (
-  <div class={errorOf(field) === undefined ? "field" : "field wrong"}>
+  <div class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}>
     <label for={field.name}>
       <LabelText {...field} />
     </label>
@@ -80,13 +83,16 @@ type Props = FieldProps & {
   readonly inputmode?: "numeric" | "decimal" | "email" | "tel";
   readonly autocomplete?: string;
   readonly maxlength?: number;
-  /** How long an answer is expected to be; a year is `short`. */
+  /** The expected length of the input. A year is `short`. */
   readonly width?: "short" | "medium" | "full";
-  /** How the server read the value, shown below the control. */
+  /** The value as the server parsed it, shown below the control. */
   readonly understood?: string | undefined;
 };
 
-/** One line to type. What was typed stays when the form comes back with errors. */
+/**
+ * A single-line text input. Pass `value` to preserve the input when the form is shown again with
+ * errors.
+ */
 export const TextField = ({
   value,
   type = "text",
@@ -104,15 +110,17 @@ export const TextField = ({
       name={field.name}
       type={type}
       value={value ?? ""}
-      // A queried amount may need its unit, which a decimal keypad cannot type.
-      inputmode={inputmode === "decimal" && errorOf(field) !== undefined ? undefined : inputmode}
+      // Correcting an amount may require a unit, which a decimal keypad cannot enter.
+      inputmode={
+        inputmode === "decimal" && fieldErrorMessage(field) !== undefined ? undefined : inputmode
+      }
       autocomplete={autocomplete}
       maxlength={maxlength}
-      {...described(field, understood !== undefined)}
+      {...fieldAriaAttributes(field, understood !== undefined)}
     />
     {understood !== undefined && (
       <p class="hint" id={`${field.name}-understood`}>
-        {numberWords[field.language].understood(understood)}
+        {numberMessages[field.language].understood(understood)}
       </p>
     )}
   </Field>
@@ -123,12 +131,20 @@ type TextAreaProps = FieldProps & {
   readonly rows?: number;
 };
 
-/** Several lines to type, as many as are pasted: `maxlength` would cut them without a word. */
+/** A multi-line text input. It has no `maxlength`, which would silently truncate pasted text. */
 export const TextArea = ({ value, rows = 6, ...field }: TextAreaProps) => (
   <Field {...field}>
-    {/* The placeholder lets the stylesheet know an empty one. */}
-    <textarea id={field.name} name={field.name} rows={rows} placeholder=" " {...described(field)}>
-      {/* A parser drops one line end after the tag; this one saves the typed one. */ "\n"}
+    {/* The placeholder lets the stylesheet detect an empty textarea. */}
+    <textarea
+      id={field.name}
+      name={field.name}
+      rows={rows}
+      placeholder=" "
+      {...fieldAriaAttributes(field)}
+    >
+      {
+        /* HTML parsers drop the first newline after the tag, so this one protects the user's. */ "\n"
+      }
       {value ?? ""}
     </textarea>
   </Field>
@@ -139,10 +155,10 @@ type SelectFieldProps = FieldProps & {
   readonly value?: string | undefined;
 };
 
-/** One of many. For five or fewer, use `RadioGroup`. */
+/** A drop-down list. For five or fewer options, use `RadioGroup`. */
 export const SelectField = ({ options, value, ...field }: SelectFieldProps) => (
   <Field {...field}>
-    <select id={field.name} name={field.name} {...described(field)}>
+    <select id={field.name} name={field.name} {...fieldAriaAttributes(field)}>
       {options.map((option) => (
         <option value={option.value} selected={option.value === value}>
           {option.label}
@@ -159,14 +175,14 @@ type CheckboxFieldProps = FieldProps & {
   readonly postedAs?: string;
 };
 
-/** Something to tick: posted as `value` (`yes` unless it says otherwise) or not at all. */
+/** A single checkbox. Posts `value` (default `yes`) when ticked, and nothing otherwise. */
 export const CheckboxField = ({
   value = "yes",
   checked = false,
   postedAs,
   ...field
 }: CheckboxFieldProps) => (
-  <div class={errorOf(field) === undefined ? "field" : "field wrong"}>
+  <div class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}>
     <FieldMessage {...field} />
     <div class="choice">
       <input
@@ -175,7 +191,7 @@ export const CheckboxField = ({
         name={postedAs ?? field.name}
         value={value}
         checked={checked}
-        {...described(field)}
+        {...fieldAriaAttributes(field)}
       />
       <label for={field.name}>{field.label}</label>
       <FieldHint {...field} />
@@ -188,11 +204,14 @@ type ErrorSummaryProps = {
   readonly errors?: readonly FieldError[] | undefined;
 };
 
-/** Everything to mend, each a link to its field; nothing when there is nothing. Put it first. */
+/**
+ * Lists a form's validation errors, each linked to its field. Renders nothing without errors. Place
+ * it first on the page.
+ */
 export const ErrorSummary = ({ language, errors = [] }: ErrorSummaryProps) =>
   errors.length === 0 ? null : (
     <section class="notice problem" role="alert" tabindex={-1} id="errors" autofocus>
-      <h2>{kitWords[language].errorsTitle}</h2>
+      <h2>{uiMessages[language].errorsTitle}</h2>
       <ul>
         {errors.map(({ field, message }) => (
           <li>
@@ -203,7 +222,7 @@ export const ErrorSummary = ({ language, errors = [] }: ErrorSummaryProps) =>
     </section>
   );
 
-/** Proves that the form was shown by us; every form that posts carries it. */
-export const HiddenNonce = ({ frame }: { readonly frame: Frame }) => (
-  <input type="hidden" name="nonce" value={frame.nonce} />
+/** The hidden CSRF token field. Every form that posts must include it. */
+export const CsrfField = ({ pageContext }: { readonly pageContext: PageContext }) => (
+  <input type="hidden" name="nonce" value={pageContext.csrfToken} />
 );

@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import type { Thumbnail } from "../../../schemas/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { kitWords } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
 
 type Props = {
   readonly language: Language;
@@ -9,17 +9,17 @@ type Props = {
   readonly id?: string;
   readonly name: string;
   readonly href: string;
-  /** What the file is in the dossier: "Báo cáo thành tích". */
+  /** The file's slot in the dossier: "Báo cáo thành tích". */
   readonly slot?: string | undefined;
   readonly bytes: number;
   readonly pages?: number | undefined;
   readonly version?: number | undefined;
   readonly thumbnail?: Thumbnail | undefined;
-  /** A refusal, a warning or a form that belongs to this file. */
+  /** An error, warning or form for this file. */
   readonly children?: Child;
 };
 
-/** One file of a dossier; put rows into `FileList`. */
+/** One dossier file in a `FileList`. */
 export const FileRow = ({
   language,
   id,
@@ -32,11 +32,11 @@ export const FileRow = ({
   thumbnail,
   children,
 }: Props) => {
-  const words = kitWords[language];
+  const messages = uiMessages[language];
   const facts = [
-    fileSize(bytes, language),
-    pages === undefined ? undefined : words.pages(pages),
-    version === undefined ? undefined : words.version(version),
+    formatFileSize(bytes, language),
+    pages === undefined ? undefined : messages.pages(pages),
+    version === undefined ? undefined : messages.version(version),
   ].filter((fact) => fact !== undefined);
   return (
     <li class="file" id={id}>
@@ -56,14 +56,14 @@ export const FileRow = ({
   );
 };
 
-/** `12 KB`, or with the language's own decimal mark, `1,4 MB`. */
-const fileSize = (bytes: number, language: Language): string => {
+/** Formats a size as `12 KB` or, with the language's decimal separator, `1,4 MB`. */
+const formatFileSize = (bytes: number, language: Language): string => {
   if (bytes < 1024 * 1024) return `${Math.max(1, Math.round(bytes / 1024))} KB`;
   const megabytes = (Math.round((bytes / 1024 / 1024) * 10) / 10).toString();
   return `${language === "vi" ? megabytes.replace(".", ",") : megabytes} MB`;
 };
 
-/** Holds `FileRow`s. */
+/** A list of `FileRow`s. */
 export const FileList = ({ children }: { readonly children?: Child }) => (
   <ul class="files">{children}</ul>
 );

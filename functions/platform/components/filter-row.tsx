@@ -1,28 +1,28 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
-import { kitWords } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
 import { Button } from "./button.tsx";
 
 type Props = {
   readonly language: Language;
-  /** The page itself, without its query. */
+  /** The page's path, without its query string. */
   readonly action: string;
-  /** Names the form for screen readers: "Lọc hồ sơ". */
+  /** The form's accessible name: "Lọc hồ sơ". */
   readonly label: string;
-  /** Something is filtered now, so offer to clear it. */
+  /** Whether a filter is active. Shows a link that clears it. */
   readonly filtered?: boolean;
-  /** Fields. */
+  /** The filter fields. */
   readonly children?: Child;
 };
 
-/** Narrows a list by a GET, so that the address of the result can be kept and sent. */
+/** A filter form for a list. It uses GET, so the result's URL can be bookmarked and shared. */
 export const FilterRow = ({ language, action, label, filtered = false, children }: Props) => (
   <form class="filter" method="get" action={action} role="search" aria-label={label}>
     {children}
     <div class="filter-acts">
-      <Button kind="secondary">{kitWords[language].filter}</Button>
-      {filtered && <a href={action}>{kitWords[language].clearFilter}</a>}
+      <Button kind="secondary">{uiMessages[language].filter}</Button>
+      {filtered && <a href={action}>{uiMessages[language].clearFilter}</a>}
     </div>
-    {filtered && <p class="hint">{kitWords[language].keepFilter}</p>}
+    {filtered && <p class="hint">{uiMessages[language].keepFilter}</p>}
   </form>
 );

@@ -1,16 +1,19 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { kitWords } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
 
 type Props = { readonly language: Language; readonly line: string | undefined };
 
-/** The number to phone, after a sentence that says whom; a telephone dials it. */
+/**
+ * The help line's phone number as a `tel:` link. Place it after a sentence that says whom to
+ * contact.
+ */
 export const HelpLine = ({ language, line }: Props) =>
   line === undefined ? null : (
     <>
-      {kitWords[language].phone} <a href={phoneAddress(line)}>{line}</a>.
+      {uiMessages[language].phone} <a href={toTelUrl(line)}>{line}</a>.
     </>
   );
 
-/** What a telephone dials for a help line: the digits that it begins with. */
-const phoneAddress = (helpLine: string): string =>
+/** Builds a `tel:` URL from the digits at the start of the help line text. */
+const toTelUrl = (helpLine: string): string =>
   `tel:${(/^\+?\d[\d .-]*/.exec(helpLine)?.[0] ?? "").replaceAll(/[ .-]/g, "")}`;

@@ -1,33 +1,33 @@
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import { dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { kitWords } from "../messages/kit.messages.ts";
-import { Shape } from "./state-tag.tsx";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
+import { Icon } from "./state-tag.tsx";
 
 type Props = {
   readonly language: Language;
-  /** The body that holds it: "Liên minh HTX tỉnh Kon Tum". */
+  /** The organisation that holds the nomination: "Liên minh HTX tỉnh Kon Tum". */
   readonly place: string;
   readonly person?: string | undefined;
   readonly since: Instant;
   readonly due?: Instant | undefined;
-  /** Until `due`; negative when it has passed. */
+  /** Working days until `due`. Negative when overdue. */
   readonly workingDaysLeft?: number | undefined;
 };
 
-/** Who has it now, since when and until when. */
+/** Shows who currently holds a nomination, since when, and the due date. */
 export const HolderLine = ({ language, place, person, since, due, workingDaysLeft }: Props) => {
-  const words = kitWords[language];
+  const messages = uiMessages[language];
   const late = workingDaysLeft !== undefined && workingDaysLeft < 0;
   return (
     <p class={late ? "holder late" : "holder"}>
-      <strong>{words.heldBy(place, person)}</strong>,{" "}
-      {words.since(longDate(dayOf(since), language))}
-      {due !== undefined && <>, {words.due(longDate(dayOf(due), language))}</>}
+      <strong>{messages.heldBy(place, person)}</strong>,{" "}
+      {messages.since(formatLongDate(toLocalDate(since), language))}
+      {due !== undefined && <>, {messages.due(formatLongDate(toLocalDate(due), language))}</>}
       {workingDaysLeft !== undefined && (
         <span class="left">
           {" – "}
-          {late && <Shape name="alert" />}
-          {words.daysLeft(workingDaysLeft)}
+          {late && <Icon name="alert" />}
+          {messages.daysLeft(workingDaysLeft)}
         </span>
       )}
     </p>

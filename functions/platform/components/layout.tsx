@@ -1,34 +1,41 @@
 import type { Child } from "hono/jsx";
 import { assetPaths } from "../assets/paths.ts";
-import type { Frame } from "../pure/page-context.ts";
-import { destinationsOf } from "../site/navigation.rules.ts";
-import { kitWords } from "../messages/kit.messages.ts";
-import { HiddenNonce } from "./field.tsx";
+import type { PageContext } from "../pure/page-context.ts";
+import { navigationItemsFor } from "../site/navigation.rules.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
+import { CsrfField } from "./field.tsx";
 import { HelpLine } from "./help-line.tsx";
-import { Shape } from "./state-tag.tsx";
+import { Icon } from "./state-tag.tsx";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly title: string;
-  /** `reading` 40 rem for forms and text, `board` 72 rem for tables. */
+  /** `reading` is 40 rem, for forms and text. `board` is 72 rem, for tables. */
   readonly width?: "reading" | "board";
   /** Loads a script; only pages with a `data-upload`, `data-compare` or `data-passkey` form need one. */
   readonly script?: "upload" | "compare" | "passkey";
-  /** Renews the page by itself, or goes on to another, where something comes in a moment. */
+  /** Reloads or redirects after a delay, for a page that waits for a result. */
   readonly refresh?: { readonly seconds: number; readonly to: string };
   readonly children?: Child;
 };
 
-/** The whole document around a page. `show` adds the doctype. */
-export const Layout = ({ frame, title, width = "reading", script, refresh, children }: Props) => (
-  <html lang={frame.language}>
+/** The HTML document around a page. `htmlReply` adds the doctype. */
+export const Layout = ({
+  pageContext,
+  title,
+  width = "reading",
+  script,
+  refresh,
+  children,
+}: Props) => (
+  <html lang={pageContext.language}>
     <head>
       <meta charset="utf-8" />
       <meta name="viewport" content="width=device-width, initial-scale=1" />
       <meta name="color-scheme" content="light dark" />
       <meta name="robots" content="noindex" />
       {refresh && <meta http-equiv="refresh" content={`${refresh.seconds}; url=${refresh.to}`} />}
-      <title>{`${title} – ${kitWords[frame.language].product}`}</title>
+      <title>{`${title} – ${uiMessages[pageContext.language].product}`}</title>
       <link
         rel="preload"
         href={assetPaths.regularVietnamese}
@@ -39,36 +46,36 @@ export const Layout = ({ frame, title, width = "reading", script, refresh, child
       <link rel="stylesheet" href={assetPaths.stylesheet} />
       <link rel="icon" href={assetPaths.icon} type="image/svg+xml" />
       {script && <script src={assetPaths[script]} defer></script>}
-      {frame.posted === true && <script src={assetPaths.back} defer></script>}
+      {pageContext.posted === true && <script src={assetPaths.back} defer></script>}
     </head>
     <body>
       <a class="skip" href="#main">
-        {kitWords[frame.language].skip}
+        {uiMessages[pageContext.language].skip}
       </a>
-      <SiteHeader frame={frame} />
+      <SiteHeader pageContext={pageContext} />
       <main id="main" class={width} tabindex={-1}>
         {children}
       </main>
-      <SiteFooter frame={frame} />
+      <SiteFooter pageContext={pageContext} />
     </body>
   </html>
 );
 
-/** Whose product this is, whom to phone, and what a trial edition has to say about itself. */
-const SiteFooter = ({ frame }: { readonly frame: Frame }) => {
-  const words = kitWords[frame.language];
+/** The footer: the product's purpose, the help line and the trial edition warning. */
+const SiteFooter = ({ pageContext }: { readonly pageContext: PageContext }) => {
+  const messages = uiMessages[pageContext.language];
   return (
     <footer class="site">
       <div class="bar">
-        <p>{words.purpose}</p>
-        {frame.helpLine !== undefined && (
+        <p>{messages.purpose}</p>
+        {pageContext.helpLine !== undefined && (
           <p>
-            {words.help} <HelpLine language={frame.language} line={frame.helpLine} />
+            {messages.help} <HelpLine language={pageContext.language} line={pageContext.helpLine} />
           </p>
         )}
-        {frame.mock && (
+        {pageContext.mock && (
           <p class="mock">
-            <Shape name="alert" /> {words.mock}
+            <Icon name="alert" /> {messages.mock}
           </p>
         )}
       </div>
@@ -76,39 +83,39 @@ const SiteFooter = ({ frame }: { readonly frame: Frame }) => {
   );
 };
 
-/** The product's name, where the viewer's seats lead, and the way out. */
-const SiteHeader = ({ frame }: { readonly frame: Frame }) => {
-  const words = kitWords[frame.language];
-  const destinations = destinationsOf(frame.viewer);
+/** The header: the product name, navigation for the viewer's seats, and sign-out. */
+const SiteHeader = ({ pageContext }: { readonly pageContext: PageContext }) => {
+  const messages = uiMessages[pageContext.language];
+  const destinations = navigationItemsFor(pageContext.viewer);
   return (
     <header class="site">
       <div class="bar">
         <a class="brand" href="/">
-          <strong>{words.product}</strong>
-          <span>{words.purpose}</span>
+          <strong>{messages.product}</strong>
+          <span>{messages.purpose}</span>
         </a>
         <div class="visitor">
-          {frame.viewer && (
+          {pageContext.viewer && (
             <>
-              <a href="/passkeys">{frame.viewer.person.name}</a>
+              <a href="/passkeys">{pageContext.viewer.person.name}</a>
               <form method="post" action="/sign-out">
-                <HiddenNonce frame={frame} />
+                <CsrfField pageContext={pageContext} />
                 <button class="plain" type="submit">
-                  {words.signOut}
+                  {messages.signOut}
                 </button>
               </form>
             </>
           )}
-          <LanguageSwitch frame={frame} />
+          <LanguageSwitch pageContext={pageContext} />
         </div>
       </div>
       {destinations.length > 0 && (
-        <nav aria-label={words.mainMenu}>
+        <nav aria-label={messages.mainMenu}>
           <ul>
-            {destinations.map(({ word, href }) => (
+            {destinations.map(({ labelKey, href }) => (
               <li>
-                <a href={href} aria-current={currency(frame.path, href)}>
-                  {words.nav[word]}
+                <a href={href} aria-current={ariaCurrent(pageContext.path, href)}>
+                  {messages.nav[labelKey]}
                 </a>
               </li>
             ))}
@@ -119,21 +126,21 @@ const SiteHeader = ({ frame }: { readonly frame: Frame }) => {
   );
 };
 
-const currency = (path: string, href: string) => {
-  const place = path.split("?")[0] ?? path;
-  if (place === href) return "page";
-  return place.split("/")[1] === href.split("/")[1] ? "true" : undefined;
+const ariaCurrent = (path: string, href: string) => {
+  const pathname = path.split("?")[0] ?? path;
+  if (pathname === href) return "page";
+  return pathname.split("/")[1] === href.split("/")[1] ? "true" : undefined;
 };
 
-/** The same page in the other language. */
-const LanguageSwitch = ({ frame }: { readonly frame: Frame }) => {
-  const other = frame.language === "vi" ? "en" : "vi";
+/** A button that reloads the current page in the other language. */
+const LanguageSwitch = ({ pageContext }: { readonly pageContext: PageContext }) => {
+  const other = pageContext.language === "vi" ? "en" : "vi";
   return (
     <form method="post" action="/language">
-      <input type="hidden" name="to" value={frame.path} />
+      <input type="hidden" name="to" value={pageContext.path} />
       <input type="hidden" name="language" value={other} />
       <button class="plain" type="submit" lang={other}>
-        {kitWords[frame.language].otherLanguage}
+        {uiMessages[pageContext.language].otherLanguage}
       </button>
     </form>
   );
@@ -142,14 +149,14 @@ const LanguageSwitch = ({ frame }: { readonly frame: Frame }) => {
 type PageHeadProps = {
   readonly title: string;
   readonly lead?: Child;
-  /** What the page belongs to, in small letters above the title. */
-  readonly over?: string | undefined;
+  /** A small caption above the title that names the page's context. */
+  readonly caption?: string | undefined;
 };
 
-/** The page's one heading, and a sentence on what can be done here. */
-export const PageHead = ({ title, lead, over }: PageHeadProps) => (
+/** The page's `h1`, with an optional lead sentence. */
+export const PageHead = ({ title, lead, caption }: PageHeadProps) => (
   <div class="page-head">
-    {over !== undefined && <p class="over">{over}</p>}
+    {caption !== undefined && <p class="over">{caption}</p>}
     <h1>{title}</h1>
     {lead !== undefined && <p class="lead">{lead}</p>}
   </div>

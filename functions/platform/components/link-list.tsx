@@ -1,11 +1,10 @@
-/** A place to go to, with what is to be known before. */
 type LinkItem = {
   readonly href: string;
   readonly title: string;
   readonly hint?: string | undefined;
 };
 
-/** Several ways on, one a row. The whole row can be pressed. */
+/** A list of links with optional hints. The whole row is clickable. */
 export const LinkList = ({ items }: { readonly items: readonly LinkItem[] }) => (
   <ul class="tasks">
     {items.map(({ href, title, hint }) => (

@@ -1,10 +1,10 @@
 import type { Child } from "hono/jsx";
-import { Shape, type ShapeName } from "./state-tag.tsx";
+import { Icon, type IconName } from "./state-tag.tsx";
 
-/** What a notice is about; a problem is read out at once. */
+/** The severity of a notice. Screen readers announce a `problem` immediately. */
 export type NoticeKind = "done" | "info" | "warning" | "problem";
 
-const shapes: Readonly<Record<NoticeKind, ShapeName>> = {
+const icons: Readonly<Record<NoticeKind, IconName>> = {
   done: "tick",
   info: "info",
   warning: "alert",
@@ -13,11 +13,14 @@ const shapes: Readonly<Record<NoticeKind, ShapeName>> = {
 
 type Props = { readonly kind: NoticeKind; readonly title: string; readonly children?: Child };
 
-/** What happened (the title), what was kept and what comes next (the children). */
+/**
+ * A status banner. The title says what happened; the children say what was saved and what comes
+ * next.
+ */
 export const Notice = ({ kind, title, children }: Props) => (
   <section class={`notice ${kind}`} role={kind === "problem" ? "alert" : "status"}>
     <h2>
-      <Shape name={shapes[kind]} />
+      <Icon name={icons[kind]} />
       {title}
     </h2>
     {children !== undefined && <div class="notice-body">{children}</div>}

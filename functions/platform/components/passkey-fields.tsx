@@ -1,24 +1,27 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { passkeyWords } from "../messages/passkey.messages.ts";
+import { passkeyMessages } from "../messages/passkey.messages.ts";
 import { Notice } from "./notice.tsx";
 
-/** What a passkey is asked to answer, and which of somebody's passkeys may. */
-export type AskedProof = { readonly challenge: string; readonly allow: readonly string[] };
+/** A WebAuthn request: the challenge to sign and the ids of the credentials that may sign it. */
+export type PasskeyRequest = { readonly challenge: string; readonly allow: readonly string[] };
 
 /**
- * What makes a form ask for a passkey before it is sent. `on` is the value of the one button or choice
- * that needs it; empty for every submission.
+ * Returns the attributes that make a form request a passkey before it submits. `on` is the value of
+ * the one button or option that needs it, or empty for every submission.
  */
-export const askingForPasskey = (language: Language, on = "") => ({
+export const passkeyFormAttributes = (language: Language, on = "") => ({
   "data-passkey": on,
-  "data-failed": passkeyWords[language].failed,
+  "data-failed": passkeyMessages[language].failed,
 });
 
-type Props = { readonly language: Language; readonly proof: AskedProof };
+type Props = { readonly language: Language; readonly proof: PasskeyRequest };
 
-/** Where the answer of a passkey goes, with what is said before the button. */
+/**
+ * The hidden field that receives the passkey assertion, with the explanation shown above the submit
+ * button.
+ */
 export const PasskeyFields = ({ language, proof }: Props) => {
-  const words = passkeyWords[language];
+  const messages = passkeyMessages[language];
   return (
     <>
       <input
@@ -28,19 +31,19 @@ export const PasskeyFields = ({ language, proof }: Props) => {
         data-allow={proof.allow.join(" ")}
       />
       <p>
-        {words.asked} <a href="/passkeys">{words.lost}</a>
+        {messages.prompt} <a href="/passkeys">{messages.lost}</a>
       </p>
       <noscript>
-        <p>{words.noScript}</p>
+        <p>{messages.noScript}</p>
       </noscript>
       <p role="alert" data-failed></p>
     </>
   );
 };
 
-/** That something was not recorded, because the passkey was missing or another one. */
-export const PasskeyRefused = ({ language }: { readonly language: Language }) => (
-  <Notice kind="problem" title={passkeyWords[language].refusedTitle}>
-    <p>{passkeyWords[language].refused}</p>
+/** A notice that an action was not recorded because the passkey was missing or wrong. */
+export const PasskeyRejectedNotice = ({ language }: { readonly language: Language }) => (
+  <Notice kind="problem" title={passkeyMessages[language].refusedTitle}>
+    <p>{passkeyMessages[language].refused}</p>
   </Notice>
 );

@@ -1,21 +1,23 @@
-import type { Frame } from "../pure/page-context.ts";
-import { homeWords } from "../site/home.messages.ts";
+import type { PageContext } from "../pure/page-context.ts";
+import { homeMessages } from "../site/home.messages.ts";
 import { Button } from "./button.tsx";
 import { type FieldError, TextField } from "./field.tsx";
 
 type Props = {
-  readonly frame: Frame;
-  /** Where to go afterwards. */
+  readonly pageContext: PageContext;
+  /** The path to redirect to after signing in. */
   readonly returnTo: string;
-  readonly typed?: string | undefined;
+  readonly formInput?: string | undefined;
   readonly errors?: readonly FieldError[];
 };
 
-/** Asks for a code by mail; below it the other ways in. */
-export const SignInForm = ({ frame, returnTo, typed, errors }: Props) => {
-  const { language, demoPeople = "" } = frame;
-  const words = homeWords[language];
-  const to = `?${new URLSearchParams({ to: returnTo }).toString()}`;
+/**
+ * The form that requests a sign-in code by email, followed by links to the other ways to sign in.
+ */
+export const SignInForm = ({ pageContext, returnTo, formInput, errors }: Props) => {
+  const { language, demoPeople = "" } = pageContext;
+  const messages = homeMessages[language];
+  const query = `?${new URLSearchParams({ to: returnTo }).toString()}`;
   return (
     <>
       <form method="post" action="/sign-in">
@@ -23,24 +25,24 @@ export const SignInForm = ({ frame, returnTo, typed, errors }: Props) => {
         <TextField
           language={language}
           name="email"
-          label={words.address}
-          hint={words.addressHint}
+          label={messages.address}
+          hint={messages.addressHint}
           type="email"
           autocomplete="email"
-          value={typed}
+          value={formInput}
           errors={errors}
         />
-        <Button>{words.askForCode}</Button>
+        <Button>{messages.requestCode}</Button>
       </form>
       <p>
-        <a href={`/sign-in/passkey${returnTo === "/" ? "" : to}`}>{words.byPasskey}</a>
+        <a href={`/sign-in/passkey${returnTo === "/" ? "" : query}`}>{messages.byPasskey}</a>
       </p>
       <p>
-        <a href="/join">{words.join}</a>
+        <a href="/join">{messages.join}</a>
       </p>
       {demoPeople !== "" && (
         <p>
-          <a href={demoPeople}>{words.choosePerson}</a>
+          <a href={demoPeople}>{messages.choosePerson}</a>
         </p>
       )}
     </>

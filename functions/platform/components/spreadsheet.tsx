@@ -1,14 +1,17 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { spreadsheetWords } from "../messages/spreadsheet.messages.ts";
+import { spreadsheetMessages } from "../messages/spreadsheet.messages.ts";
 import { DataTable } from "./data-table.tsx";
-import { described, Field, type FieldError } from "./field.tsx";
+import { fieldAriaAttributes, Field, type FieldError } from "./field.tsx";
 import { Notice } from "./notice.tsx";
 
-type FieldOf = { readonly language: Language; readonly errors: readonly FieldError[] };
+type SpreadsheetFieldProps = {
+  readonly language: Language;
+  readonly errors: readonly FieldError[];
+};
 
-/** Takes a spreadsheet; its form is `multipart/form-data`. */
-export const SpreadsheetField = ({ language, errors }: FieldOf) => {
-  const file = { language, errors, name: "file", label: spreadsheetWords[language].file };
+/** A file input for a spreadsheet. Its form must be `multipart/form-data`. */
+export const SpreadsheetField = ({ language, errors }: SpreadsheetFieldProps) => {
+  const file = { language, errors, name: "file", label: spreadsheetMessages[language].file };
   return (
     <Field {...file}>
       <input
@@ -16,43 +19,43 @@ export const SpreadsheetField = ({ language, errors }: FieldOf) => {
         id={file.name}
         name={file.name}
         accept=".xlsx,.xlsm,.csv"
-        {...described(file)}
+        {...fieldAriaAttributes(file)}
       />
     </Field>
   );
 };
 
-/** A cell by its address, what stands there, and what would be right. */
-type WrongCell = { readonly cell: string; readonly found: string; readonly right: string };
+/** An invalid cell: its address, its content (`found`) and the expected content (`right`). */
+type CellError = { readonly cell: string; readonly found: string; readonly right: string };
 
-/** So many are shown at once; most mistakes repeat from row to row. */
-const mostShown = 200;
+/** Most mistakes repeat from row to row, so a longer list does not help. */
+const maxErrorsShown = 200;
 
-/** Every cell of a spreadsheet that has to be mended before any of it counts. */
-export const WrongCells = (props: {
+/** Lists the invalid cells that must be fixed before a spreadsheet is accepted. */
+export const CellErrorTable = (props: {
   readonly language: Language;
-  readonly wrong: readonly WrongCell[];
+  readonly invalidCells: readonly CellError[];
 }) => {
-  const { language, wrong } = props;
-  const words = spreadsheetWords[language];
-  const shown = wrong.slice(0, mostShown);
+  const { language, invalidCells } = props;
+  const messages = spreadsheetMessages[language];
+  const shown = invalidCells.slice(0, maxErrorsShown);
   return (
     <>
-      <Notice kind="problem" title={words.wrongTitle(wrong.length)}>
-        <p>{words.wrongNext}</p>
-        {wrong.some(({ found }) => found === "") && <p>{words.merged}</p>}
+      <Notice kind="problem" title={messages.wrongTitle(invalidCells.length)}>
+        <p>{messages.wrongNext}</p>
+        {invalidCells.some(({ found }) => found === "") && <p>{messages.merged}</p>}
       </Notice>
       <DataTable
-        caption={words.wrongShown(shown.length, wrong.length)}
+        caption={messages.wrongShown(shown.length, invalidCells.length)}
         columns={[
-          { key: "cell", title: words.cell },
-          { key: "found", title: words.found },
-          { key: "right", title: words.right },
+          { key: "cell", title: messages.cell },
+          { key: "found", title: messages.found },
+          { key: "right", title: messages.right },
         ]}
         rows={shown.map(({ cell, found, right }) => ({
           cell,
           right,
-          found: found === "" ? words.nothing : found.slice(0, 200),
+          found: found === "" ? messages.nothing : found.slice(0, 200),
         }))}
       />
     </>

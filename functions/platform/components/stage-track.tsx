@@ -1,14 +1,14 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { kitWords } from "../messages/kit.messages.ts";
-import { Shape, type ShapeName } from "./state-tag.tsx";
+import { uiMessages } from "../messages/kit.messages.ts";
+import { Icon, type IconName } from "./state-tag.tsx";
 
-/** One stop of a route as its reader sees it. */
+/** One stage of a nomination's route, as displayed. */
 type TrackStage = {
   readonly title: string;
   readonly state: "done" | "current" | "todo" | "stopped";
 };
 
-const shapes: Readonly<Record<TrackStage["state"], ShapeName>> = {
+const icons: Readonly<Record<TrackStage["state"], IconName>> = {
   done: "tick",
   current: "dot",
   todo: "ring",
@@ -17,15 +17,18 @@ const shapes: Readonly<Record<TrackStage["state"], ShapeName>> = {
 
 type Props = { readonly language: Language; readonly stages: readonly TrackStage[] };
 
-/** Where it is, what is done and what comes: in a row, or down the page on a phone. */
+/**
+ * A progress indicator of completed, current and upcoming stages. Horizontal, or vertical on a
+ * phone.
+ */
 export const StageTrack = ({ language, stages }: Props) => (
   <ol class="track">
     {stages.map(({ title, state }) => (
       <li class={`is-${state}`} aria-current={state === "current" ? "step" : undefined}>
-        <Shape name={shapes[state]} />
+        <Icon name={icons[state]} />
         <div>
           <strong>{title}</strong>
-          <span class="track-state">{kitWords[language].stages[state]}</span>
+          <span class="track-state">{uiMessages[language].stages[state]}</span>
         </div>
       </li>
     ))}

@@ -1,5 +1,5 @@
-/** A sign that means the same on every page; always beside a word. */
-export type ShapeName =
+/** The name of a status icon. Each has one meaning on all pages and always appears beside text. */
+export type IconName =
   | "tick"
   | "dot"
   | "ring"
@@ -10,7 +10,7 @@ export type ShapeName =
   | "info"
   | "pause";
 
-const drawings: Readonly<Record<ShapeName, string>> = {
+const iconPaths: Readonly<Record<IconName, string>> = {
   tick: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1Zm-1 9.8L3.9 7.7l1.2-1.2L7 8.4l4-4 1.2 1.2Z",
   dot: "M8 3a5 5 0 1 0 0 10A5 5 0 0 0 8 3Z",
   ring: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1Zm0 2a5 5 0 1 1 0 10A5 5 0 0 1 8 3Z",
@@ -23,17 +23,17 @@ const drawings: Readonly<Record<ShapeName, string>> = {
   info: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1Zm-.9 3h1.8v1.8H7.1Zm0 3h1.8v5H7.1Z",
 };
 
-/** Draws a sign in the colour of the text around it; hidden from screen readers. */
-export const Shape = ({ name }: { readonly name: ShapeName }) => (
+/** An SVG icon in the current text colour, hidden from screen readers. */
+export const Icon = ({ name }: { readonly name: IconName }) => (
   <svg class="shape" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-    <path fill-rule="evenodd" d={drawings[name]} />
+    <path fill-rule="evenodd" d={iconPaths[name]} />
   </svg>
 );
 
-/** A state as a word with its sign; the colour only repeats what both say. */
-export const StateTag = ({ shape, text }: { readonly shape: ShapeName; readonly text: string }) => (
+/** A status badge with an icon and text, so that it does not rely on colour. */
+export const StateTag = ({ shape, text }: { readonly shape: IconName; readonly text: string }) => (
   <span class={`tag is-${shape}`}>
-    <Shape name={shape} />
+    <Icon name={shape} />
     {text}
   </span>
 );

@@ -1,13 +1,15 @@
 import type { Child } from "hono/jsx";
 
-/** One answer, with the way to change it. */
+/** A label and value in a `SummaryList`, with an optional link to change the value. */
 export type SummaryRow = {
   readonly label: string;
   readonly value: Child;
   readonly change?: { readonly href: string; readonly label: string } | undefined;
 };
 
-/** Answers to check, or facts about a thing. Line ends in a text are kept. */
+/**
+ * A list of labels and values, such as form input to check. Line breaks in values are preserved.
+ */
 export const SummaryList = ({ rows }: { readonly rows: readonly SummaryRow[] }) => (
   <dl class="summary">
     {rows.map(({ label, value, change }) => (

@@ -1,18 +1,18 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { kitWords } from "../messages/kit.messages.ts";
-import { type ShapeName, StateTag } from "./state-tag.tsx";
+import { uiMessages } from "../messages/kit.messages.ts";
+import { type IconName, StateTag } from "./state-tag.tsx";
 
-/** One thing to do. Without `href` it cannot be done yet. */
+/** An item of a `TaskList`. A task without `href` cannot be started yet. */
 export type Task = {
   readonly title: string;
   readonly href?: string | undefined;
   readonly hint?: string | undefined;
   readonly state: "done" | "missing" | "fix" | "waiting";
-  /** In place of the usual word for the state. */
+  /** Overrides the default label of the state. */
   readonly stateLabel?: string | undefined;
 };
 
-const shapes: Readonly<Record<Task["state"], ShapeName>> = {
+const icons: Readonly<Record<Task["state"], IconName>> = {
   done: "tick",
   missing: "ring",
   fix: "back",
@@ -21,7 +21,7 @@ const shapes: Readonly<Record<Task["state"], ShapeName>> = {
 
 type Props = { readonly language: Language; readonly items: readonly Task[] };
 
-/** What is left to do, each with a word for where it stands. The whole row can be pressed. */
+/** A checklist of tasks, each with a status badge. The whole row is clickable. */
 export const TaskList = ({ language, items }: Props) => (
   <ul class="tasks">
     {items.map(({ title, href, hint, state, stateLabel }, index) => (
@@ -37,7 +37,7 @@ export const TaskList = ({ language, items }: Props) => (
           {hint !== undefined && <p class="hint">{hint}</p>}
         </div>
         <span id={`task-${index}`}>
-          <StateTag shape={shapes[state]} text={stateLabel ?? kitWords[language].tasks[state]} />
+          <StateTag shape={icons[state]} text={stateLabel ?? uiMessages[language].tasks[state]} />
         </span>
       </li>
     ))}

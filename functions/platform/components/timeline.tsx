@@ -1,8 +1,8 @@
 import type { Child } from "hono/jsx";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 
-/** Something that happened. */
+/** One event in a `Timeline`. */
 export type TimelineItem = {
   readonly at: Instant;
   readonly title: string;
@@ -12,7 +12,7 @@ export type TimelineItem = {
 
 type Props = { readonly language: Language; readonly items: readonly TimelineItem[] };
 
-/** What happened, in the order given. */
+/** A list of dated events, in the order given. */
 export const Timeline = ({ language, items }: Props) => (
   <ol class="timeline">
     {items.map(({ at, title, by, detail }) => (
@@ -22,7 +22,7 @@ export const Timeline = ({ language, items }: Props) => (
           {by !== undefined && <span class="by"> – {by}</span>}
         </p>
         <p class="timeline-at">
-          <time datetime={at}>{dateAndTime(at, language)}</time>
+          <time datetime={at}>{formatDateTime(at, language)}</time>
         </p>
         {detail !== undefined && <div class="detail">{detail}</div>}
       </li>

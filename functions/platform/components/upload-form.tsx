@@ -1,42 +1,44 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { kitWords } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/kit.messages.ts";
 import { Button } from "./button.tsx";
 
-/** A form that the browser posts straight to the store. */
-export type StoreForm = {
+/** A presigned POST form with which the browser uploads directly to S3. */
+export type PresignedUploadForm = {
   readonly url: string;
   readonly fields: Readonly<Record<string, string>>;
-  /** Bytes of the largest file that the store takes. */
-  readonly largest: number;
+  /** The maximum file size in bytes. */
+  readonly maxBytes: number;
 };
 
 type Props = {
   readonly language: Language;
-  /** What the file is for, unique on the page. */
+  /** Identifies the upload. Must be unique on the page. */
   readonly name: string;
   readonly label: string;
-  /** What the browser's picker offers; every kind that a dossier takes, if left out. */
+  /** The file types that the picker offers. Defaults to all types allowed in a dossier. */
   readonly accept?: string;
-  readonly form: StoreForm;
-  readonly act: string;
-  /** Lets the script send up to `max` files. The store takes one per request, so plain HTML offers one. */
+  readonly form: PresignedUploadForm;
+  readonly submitLabel: string;
+  /**
+   * Lets the script upload up to `max` files. S3 takes one per request, so plain HTML offers one.
+   */
   readonly several?: { readonly max: number; readonly tooMany: string };
 };
 
-const accepted =
+const defaultAccept =
   ".pdf,.docx,.jpg,.jpeg,.png,application/pdf,application/vnd.openxmlformats-officedocument.wordprocessingml.document,image/jpeg,image/png";
 
-/** Sends files to the store, with a progress bar where scripts run. */
+/** A form that uploads files directly to S3, with a progress bar if scripts run. */
 export const UploadForm = ({
   language,
   name,
   label,
-  accept = accepted,
+  accept = defaultAccept,
   form,
-  act,
+  submitLabel,
   several,
 }: Props) => {
-  const kit = kitWords[language];
+  const messages = uiMessages[language];
   return (
     <form
       class="upload"
@@ -44,26 +46,26 @@ export const UploadForm = ({
       action={form.url}
       enctype="multipart/form-data"
       data-upload=""
-      data-uploading={kit.uploading}
-      data-uploaded={kit.uploaded}
-      data-failed={kit.uploadFailed}
-      data-expired={kit.uploadExpired}
+      data-uploading={messages.uploading}
+      data-uploaded={messages.uploaded}
+      data-failed={messages.uploadFailed}
+      data-expired={messages.uploadExpired}
       data-max-files={several?.max}
       data-too-many={several?.tooMany}
-      data-largest={form.largest}
-      data-too-large={kit.uploadTooLarge(Math.floor(form.largest / 1024 ** 2))}
+      data-largest={form.maxBytes}
+      data-too-large={messages.uploadTooLarge(Math.floor(form.maxBytes / 1024 ** 2))}
     >
       {Object.entries(form.fields).map(([field, value]) => (
         <input type="hidden" name={field} value={value} />
       ))}
-      {/* The store itself puts the file's name here; the script does so where it runs. */}
+      {/* S3 substitutes the file name here, unless the script already has. */}
       <input type="hidden" name="x-amz-meta-name" value="${filename}" />
       <label class="hidden" for={`${name}-file`}>
         {label}
       </label>
-      {/* The store reads fields in order and stops at the file, so it comes last. */}
+      {/* S3 ignores fields after the file, so the file comes last. */}
       <input type="file" id={`${name}-file`} name="file" accept={accept} required />
-      <Button kind="secondary">{act}</Button>
+      <Button kind="secondary">{submitLabel}</Button>
     </form>
   );
 };

@@ -1,43 +1,49 @@
 import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 
-/** Somebody whose last mail came back, or has not left for an hour. */
-export type Unreached = {
+/** A recipient whose latest email bounced or has been pending for an hour. */
+export type UnreachedRecipient = {
   readonly personId: string;
   readonly name: string;
   readonly mail: "bounced" | "waiting";
-  /** When the first mail was written that did not arrive; none has since. */
+  /** When the first undelivered email was created. None has been delivered since. */
   readonly since: Instant;
 };
 
-/** What tells whether a mail has reached its reader. */
-type Known = Pick<MailRecord, "at" | "name" | "personId" | "state" | "waiting">;
+/** The fields of an email record that show its delivery status. */
+type DeliveryStatus = Pick<MailRecord, "at" | "name" | "personId" | "state" | "waiting">;
 
-/** The newest of these records for each person. */
-export const newestMails = <Record extends Known>(records: readonly Record[]): Record[] => [
+/** Returns the latest email record of each recipient. */
+export const latestMailPerRecipient = <Record extends DeliveryStatus>(
+  records: readonly Record[],
+): Record[] => [
   ...new Map(
-    records
-      .toSorted((one, two) => (one.at < two.at ? -1 : 1))
-      .map((record) => [record.personId, record]),
+    records.toSorted((a, b) => (a.at < b.at ? -1 : 1)).map((record) => [record.personId, record]),
   ).values(),
 ];
 
-/** The people whom the newest of these mails has not reached. */
-export const unreachedBy = (records: readonly Known[], now: Instant): Unreached[] =>
-  newestMails(records).flatMap(({ personId, name, state, at, waiting }): Unreached[] => {
-    const since = firstMissed(records.filter((one) => one.personId === personId)) ?? at;
-    if (state === "bounced") return [{ personId, name, mail: "bounced", since }];
-    const waits = state === "pending" && !waiting?.mayWait && after(at, 3_600) <= now;
-    return waits ? [{ personId, name, mail: "waiting", since }] : [];
-  });
+/** Returns the recipients whose latest email bounced or has been pending for an hour. */
+export const findUnreachedRecipients = (
+  records: readonly DeliveryStatus[],
+  now: Instant,
+): UnreachedRecipient[] =>
+  latestMailPerRecipient(records).flatMap(
+    ({ personId, name, state, at, waiting }): UnreachedRecipient[] => {
+      const since =
+        firstUndeliveredAt(records.filter((record) => record.personId === personId)) ?? at;
+      if (state === "bounced") return [{ personId, name, mail: "bounced", since }];
+      const isOverdue = state === "pending" && !waiting?.mayWait && addSeconds(at, 3_600) <= now;
+      return isOverdue ? [{ personId, name, mail: "waiting", since }] : [];
+    },
+  );
 
-/** When the first was written of those after the last that arrived. */
-const firstMissed = (records: readonly Known[]): Instant | undefined => {
-  const arrived = records.flatMap(({ state, at }) => (state === "sent" ? [at] : []));
-  const last = arrived.toSorted().at(-1) ?? "";
+/** Returns the creation time of the first email after the last delivered one. */
+const firstUndeliveredAt = (records: readonly DeliveryStatus[]): Instant | undefined => {
+  const sentTimes = records.flatMap(({ state, at }) => (state === "sent" ? [at] : []));
+  const lastSentAt = sentTimes.toSorted().at(-1) ?? "";
   return records
     .map(({ at }) => at)
-    .filter((at) => at > last)
+    .filter((at) => at > lastSentAt)
     .toSorted()[0];
 };

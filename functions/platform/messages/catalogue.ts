@@ -1,10 +1,10 @@
 import type { Language } from "../../../schemas/primitives.ts";
 
 /**
- * The words of one subject in both languages. Vietnamese comes first and gives the shape; a word
- * that English lacks, or has in addition, is a compile error.
+ * Defines a message catalogue in both languages. The Vietnamese one sets the shape, so a missing or
+ * extra English key is a compile error.
  */
-export const catalogue = <Words>(both: {
-  readonly vi: Words;
-  readonly en: NoInfer<Words>;
-}): Readonly<Record<Language, Words>> => both;
+export const defineMessages = <Messages>(translations: {
+  readonly vi: Messages;
+  readonly en: NoInfer<Messages>;
+}): Readonly<Record<Language, Messages>> => translations;

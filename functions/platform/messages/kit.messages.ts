@@ -1,7 +1,7 @@
-import { catalogue } from "./catalogue.ts";
+import { defineMessages } from "./catalogue.ts";
 
-/** The words of the parts that every page is built from. */
-export const kitWords = catalogue({
+/** Messages of the layout and the shared UI components. */
+export const uiMessages = defineMessages({
   vi: {
     product: "Suy Tôn",
     purpose: "Thi đua, khen thưởng – Liên minh Hợp tác xã Việt Nam",
@@ -78,10 +78,10 @@ export const kitWords = catalogue({
       units: "Cooperatives",
     },
     errorPrefix: "Error:",
-    errorsTitle: "Please correct before going on",
+    errorsTitle: "Please correct the following to continue",
     unticked: "Nothing was recorded. Tick the box to confirm, then press the button again",
     optional: "(optional)",
-    stages: { done: "Done", current: "Here now", todo: "To come", stopped: "Stopped here" },
+    stages: { done: "Done", current: "Current", todo: "Upcoming", stopped: "Stopped here" },
     tasks: { done: "Complete", missing: "Missing", fix: "To correct", waiting: "Not yet" },
     heldBy: (place: string, person: string | undefined) =>
       person === undefined ? `Now with ${place}` : `Now with ${place}, ${person}`,
@@ -98,11 +98,11 @@ export const kitWords = catalogue({
     filter: "Filter",
     clearFilter: "Clear filter",
     keepFilter:
-      "The address of this page keeps the filter: bookmark it, or send it to a colleague.",
+      "This page's URL includes the filter, so you can bookmark it or send it to a colleague.",
     uploading: "Uploading",
     uploaded: "Uploaded, being checked",
     uploadFailed:
-      "Not uploaded. If the file is empty or larger than 20 MB, choose another; if not, check the connection and send again. What you typed is kept.",
+      "The upload failed. If the file is empty or larger than 20 MB, choose another; otherwise check your connection and try again. What you entered has been kept.",
     uploadExpired:
       "This page has been open too long, so the file was not sent. Reload the page and choose the file again.",
     uploadTooLarge: (megabytes: number) =>

@@ -1,5 +1,5 @@
-/** Fixed words of a decision's paper; always Vietnamese, whatever the language of the page around it. */
-export const paperWords = {
+/** Fixed text of a decision document. Always Vietnamese, whatever the page's language. */
+export const decisionDocumentText = {
   number: (code: string) => `Số: …/${code}`,
   placeAndDate: (place: string) => `${place}, ngày … tháng … năm …`,
   decision: "QUYẾT ĐỊNH",

@@ -1,9 +1,9 @@
-import { catalogue } from "./catalogue.ts";
+import { defineMessages } from "./catalogue.ts";
 
-/** Words beside every button that asks for a passkey. */
-export const passkeyWords = catalogue({
+/** Messages shown with every button that requests a passkey. */
+export const passkeyMessages = defineMessages({
   vi: {
-    asked:
+    prompt:
       "Khi bấm nút, trình duyệt hỏi khóa truy cập của ông/bà (vân tay, khuôn mặt, mã mở máy hoặc khóa USB).",
     failed: "Chưa nhận được khóa truy cập, nên chưa có gì được ghi. Xin bấm lại.",
     noScript: "Trình duyệt này đang chặn mã lệnh nên không hỏi được khóa truy cập.",
@@ -13,13 +13,13 @@ export const passkeyWords = catalogue({
     lost: "Mất khóa? Mở trang Khóa truy cập để nhờ người thứ hai gỡ.",
   },
   en: {
-    asked:
+    prompt:
       "When you press the button, your browser asks for your passkey (fingerprint, face, screen lock or USB key).",
-    failed: "No passkey came, so nothing was recorded. Please press the button again.",
+    failed: "No passkey was provided, so nothing was recorded. Please press the button again.",
     noScript: "This browser blocks scripts, so it cannot ask for your passkey.",
     refusedTitle: "Your passkey is needed",
     refused:
-      "You have registered a passkey, so this is recorded only with it. Nothing was recorded; please press the button again.",
-    lost: "Lost it? Open the page of passkeys to have a second person remove it.",
+      "You have registered a passkey, so this action requires it. Nothing was recorded. Please press the button again.",
+    lost: "Lost your passkey? Open the passkeys page to have a second person remove it.",
   },
 });

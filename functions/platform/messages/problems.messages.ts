@@ -1,9 +1,9 @@
-import { catalogue } from "./catalogue.ts";
+import { defineMessages } from "./catalogue.ts";
 
-/** What a page says when something did not work: what happened, what was kept, what to do. */
-export const problemWords = catalogue({
+/** Messages of the error pages: what happened, what was saved and what to do next. */
+export const problemMessages = defineMessages({
   vi: {
-    ask: "Cần giúp đỡ, hãy hỏi Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    contact: "Cần giúp đỡ, hãy hỏi Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     home: "Về trang đầu",
     problems: {
       "invalid-input": {
@@ -49,48 +49,49 @@ export const problemWords = catalogue({
     },
   },
   en: {
-    ask: "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
-    home: "To the first page",
+    contact:
+      "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    home: "Go to the home page",
     problems: {
       "invalid-input": {
-        title: "We could not read what was sent",
-        kept: "Nothing was recorded from this attempt. What was saved before is untouched.",
-        next: "Go back to the page before, check the fields and send again. If you came from a link in a mail, open it from the mail again.",
+        title: "We could not read your request",
+        kept: "Nothing was recorded from this attempt. Anything saved earlier is unchanged.",
+        next: "Go back, check the fields and submit again. If you followed a link in an email, open it from the email again.",
       },
       "signed-out": {
         title: "You are no longer signed in",
-        kept: "What you sent was not recorded, but it is still in the form: the Back button of the browser shows it again, to be copied.",
-        next: "Sign in again on the first page, open the page you were on, paste and send.",
+        kept: "Your submission was not recorded, but it is still in the form. Use your browser's Back button to copy it.",
+        next: "Sign in again on the home page, return to the page you were on, paste your text and submit it.",
       },
       forbidden: {
-        title: "This is not part of your role",
+        title: "Your role does not allow this",
         kept: "Nothing has changed.",
-        next: "If the page was open for long or you have just signed in again, open it again and send once more. If you have just received a role, ask the administrator of the registry whether it is in force yet.",
+        next: "If the page was open for a long time or you have just signed in again, reload it and submit again. If you have just been given a role, ask the registry administrator whether it has taken effect.",
       },
       "not-found": {
         title: "This page was not found",
-        kept: "The address may be incomplete, or this may not be yours to read.",
-        next: "If you came from a mail, press its button again or copy the whole link, last letter included.",
+        kept: "The address may be incomplete, or you may not have access to this page.",
+        next: "If you came from an email, press its button again or copy the whole link, including the last character.",
       },
       stale: {
-        title: "Somebody has just done this before you",
-        kept: "What they did is recorded. What you sent is not.",
-        next: "Open the page again to see what stands now, and go on if there is still need.",
+        title: "Someone else has just done this",
+        kept: "Their change was recorded. Yours was not.",
+        next: "Reload the page to see the current status, and continue if you still need to.",
       },
       altered: {
-        title: "This file is not as it was submitted",
-        kept: "What is stored differs from what was sealed when the dossier was sent in, so we do not open it. The dossier and everything recorded are kept.",
-        next: "Please decide nothing by this file yet, and report it at once as told below to get the right one.",
+        title: "This file has changed since it was submitted",
+        kept: "The stored file differs from the one submitted with the dossier, so it cannot be opened. The dossier and its records are intact.",
+        next: "Please do not base a decision on this file. Report it at once to the contact below to get the correct one.",
       },
       unavailable: {
         title: "The system is busy",
-        kept: "What was saved is safe. What you have just sent may not be recorded.",
-        next: "Wait a minute and load the page again. Sending twice does not record anything twice.",
+        kept: "Your saved data is safe. Your last submission may not have been recorded.",
+        next: "Wait a minute and reload the page. Submitting twice does not record anything twice.",
       },
       unexpected: {
-        title: "This page has a fault",
-        kept: "What was saved is safe. The fault has been noted so that it can be repaired.",
-        next: "Try again in a few minutes. If it stays, tell us what you were doing and when.",
+        title: "Something went wrong",
+        kept: "Your saved data is safe. The error has been logged so that it can be fixed.",
+        next: "Try again in a few minutes. If the problem continues, tell us what you were doing and when.",
       },
     },
   },

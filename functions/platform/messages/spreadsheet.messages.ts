@@ -1,7 +1,7 @@
-import { catalogue } from "./catalogue.ts";
+import { defineMessages } from "./catalogue.ts";
 
-/** Words of every page that takes a spreadsheet and names the cells that are wrong. */
-export const spreadsheetWords = catalogue({
+/** Messages of the pages that accept a spreadsheet and list its invalid cells. */
+export const spreadsheetMessages = defineMessages({
   vi: {
     file: "Tệp Excel (.xlsx) hoặc CSV, tối đa 4\u00a0MB",
     send: "Kiểm tra bảng",
@@ -25,17 +25,17 @@ export const spreadsheetWords = catalogue({
     send: "Check the sheet",
     unread: {
       none: "Choose a spreadsheet",
-      old: "This is an old Excel file (.xls), or it has a password. Open it, save it as .xlsx without a password, and send that",
-      damaged: "This file cannot be read. Open it in Excel, save it as .xlsx, and send that",
+      old: "This is an old Excel file (.xls), or it has a password. Save it as .xlsx without a password and upload it again",
+      damaged: "This file cannot be read. Open it in Excel, save it as .xlsx and upload it again",
     },
-    wrongTitle: (count) => `${count} cells need a correction; nothing was written`,
-    wrongNext: "Correct these cells in the spreadsheet, save it, and send the whole file again.",
-    merged: "Unmerge merged cells first: only the first of them can be read.",
+    wrongTitle: (count) => `${count} cells need correcting; nothing was saved`,
+    wrongNext: "Correct these cells in the spreadsheet, save it and upload the whole file again.",
+    merged: "Unmerge any merged cells first: only the first cell of a merged range can be read.",
     wrongShown: (shown, all) =>
       shown < all ? `The first ${shown} of ${all} cells to correct` : "Cells to correct",
     cell: "Cell",
-    found: "It says",
-    right: "What would be right",
+    found: "Found",
+    right: "Expected",
     nothing: "(empty)",
   },
 });

@@ -1,7 +1,7 @@
 import { Forbidden } from "../pure/errors.ts";
-import type { Asked } from "../request.ts";
-import { setting } from "../setting.ts";
-import { isNonceFor } from "../visitor.ts";
+import type { ParsedRequest } from "../request.ts";
+import { readSetting } from "../setting.ts";
+import { isValidCsrfToken } from "../visitor.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Rejects a POST that the browser marks as coming from another site. */
@@ -15,19 +15,24 @@ export const rejectCrossSitePost = (): RouteMiddleware => ({
 });
 
 /** Rejects a POST whose `nonce` field is not a CSRF token derived from the caller's secret. */
-export const verifyCsrfToken = (secretOf: (request: Asked) => string): RouteMiddleware => ({
+export const verifyCsrfToken = (
+  getSecret: (request: ParsedRequest) => string,
+): RouteMiddleware => ({
   before: ({ event }) => {
     const request = requestOf(event);
-    if (request.method === "POST" && !isNonceFor(secretOf(request), request.form.get("nonce"))) {
+    if (
+      request.method === "POST" &&
+      !isValidCsrfToken(getSecret(request), request.form.get("nonce"))
+    ) {
       throw new Forbidden("The CSRF token is missing or invalid");
     }
   },
 });
 
-const isCrossSite = ({ headers }: Asked): boolean => {
+const isCrossSite = ({ headers }: ParsedRequest): boolean => {
   if (headers["sec-fetch-site"] === "cross-site") return true;
   const origin = headers["origin"];
   // Our referrer policy makes browsers send `Origin: null` for our own forms.
   if (origin === undefined || origin === "null") return false;
-  return origin !== new URL(setting("PUBLIC_URL")).origin;
+  return origin !== new URL(readSetting("PUBLIC_URL")).origin;
 };

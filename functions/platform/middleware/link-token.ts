@@ -1,9 +1,9 @@
 import { NotFound } from "../pure/errors.ts";
-import type { Asked } from "../request.ts";
+import type { ParsedRequest } from "../request.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
-/** The token in the path of an emailed link; empty without one. */
-export const linkTokenOf = ({ params }: Asked): string => params["link"] ?? "";
+/** Returns the token in the path of an emailed link, or an empty string. */
+export const linkTokenOf = ({ params }: ParsedRequest): string => params["link"] ?? "";
 
 /** Responds 404 to a malformed token. The handler checks that the link exists and is still valid. */
 export const requireLinkToken = (): RouteMiddleware => ({

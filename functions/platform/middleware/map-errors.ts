@@ -4,8 +4,8 @@ import { prefersJson } from "../../../schemas/prefers-json.ts";
 import { toHttpResponse, type HttpResponse } from "../http-response.ts";
 import { problemDetails } from "../problem-details.ts";
 import { ProblemPage, type Problem } from "../problem.page.tsx";
-import { show, type Reply } from "../reply.ts";
-import { helpLine } from "../setting.ts";
+import { htmlReply, type Reply } from "../reply.ts";
+import { readHelpLine } from "../setting.ts";
 
 /** `negotiated` is an error page, or problem details for a client that prefers JSON. */
 export type ErrorFormat = "negotiated" | "json";
@@ -48,5 +48,5 @@ const errorPage = (
   { status, problem }: Mapping,
 ): Promise<Reply> => {
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
-  return show(ProblemPage({ language, problem, helpLine: helpLine() }), status);
+  return htmlReply(ProblemPage({ language, problem, helpLine: readHelpLine() }), status);
 };

@@ -17,14 +17,14 @@ export const parseRequest = ({ files = false }: ParseOptions = {}): RouteMiddlew
 export const parseUpload = (): RouteMiddleware => ({
   before: async (request) => {
     const parsed = requestOf(request.event);
-    if (parsed.method !== "POST" || !parsed.uploaded) return;
-    const upload = await parsed.uploaded();
+    if (parsed.method !== "POST" || !parsed.readUpload) return;
+    const upload = await parsed.readUpload();
     request.event = {
       ...request.event,
       parsed: {
         ...parsed,
         form: upload.fields,
-        uploaded: () => Promise.resolve(upload),
+        readUpload: () => Promise.resolve(upload),
       },
     };
   },

@@ -2,12 +2,12 @@ import type middy from "@middy/core";
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import type { Viewer } from "../pure/page-context.ts";
 import type { Reply } from "../reply.ts";
-import type { Asked } from "../request.ts";
+import type { ParsedRequest } from "../request.ts";
 
 /** API Gateway's event with what a route's middlewares have added so far. */
 export type RouteEvent = APIGatewayProxyEventV2 & {
   /** Set by `parseRequest`. */
-  readonly parsed?: Asked;
+  readonly parsed?: ParsedRequest;
   /** Set by `loadSession` when the caller is signed in. */
   readonly viewer?: Viewer | undefined;
 };
@@ -15,8 +15,8 @@ export type RouteEvent = APIGatewayProxyEventV2 & {
 /** Runs before a route's handler. It rejects a request by throwing or by returning a reply. */
 export type RouteMiddleware = middy.MiddlewareObj<RouteEvent, Reply>;
 
-/** The parsed request. Throws if the chain lacks `parseRequest`. */
-export const requestOf = ({ parsed }: RouteEvent): Asked => {
+/** Returns the parsed request. Throws if the chain lacks `parseRequest`. */
+export const requestOf = ({ parsed }: RouteEvent): ParsedRequest => {
   if (!parsed) throw new Error("The parseRequest middleware must come first in the chain");
   return parsed;
 };

@@ -1,7 +1,7 @@
 import type middy from "@middy/core";
 import httpSecurityHeaders from "@middy/http-security-headers";
 import type { HttpResponse } from "../http-response.ts";
-import { setting } from "../setting.ts";
+import { readSetting } from "../setting.ts";
 
 const twoYearsInSeconds = 63_072_000;
 
@@ -47,7 +47,7 @@ const addPolicies: middy.MiddlewareFn<unknown, HttpResponse> = ({ response }) =>
 
 /** Pages reach no other site except the file store, run no inline script and cannot be framed. */
 const contentSecurityPolicy = (): string => {
-  const store = process.env["STORE_ORIGIN"] ? new URL(setting("STORE_ORIGIN")).origin : "";
+  const store = process.env["STORE_ORIGIN"] ? new URL(readSetting("STORE_ORIGIN")).origin : "";
   return [
     "default-src 'none'",
     "style-src 'self'",

@@ -1,18 +1,20 @@
 import { ProblemPage } from "../problem.page.tsx";
-import { seeOther, show } from "../reply.ts";
-import type { Asked } from "../request.ts";
-import { helpLine } from "../setting.ts";
-import { viewerOf } from "../visitor.ts";
+import { seeOther, htmlReply } from "../reply.ts";
+import type { ParsedRequest } from "../request.ts";
+import { readHelpLine } from "../setting.ts";
+import { loadViewer } from "../visitor.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
-/** The session cookie's value; empty without one. */
-export const sessionCookieOf = ({ cookies }: Asked): string => cookies["session"] ?? "";
+/** Returns the session cookie's value, or an empty string. */
+export const sessionCookieOf = ({ cookies }: ParsedRequest): string => cookies["session"] ?? "";
 
 /**
  * Looks up the signed-in person and their seats. `prefetch` fills the request cache during the
  * lookup, and only for a caller who sent a session cookie.
  */
-export const loadSession = (prefetch?: (request: Asked) => Promise<unknown>): RouteMiddleware => ({
+export const loadSession = (
+  prefetch?: (request: ParsedRequest) => Promise<unknown>,
+): RouteMiddleware => ({
   before: async (request) => {
     const parsed = requestOf(request.event);
     const cookie = parsed.cookies["session"];
@@ -20,7 +22,7 @@ export const loadSession = (prefetch?: (request: Asked) => Promise<unknown>): Ro
     if (prefetch && cookie !== undefined) prefetch(parsed).catch(() => undefined);
     request.event = {
       ...request.event,
-      viewer: await viewerOf(cookie),
+      viewer: await loadViewer(cookie),
     };
   },
 });
@@ -34,6 +36,9 @@ export const requireSignIn = (): RouteMiddleware => ({
     if (event.viewer) return undefined;
     const { method, path, language, wantsJson } = requestOf(event);
     if (method === "GET" && !wantsJson) return seeOther(`/sign-in?to=${encodeURIComponent(path)}`);
-    return show(ProblemPage({ language, problem: "signed-out", helpLine: helpLine() }), 401);
+    return htmlReply(
+      ProblemPage({ language, problem: "signed-out", helpLine: readHelpLine() }),
+      401,
+    );
   },
 });

@@ -1,10 +1,10 @@
 /**
- * What a passkey has to answer: derived from a secret that only this person's mail or browser holds, and
- * from everything that the answer is about. Whoever puts the version of a record among it makes the answer
- * good for one change only.
+ * Derives a passkey challenge from a secret that only the user's email or browser holds and from
+ * the values being approved. Include a record's version in `subject` to make the assertion valid
+ * for one change only.
  */
-export const challengeFor = (
+export const derivePasskeyChallenge = (
   sha256: (text: string) => string,
   secret: string,
-  about: readonly (string | number)[],
-): string => sha256(JSON.stringify(["passkey", secret, ...about]));
+  subject: readonly (string | number)[],
+): string => sha256(JSON.stringify(["passkey", secret, ...subject]));

@@ -1,29 +1,29 @@
 import type { Sheet, SheetCell, SheetDay } from "../../../schemas/papers/workbook.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 
 /**
- * A text that no spreadsheet takes for a formula. The apostrophe goes on guarding where the sheet is saved as CSV
- * and opened by another program.
+ * Prefixes an apostrophe to text that a spreadsheet would run as a formula (CSV injection). It
+ * still protects if the sheet is saved as CSV and opened in another program.
  */
-export const guarded = (text: string): string =>
+export const escapeFormula = (text: string): string =>
   /^[\s\uFEFF]*[=+\-@＝＋－＠]|^[\t\r\n]/u.test(text) ? `'${text}` : text;
 
 /**
- * A table as CSV (RFC 4180), for programs: one row of heads, then the rows, and what there is to know of it at the
- * end. The mark at its beginning lets spreadsheets read Vietnamese.
+ * Serialises a table as CSV (RFC 4180): the header row, the data rows, then one line per note. The
+ * byte order mark lets spreadsheets read Vietnamese.
  */
-export const csvOf = (
+export const formatCsv = (
   { columns, rows }: Pick<Sheet, "columns" | "rows">,
-  more: readonly string[] = [],
+  notes: readonly string[] = [],
 ) =>
-  `\uFEFF${[columns, ...rows, ...more.map((line) => [line])]
-    .map((cells) => `${cells.map(csvCell).join(",")}\r\n`)
+  `\uFEFF${[columns, ...rows, ...notes.map((line) => [line])]
+    .map((cells) => `${cells.map(formatCsvCell).join(",")}\r\n`)
     .join("")}`;
 
-const csvCell = (cell: SheetCell | SheetDay): string => {
+const formatCsvCell = (cell: SheetCell | SheetDay): string => {
   if (cell === null) return "";
-  if (typeof cell === "object") return shortDate(cell.day);
+  if (typeof cell === "object") return formatShortDate(cell.day);
   if (typeof cell === "number") return String(cell);
-  const text = guarded(cell);
+  const text = escapeFormula(cell);
   return /[",\r\n]/u.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 };

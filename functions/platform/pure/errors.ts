@@ -1,34 +1,37 @@
-/** What was sent does not fit; the message is a code of the catalogue, never shown as it is. */
+/** The input is malformed (HTTP 400). The message is never shown to the user verbatim. */
 export class InvalidInput extends Error {
   override readonly name = "InvalidInput";
 }
 
-/** There is no such thing, or the one who asks may not know that there is. */
+/** The record does not exist, or the caller may not know that it does (HTTP 404). */
 export class NotFound extends Error {
   override readonly name = "NotFound";
 }
 
-/** Known, and not allowed. */
+/** The caller is not allowed to do this (HTTP 403). */
 export class Forbidden extends Error {
   override readonly name = "Forbidden";
 }
 
-/** Somebody else wrote first; reading again and trying again may help. */
+/**
+ * An optimistic lock failed because another writer came first (HTTP 409). Reading again and
+ * retrying may succeed.
+ */
 export class StaleWrite extends Error {
   override readonly name = "StaleWrite";
 }
 
-/** The thing is not in a state in which this can be done. */
+/** The record's current state does not allow this action (HTTP 409). */
 export class IllegalMove extends Error {
   override readonly name = "IllegalMove";
 }
 
-/** What lies in the store is not what was recorded: it is shown to nobody. */
+/** Stored content fails its integrity check and must not be shown (HTTP 410). */
 export class Altered extends Error {
   override readonly name = "Altered";
 }
 
-/** A service did not answer; trying again may help. */
+/** A service did not respond (HTTP 503). Retrying may succeed. */
 export class Unavailable extends Error {
   override readonly name = "Unavailable";
 }

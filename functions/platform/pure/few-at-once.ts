@@ -1,17 +1,18 @@
 /**
- * Does something for each of many things, a few at a time, and answers in their order. Where one
- * fails, those under way end first: whoever tries again must not meet what the first try still does.
+ * Maps items through an async function in concurrent batches and returns the results in order. If
+ * one fails, the rest of its batch settles before the error is thrown, so a retry never overlaps
+ * with it.
  */
-export const fewAtOnce = async <Thing, Answer>(
-  things: readonly Thing[],
-  work: (thing: Thing) => Promise<Answer>,
-  limit = 12,
-): Promise<Answer[]> => {
-  const answers: Answer[] = [];
-  for (let at = 0; at < things.length; at += limit) {
-    const under = things.slice(at, at + limit).map(work);
-    await Promise.allSettled(under);
-    answers.push(...(await Promise.all(under)));
+export const mapInBatches = async <Item, Result>(
+  items: readonly Item[],
+  mapper: (item: Item) => Promise<Result>,
+  batchSize = 12,
+): Promise<Result[]> => {
+  const results: Result[] = [];
+  for (let start = 0; start < items.length; start += batchSize) {
+    const batch = items.slice(start, start + batchSize).map(mapper);
+    await Promise.allSettled(batch);
+    results.push(...(await Promise.all(batch)));
   }
-  return answers;
+  return results;
 };

@@ -1,35 +1,36 @@
 import type { FileType } from "../../../schemas/dossier.ts";
-import { plainText } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
 
-const longest = 120;
-const longestExtension = 10;
-const unnamed = "tep";
+const maxNameLength = 120;
+const maxExtensionLength = 10;
+const fallbackName = "tep";
 
 /**
- * A file name that is safe to store, to send in a header and to show: the last path part, composed
- * letters, no control or direction marks, at most 120 characters with its extension kept.
+ * Makes a file name safe to store, display and send in a header: keeps the last path segment,
+ * normalises to NFC, removes control and bidirectional characters, and limits it to 120 characters
+ * including the extension.
  */
-export const cleanFileName = (name: string): string => {
-  const last =
+export const sanitiseFileName = (name: string): string => {
+  const lastSegment =
     name
       .normalize("NFC")
       .split(/[/\\]/)
-      .findLast((part) => visible(part) !== "") ?? "";
-  const shown = visible(last);
-  const dot = shown.lastIndexOf(".");
-  const hasExtension = dot >= 0 && /^\.[\p{L}\p{N}]+$/u.test(shown.slice(dot));
+      .findLast((part) => stripUnsafeCharacters(part) !== "") ?? "";
+  const safeName = stripUnsafeCharacters(lastSegment);
+  const dot = safeName.lastIndexOf(".");
+  const hasExtension = dot >= 0 && /^\.[\p{L}\p{N}]+$/u.test(safeName.slice(dot));
   const extension = hasExtension
-    ? Array.from(shown.slice(dot))
-        .slice(0, longestExtension + 1)
+    ? Array.from(safeName.slice(dot))
+        .slice(0, maxExtensionLength + 1)
         .join("")
     : "";
-  const base = hasExtension ? shown.slice(0, dot) : shown;
-  const room = longest - Array.from(extension).length;
-  const kept = trimmed(Array.from(base).slice(0, room).join(""));
-  return (kept === "" ? unnamed : kept) + extension;
+  const base = hasExtension ? safeName.slice(0, dot) : safeName;
+  const maxBaseLength = maxNameLength - Array.from(extension).length;
+  const shortBase = trimDotsAndSpaces(Array.from(base).slice(0, maxBaseLength).join(""));
+  return (shortBase === "" ? fallbackName : shortBase) + extension;
 };
 
-const endings: Readonly<Record<FileType, readonly string[]>> = {
+const extensionsByType: Readonly<Record<FileType, readonly string[]>> = {
   pdf: [".pdf"],
   docx: [".docx"],
   jpeg: [".jpg", ".jpeg"],
@@ -38,26 +39,33 @@ const endings: Readonly<Record<FileType, readonly string[]>> = {
 };
 
 /**
- * A clean file name whose ending fits the content. Systems open a file by its ending: `bao-cao.hta`
- * would run as a program though it is a text.
+ * Sanitises a file name and appends an extension that matches the content if it lacks one.
+ * Operating systems open files by extension, so `bao-cao.hta` would run as a program.
  */
-export const fittingFileName = (name: string, type: FileType): string => {
-  const clean = cleanFileName(name);
-  const fits = endings[type].some((ending) => clean.toLowerCase().endsWith(ending));
-  return fits ? clean : cleanFileName(`${clean}${endings[type][0] ?? ""}`);
+export const fileNameForType = (name: string, type: FileType): string => {
+  const clean = sanitiseFileName(name);
+  const hasMatchingExtension = extensionsByType[type].some((extension) =>
+    clean.toLowerCase().endsWith(extension),
+  );
+  return hasMatchingExtension
+    ? clean
+    : sanitiseFileName(`${clean}${extensionsByType[type][0] ?? ""}`);
 };
 
-/** Marks that no file system, header or page should meet become spaces or nothing. */
-const visible = (part: string): string =>
-  trimmed(
+/**
+ * Removes characters that are unsafe in a file system, header or page, or replaces them with
+ * spaces.
+ */
+const stripUnsafeCharacters = (part: string): string =>
+  trimDotsAndSpaces(
     part.replaceAll(/[\p{Cf}\p{Cs}\p{Co}\p{Cn}]/gu, "").replaceAll(/[\p{Cc}\p{Z}<>:"|?*]+/gu, " "),
   );
 
-const trimmed = (text: string) => text.replaceAll(/^[\s.]+(?=[\s.]|$)|^\s+|[\s.]+$/g, "");
+const trimDotsAndSpaces = (text: string) => text.replaceAll(/^[\s.]+(?=[\s.]|$)|^\s+|[\s.]+$/g, "");
 
-/** A name for a file that any system takes: `bang-khen-05-02-2022`. */
-export const fileSlug = (text: string): string =>
-  plainText(text)
+/** Converts text to a portable ASCII file name: `bang-khen-05-02-2022`. */
+export const toFileSlug = (text: string): string =>
+  normaliseForSearch(text)
     .replaceAll(/[^a-z0-9]+/gu, "-")
     .replaceAll(/^-|-$/gu, "")
     .slice(0, 80);

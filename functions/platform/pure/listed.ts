@@ -1,10 +1,14 @@
-import type { Joining } from "../../../schemas/joining.ts";
+import type { JoinRecord } from "../../../schemas/joining.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 
-/** Whether an organisation is on record, and not only asks to be. */
-export const isListed = ({ joining }: Pick<Organisation, "joining">): boolean =>
+/**
+ * Whether an organisation is in the registry: it needed no join request, or its request was
+ * confirmed and is not a duplicate.
+ */
+export const isListedOrganisation = ({ joining }: Pick<Organisation, "joining">): boolean =>
   joining === undefined ||
   (joining.answer?.given === "confirmed" && joining.answer.knownAs === undefined);
 
-/** Whether a request waits: for an answer, or for what follows from it. */
-export const isWaiting = ({ answer }: Pick<Joining, "answer">): boolean => answer?.settled !== true;
+/** Whether a join request still awaits an answer or the processing of that answer. */
+export const isJoinRequestPending = ({ answer }: Pick<JoinRecord, "answer">): boolean =>
+  answer?.settled !== true;

@@ -1,26 +1,27 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 
-/** Somebody signed in, with the seats held today. */
+/** The signed-in person and the seats that they hold today. */
 export type Viewer = { readonly person: Person; readonly seats: readonly PersonRole[] };
 
-/** What every page needs besides its own subject. */
-export type Frame = {
+/** The per-request data that every page needs besides its own content. */
+export type PageContext = {
   readonly language: Language;
-  /** Where the page is, for the language switch and the way back after signing in. */
+  /** The page's path and query string, for the language switch and the redirect after sign-in. */
   readonly path: string;
   readonly viewer?: Viewer;
-  /** Proves that a form was shown by us to this visitor; every form that acts carries it. */
-  readonly nonce: string;
-  /** The page answers a form. */
+  /** The CSRF token that `CsrfField` puts in every form that changes data. */
+  readonly csrfToken: string;
+  /** The page is the response to a POST. */
   readonly posted?: boolean;
-  /** Seal and certificate are samples; pages that show a decision say so. */
+  /** The seal and certificate are samples. Pages that show a decision say so. */
   readonly mock: boolean;
-  /** Where people phone for help; every page says it at its foot. */
+  /** The help phone number, shown in every page's footer. */
   readonly helpLine?: string | undefined;
-  /** Where a demonstration lets one choose whom to be. */
+  /** The URL of the demo's user picker. */
   readonly demoPeople?: string | undefined;
 };
 
-/** Where a page is, without its query: what its forms post to and its own links begin with. */
-export const pathOf = ({ path }: Pick<Frame, "path">): string => path.split("?")[0] ?? path;
+/** Returns the page's path without its query string, as the base of its forms and links. */
+export const pagePathname = ({ path }: Pick<PageContext, "path">): string =>
+  path.split("?")[0] ?? path;

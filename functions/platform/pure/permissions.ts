@@ -3,8 +3,8 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole, RoleName } from "../../../schemas/registry.ts";
 import type { Viewer } from "./page-context.ts";
 
-/** The seat by which somebody holds one of these roles, at an organisation where one is named. */
-export const seatOf = (
+/** Returns the viewer's seat with one of the given roles, optionally at one organisation. */
+export const findViewerSeat = (
   viewer: Viewer | undefined,
   roles: readonly RoleName[],
   organisationId?: string,
@@ -15,41 +15,59 @@ export const seatOf = (
       (organisationId === undefined || seat.organisationId === organisationId),
   );
 
-/** The seat by which somebody may change a nomination: an officer of the organisation that owns it. */
-export const ownerSeat = (viewer: Viewer | undefined, nomination: Nomination) =>
-  seatOf(viewer, ["officer"], nomination.ownerId);
-
-/** The seat by which somebody wrote a nomination for the cooperative that owns it, and goes on with it. */
-export const writerSeat = (viewer: Viewer | undefined, { writing, allianceId }: Nomination) =>
-  writing && viewer?.person.id === writing.personId ? keeperSeat(viewer, allianceId) : undefined;
-
-/** The seat by which somebody keeps the cooperatives of a provincial alliance. */
-export const keeperSeat = (viewer: Viewer | undefined, allianceId: string | undefined) =>
-  (allianceId === undefined ? undefined : seatOf(viewer, ["reviewer"], allianceId)) ??
-  deskSeat(viewer);
-
-/** The seat by which somebody may run the desk. */
-export const deskSeat = (viewer: Viewer | undefined) => seatOf(viewer, ["desk", "administrator"]);
+/**
+ * Returns the seat that lets the viewer edit a nomination: officer of the organisation that owns
+ * it.
+ */
+export const findOwnerSeat = (viewer: Viewer | undefined, nomination: Nomination) =>
+  findViewerSeat(viewer, ["officer"], nomination.ownerId);
 
 /**
- * The seat by which somebody may freeze a nomination, let it go on, and read what it rests on: the
- * desk's. A provincial alliance tells the desk what it learns, because it may be the nominee, the one
- * who nominates, or the one who is complained of.
+ * Returns the viewer's seat if they wrote this nomination on behalf of the cooperative that owns it
+ * and may still edit it.
  */
-export const freezeSeat = deskSeat;
+export const findWriterSeat = (viewer: Viewer | undefined, { writing, allianceId }: Nomination) =>
+  writing && viewer?.person.id === writing.personId
+    ? findAllianceManagerSeat(viewer, allianceId)
+    : undefined;
 
-/** The seat by which somebody may read reports on all seasons: the desk, the council's chair, the chairman. */
-export const reportSeat = (viewer: Viewer | undefined) =>
-  seatOf(viewer, ["desk", "administrator", "council-chair", "chairman"]);
+/**
+ * Returns the seat that lets the viewer manage a provincial alliance's cooperatives: its reviewer,
+ * the desk or an administrator.
+ */
+export const findAllianceManagerSeat = (
+  viewer: Viewer | undefined,
+  allianceId: string | undefined,
+) =>
+  (allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId)) ??
+  findDeskSeat(viewer);
 
-/** Whether somebody may read a nomination: its owner, its alliance, the desk. */
-export const mayRead = (viewer: Viewer | undefined, nomination: Nomination): boolean =>
-  ownerSeat(viewer, nomination) !== undefined ||
-  seatOf(viewer, ["reviewer"], nomination.allianceId) !== undefined ||
-  deskSeat(viewer) !== undefined;
+/** Returns the viewer's desk or administrator seat. Either may run the appraisal desk. */
+export const findDeskSeat = (viewer: Viewer | undefined) =>
+  findViewerSeat(viewer, ["desk", "administrator"]);
 
-/** Somebody acting from a seat, as events name them. */
-export const actorIn = ({
+/**
+ * Returns the seat that lets the viewer freeze or unfreeze a nomination and read the grounds: the
+ * desk's. A provincial alliance reports to the desk instead, because it may be the nominee, the
+ * nominator or the subject of the complaint.
+ */
+export const findFreezeSeat = findDeskSeat;
+
+/**
+ * Returns the seat that lets the viewer read reports on all seasons: desk, administrator, council
+ * chair or chairman.
+ */
+export const findReportSeat = (viewer: Viewer | undefined) =>
+  findViewerSeat(viewer, ["desk", "administrator", "council-chair", "chairman"]);
+
+/** Whether the viewer may read a nomination, as its owner, its alliance's reviewer or the desk. */
+export const canReadNomination = (viewer: Viewer | undefined, nomination: Nomination): boolean =>
+  findOwnerSeat(viewer, nomination) !== undefined ||
+  findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined ||
+  findDeskSeat(viewer) !== undefined;
+
+/** Converts a seat to the actor recorded in audit events. */
+export const actorFromSeat = ({
   personId,
   role,
   organisationId,

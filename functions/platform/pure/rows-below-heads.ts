@@ -1,42 +1,51 @@
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import { plainText } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
 
-/** One row of a table that somebody filled in, by the columns that its heads name. */
-export type FilledRow<Column extends string> = {
-  /** As the spreadsheet program counts. */
+/** A data row of an uploaded spreadsheet, with its cells accessible by column name. */
+export type SheetDataRow<Column extends string> = {
+  /** The 1-based row number, as the spreadsheet program shows it. */
   readonly number: number;
   readonly cell: (column: Column) => TableRow["cells"][number];
-  /** The address of a cell, `B7`; of a column that is missing, the number alone. */
+  /** Returns a cell's address, such as `B7`, or only the row number if the column is missing. */
   readonly at: (column: Column) => string;
 };
 
-type Heads<Column extends string> = {
+type HeaderSpec<Column extends string> = {
   readonly columns: readonly Column[];
   readonly heads: Readonly<Record<Column, string>>;
-  /** Columns without which nobody could say what a row is about. */
+  /** The columns that the header row must contain. */
   readonly needed: readonly Column[];
 };
 
-/** Finds the columns by their heads, wherever these stand; undefined when one that is needed is missing. */
-export const rowsBelowHeads = <Column extends string>(
+/**
+ * Finds the header row among the first 50 rows and returns the rows below it. Columns may be in any
+ * order. Returns undefined if a required column is missing.
+ */
+export const readRowsByHeader = <Column extends string>(
   rows: readonly TableRow[],
-  { columns, heads, needed }: Heads<Column>,
-): FilledRow<Column>[] | undefined => {
-  const placeOf = (row: TableRow, column: Column) =>
-    row.cells.findIndex((cell) => plainText(String(cell ?? "")) === plainText(heads[column]));
-  const first = rows.slice(0, 50).findIndex((row) => needed.every((one) => placeOf(row, one) >= 0));
-  const head = rows[first];
-  if (!head) return undefined;
-  const places = new Map(columns.map((column) => [column, placeOf(head, column)]));
-  const letters = new Map(
-    [...places].map(([column, at]) => [column, at < 0 ? "" : String.fromCharCode(65 + at)]),
+  { columns, heads, needed }: HeaderSpec<Column>,
+): SheetDataRow<Column>[] | undefined => {
+  const findColumnIndex = (row: TableRow, column: Column) =>
+    row.cells.findIndex(
+      (cell) => normaliseForSearch(String(cell ?? "")) === normaliseForSearch(heads[column]),
+    );
+  const headerIndex = rows
+    .slice(0, 50)
+    .findIndex((row) => needed.every((column) => findColumnIndex(row, column) >= 0));
+  const headerRow = rows[headerIndex];
+  if (!headerRow) return undefined;
+  const columnIndexes = new Map(
+    columns.map((column) => [column, findColumnIndex(headerRow, column)]),
   );
-  return rows.slice(first + 1).map(({ number, cells }) => ({
+  const letters = new Map(
+    [...columnIndexes].map(([column, at]) => [column, at < 0 ? "" : String.fromCharCode(65 + at)]),
+  );
+  return rows.slice(headerIndex + 1).map(({ number, cells }) => ({
     number,
-    cell: (column) => cells[places.get(column) ?? -1],
+    cell: (column) => cells[columnIndexes.get(column) ?? -1],
     at: (column) => `${letters.get(column) ?? ""}${number}`,
   }));
 };
 
-/** A text without the apostrophe that keeps one like a formula from becoming one. */
-export const unguarded = (text: string): string => text.replace(/^'(?=[=+\-@＝＋－＠])/u, "");
+/** Removes the apostrophe that `escapeFormula` added. */
+export const unescapeFormula = (text: string): string => text.replace(/^'(?=[=+\-@＝＋－＠])/u, "");

@@ -1,18 +1,18 @@
 import type { Person } from "../../../schemas/registry.ts";
-import { plainText } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
 
-type Known = Pick<Person, "name"> & Partial<Pick<Person, "email">>;
+type Account = Pick<Person, "name"> & Partial<Pick<Person, "email">>;
 
 /**
- * Whether two accounts may be one person's: of one name, or one mailbox. Where somebody else's word is needed,
- * neither counts for the other; of two who only share a name, a third is asked.
+ * Whether two accounts may belong to one person, because they share a name or a mailbox. Such
+ * accounts cannot act as each other's second approver, so two namesakes need a third person.
  */
-export const maybeOnePerson = (one: Known, other: Known): boolean =>
-  plainText(one.name) === plainText(other.name) ||
-  (one.email !== undefined &&
+export const mayBeSamePerson = (account: Account, other: Account): boolean =>
+  normaliseForSearch(account.name) === normaliseForSearch(other.name) ||
+  (account.email !== undefined &&
     other.email !== undefined &&
-    mailboxOf(one.email) === mailboxOf(other.email));
+    normaliseMailbox(account.email) === normaliseMailbox(other.email));
 
-/** The mailbox behind an address: what stands behind a plus is the reader's own note. */
-export const mailboxOf = (email: string): string =>
+/** Normalises an email address to its mailbox: lower case, without a `+tag`. */
+export const normaliseMailbox = (email: string): string =>
   email.toLowerCase().replace(/\+[^@]*(?=@)/u, "");

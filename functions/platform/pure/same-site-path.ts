@@ -1,13 +1,14 @@
-const nowhere = "http://same.invalid";
-const longest = 2000;
+const placeholderOrigin = "http://same.invalid";
+const maxPathLength = 2000;
 
 /**
- * A path of this site out of something that a stranger may have chosen, or `/`. Everything that a
- * browser could read as another site is refused: `//evil`, `/\evil`, `/.//evil`, a tab in between.
+ * Prevents open redirects: returns untrusted input if it is a path on this site, otherwise `/`.
+ * Rejects anything that a browser could read as another site: `//evil`, `/\evil`, `/.//evil` or an
+ * embedded tab.
  */
 export const sameSitePath = (candidate: string | null | undefined): string => {
-  if (!candidate?.startsWith("/") || candidate.length > longest) return "/";
-  if (/[\\\p{Cc}]/u.test(candidate) || !URL.canParse(candidate, nowhere)) return "/";
-  const { origin, pathname, search } = new URL(candidate, nowhere);
-  return origin !== nowhere || pathname.startsWith("//") ? "/" : pathname + search;
+  if (!candidate?.startsWith("/") || candidate.length > maxPathLength) return "/";
+  if (/[\\\p{Cc}]/u.test(candidate) || !URL.canParse(candidate, placeholderOrigin)) return "/";
+  const { origin, pathname, search } = new URL(candidate, placeholderOrigin);
+  return origin !== placeholderOrigin || pathname.startsWith("//") ? "/" : pathname + search;
 };

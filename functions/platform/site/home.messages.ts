@@ -1,14 +1,14 @@
-import { catalogue } from "../messages/catalogue.ts";
+import { defineMessages } from "../messages/catalogue.ts";
 
-/** The words of the first page, and of the form by which people sign in. */
-export const homeWords = catalogue({
+/** Messages of the home page and the sign-in form. */
+export const homeMessages = defineMessages({
   vi: {
     title: "Xét thi đua, khen thưởng",
     lead: "Nộp hồ sơ, thẩm định, bình xét và ra quyết định trong hệ thống Liên minh Hợp tác xã Việt Nam.",
     signInTitle: "Đăng nhập",
     address: "Địa chỉ thư điện tử của ông/bà",
     addressHint: "Địa chỉ đã đăng ký trong danh bạ. Một thư có mã đăng nhập được gửi đến đó.",
-    askForCode: "Gửi mã đăng nhập",
+    requestCode: "Gửi mã đăng nhập",
     byPasskey: "Đăng nhập bằng khóa truy cập",
     join: "Hợp tác xã của tôi chưa có trong danh sách",
     choosePerson: "Bản chạy thử: chọn người để đăng nhập, không cần mã",
@@ -32,26 +32,26 @@ export const homeWords = catalogue({
     title: "Emulation and commendation",
     lead: "Submit, appraise, vote and decide, throughout the Vietnam Cooperative Alliance.",
     signInTitle: "Sign in",
-    address: "Your mail address",
-    addressHint: "The address that is registered for you. A mail with a code is sent to it.",
-    askForCode: "Send me a code",
+    address: "Your email address",
+    addressHint: "Use your registered address. We will email you a code.",
+    requestCode: "Send me a code",
     byPasskey: "Sign in with a passkey",
     join: "My cooperative is not listed",
     choosePerson: "Trial edition: choose whom to sign in as, without a code",
     byLink:
-      "Reviewers, voters and signatories need not sign in: open the link in the mail sent to you.",
-    noSeat: (name: string) => `${name} holds no role at present`,
+      "Reviewers, voters and signatories do not need to sign in: open the link in the email sent to you.",
+    noSeat: (name: string) => `${name} currently has no role`,
     noSeatNext:
-      "Ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance if you have just received a role or passed one on.",
-    verifyTitle: "Check a decision",
+      "If you have just taken on or handed over a role, contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    verifyTitle: "Verify a decision",
     verifyLead:
-      "Anybody can, without signing in. Number and date are printed at the head of the decision.",
+      "You do not need to sign in. The number and date are printed at the top of the decision.",
     number: "Decision number",
     numberHint: "For example 178, from 178/QĐ-LMHTXVN.",
     year: "Year",
-    verify: "Check the decision",
-    nomineesTitle: "Who is nominated",
-    nomineesLead: "Nominees are published before the council votes, and anybody may object.",
+    verify: "Verify the decision",
+    nomineesTitle: "Current nominees",
+    nomineesLead: "Nominees are published before the council votes, and anyone may object.",
     nominees: "See the list",
   },
 });

@@ -4,57 +4,60 @@ import { HelpLine } from "../components/help-line.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
 import { Notice } from "../components/notice.tsx";
 import { SignInForm } from "../components/sign-in-form.tsx";
-import type { Frame } from "../pure/page-context.ts";
-import { homeWords } from "./home.messages.ts";
+import type { PageContext } from "../pure/page-context.ts";
+import { homeMessages } from "./home.messages.ts";
 
-/** The first page: sign in, or check a decision. A viewer who gets here holds no seat today. */
-export const HomePage = ({ frame }: { readonly frame: Frame }) => {
-  const { language, viewer } = frame;
-  const words = homeWords[language];
+/**
+ * The home page: sign in, verify a decision or view nominees. A signed-in viewer sees it only if
+ * they hold no seat.
+ */
+export const HomePage = ({ pageContext }: { readonly pageContext: PageContext }) => {
+  const { language, viewer } = pageContext;
+  const messages = homeMessages[language];
   return (
-    <Layout frame={frame} title={words.title}>
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <PageHead title={messages.title} lead={messages.lead} />
       {viewer ? (
-        <Notice kind="warning" title={words.noSeat(viewer.person.name)}>
+        <Notice kind="warning" title={messages.noSeat(viewer.person.name)}>
           <p>
-            {words.noSeatNext} <HelpLine language={language} line={frame.helpLine} />
+            {messages.noSeatNext} <HelpLine language={language} line={pageContext.helpLine} />
           </p>
         </Notice>
       ) : (
         <section aria-labelledby="sign-in">
-          <h2 id="sign-in">{words.signInTitle}</h2>
-          <SignInForm frame={frame} returnTo="/" />
-          <p class="hint">{words.byLink}</p>
+          <h2 id="sign-in">{messages.signInTitle}</h2>
+          <SignInForm pageContext={pageContext} returnTo="/" />
+          <p class="hint">{messages.byLink}</p>
         </section>
       )}
       <section aria-labelledby="verify">
-        <h2 id="verify">{words.verifyTitle}</h2>
-        <p>{words.verifyLead}</p>
+        <h2 id="verify">{messages.verifyTitle}</h2>
+        <p>{messages.verifyLead}</p>
         <form method="get" action="/verify">
           <TextField
             language={language}
             name="number"
-            label={words.number}
-            hint={words.numberHint}
+            label={messages.number}
+            hint={messages.numberHint}
             width="short"
             inputmode="numeric"
           />
           <TextField
             language={language}
             name="year"
-            label={words.year}
+            label={messages.year}
             width="short"
             inputmode="numeric"
             maxlength={4}
           />
-          <Button kind="secondary">{words.verify}</Button>
+          <Button kind="secondary">{messages.verify}</Button>
         </form>
       </section>
       <section aria-labelledby="nominees">
-        <h2 id="nominees">{words.nomineesTitle}</h2>
-        <p>{words.nomineesLead}</p>
+        <h2 id="nominees">{messages.nomineesTitle}</h2>
+        <p>{messages.nomineesLead}</p>
         <ButtonLink href="/nominees" kind="secondary">
-          {words.nominees}
+          {messages.nominees}
         </ButtonLink>
       </section>
     </Layout>

@@ -1,9 +1,9 @@
 import type { Viewer } from "../pure/page-context.ts";
-import { deskSeat, reportSeat, seatOf } from "../pure/permissions.ts";
+import { findDeskSeat, findReportSeat, findViewerSeat } from "../pure/permissions.ts";
 
-/** A place in the header. */
-type Destination = {
-  readonly word:
+/** A link in the main navigation. */
+type NavigationItem = {
+  readonly labelKey:
     | "mine"
     | "alliance"
     | "campaigns"
@@ -17,42 +17,44 @@ type Destination = {
   readonly href: string;
 };
 
-/** Where the seats of a viewer lead, the first being where they begin. */
-export const destinationsOf = (viewer: Viewer | undefined): readonly Destination[] => {
+/** Returns the navigation links for the viewer's seats. The first is the viewer's landing page. */
+export const navigationItemsFor = (viewer: Viewer | undefined): readonly NavigationItem[] => {
   if (viewer === undefined) return [];
-  const officer = seatOf(viewer, ["officer"]) !== undefined;
-  const reviewer = seatOf(viewer, ["reviewer"]) !== undefined;
-  const desk = deskSeat(viewer) !== undefined;
-  const mine: Destination[] = officer
-    ? [{ word: "mine", href: "/nominations" }]
-    : reviewer
-      ? [{ word: "alliance", href: "/nominations" }]
+  const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
+  const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
+  const isDesk = findDeskSeat(viewer) !== undefined;
+  const mine: NavigationItem[] = isOfficer
+    ? [{ labelKey: "mine", href: "/nominations" }]
+    : isReviewer
+      ? [{ labelKey: "alliance", href: "/nominations" }]
       : [];
-  const toSign: Destination[] =
-    seatOf(viewer, ["chairman"]) === undefined ? [] : [{ word: "sign", href: "/sign" }];
-  const campaigns = { word: "campaigns", href: "/campaigns" } as const;
-  if (desk) {
-    const registry = { word: "registry", href: "/registry" } as const;
-    // Whoever only keeps the registry begins there.
-    const keeps = seatOf(viewer, ["desk"]) === undefined;
+  const toSign: NavigationItem[] =
+    findViewerSeat(viewer, ["chairman"]) === undefined ? [] : [{ labelKey: "sign", href: "/sign" }];
+  const campaigns = { labelKey: "campaigns", href: "/campaigns" } as const;
+  if (isDesk) {
+    const registry = { labelKey: "registry", href: "/registry" } as const;
+    // An administrator without a desk seat starts at the registry.
+    const isAdministratorOnly = findViewerSeat(viewer, ["desk"]) === undefined;
     return [
       ...toSign,
       ...mine,
-      ...(keeps ? [registry] : []),
-      { word: "desk", href: "/desk" },
+      ...(isAdministratorOnly ? [registry] : []),
+      { labelKey: "desk", href: "/desk" },
       campaigns,
-      { word: "sessions", href: "/sessions" },
-      { word: "decisions", href: "/decisions" },
-      { word: "reports", href: "/reports/results" },
-      ...(keeps ? [] : [registry]),
+      { labelKey: "sessions", href: "/sessions" },
+      { labelKey: "decisions", href: "/decisions" },
+      { labelKey: "reports", href: "/reports/results" },
+      ...(isAdministratorOnly ? [] : [registry]),
     ];
   }
-  const votes = viewer.seats.some(({ role }) => role !== "officer" && role !== "reviewer");
+  const isVoter = viewer.seats.some(({ role }) => role !== "officer" && role !== "reviewer");
   return [
     ...toSign,
     ...mine,
-    ...(reviewer ? [campaigns, { word: "units", href: "/registry/organisations" } as const] : []),
-    ...(votes ? [{ word: "sessions", href: "/sessions" } as const] : []),
-    ...(reportSeat(viewer) ? [{ word: "reports", href: "/reports/results" } as const] : []),
+    ...(isReviewer
+      ? [campaigns, { labelKey: "units", href: "/registry/organisations" } as const]
+      : []),
+    ...(isVoter ? [{ labelKey: "sessions", href: "/sessions" } as const] : []),
+    ...(findReportSeat(viewer) ? [{ labelKey: "reports", href: "/reports/results" } as const] : []),
   ];
 };

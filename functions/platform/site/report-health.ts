@@ -1,4 +1,4 @@
-/** Answers that the product is up; looks at nothing, so that a check costs nothing. */
+/** The health check. It calls no dependency, so that polling it is cheap. */
 export const handler = () =>
   Promise.resolve({
     statusCode: 200,

@@ -2,7 +2,7 @@ import { assetContents } from "../assets/contents.ts";
 import { openRoute } from "../open-route.ts";
 import { NotFound } from "../pure/errors.ts";
 import type { Reply } from "../reply.ts";
-import type { Asked } from "../request.ts";
+import type { ParsedRequest } from "../request.ts";
 
 const mediaTypes: Readonly<Record<string, string>> = {
   css: "text/css; charset=utf-8",
@@ -11,19 +11,20 @@ const mediaTypes: Readonly<Record<string, string>> = {
   woff2: "font/woff2",
 };
 
-/** The stylesheet, the script, the icon and the fonts; nothing else has such an address. */
-export const showAsset = (request: Asked): Reply => {
+/** Serves the bundled stylesheet, scripts, icon and fonts. */
+export const showAsset = (request: ParsedRequest): Reply => {
   const name = request.params["name"] ?? "";
   const path = `/assets/${name}`;
   const content = Object.hasOwn(assetContents, path) ? assetContents[path] : undefined;
   const mediaType = mediaTypes[name.split(".").at(-1) ?? ""];
-  if (content === undefined || mediaType === undefined) throw new NotFound("asset");
+  if (content === undefined || mediaType === undefined)
+    throw new NotFound("No asset has the requested name");
   const bytes = Buffer.from(content, "base64");
   return {
     status: 200,
     headers: {
       "content-type": mediaType,
-      // Its address changes with its content.
+      // The URL contains a hash of the content.
       "cache-control": "public, max-age=31536000, immutable",
     },
     body: mediaType === "font/woff2" ? bytes : bytes.toString(),

@@ -1,21 +1,21 @@
 import * as providers from "../../adapters/providers.ts";
-import { toKnownBrowser } from "../browser.ts";
+import { withBrowserCookie } from "../browser.ts";
 import { type DepsFrom, inject } from "../inject.ts";
-import { page, type Visit } from "../page.ts";
-import { seeOther, show, type Reply } from "../reply.ts";
+import { page, type PageRequest } from "../page.ts";
+import { seeOther, htmlReply, type Reply } from "../reply.ts";
 import { HomePage } from "./home.page.tsx";
-import { destinationsOf } from "./navigation.rules.ts";
+import { navigationItemsFor } from "./navigation.rules.ts";
 
 const dependencies = [providers.random];
 
-/** The first page; somebody who holds a seat is sent on to where their work is. */
+/** Renders the home page, or redirects a viewer who holds a seat to their landing page. */
 const showHome =
   ({ random }: DepsFrom<typeof dependencies>) =>
-  async (visit: Visit): Promise<Reply> => {
-    const { frame } = visit;
-    const [first] = destinationsOf(frame.viewer);
-    if (first) return seeOther(first.href);
-    return toKnownBrowser(visit, random, await show(HomePage({ frame })));
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext } = request;
+    const [landingPage] = navigationItemsFor(pageContext.viewer);
+    if (landingPage) return seeOther(landingPage.href);
+    return withBrowserCookie(request, random, await htmlReply(HomePage({ pageContext })));
   };
 
 export const handler = page({

@@ -1,7 +1,8 @@
 import { page } from "../page.ts";
 import { NotFound } from "../pure/errors.ts";
 
-/** Says of an address that leads nowhere that it does, and whom to ask. */
-const showNowhere = (): Promise<never> => Promise.reject(new NotFound("address"));
+/** Responds with the 404 page to any path that matches no route. */
+const showNotFound = (): Promise<never> =>
+  Promise.reject(new NotFound("No route matches the path"));
 
-export const handler = page({ name: "show-nowhere", for: "everyone", run: showNowhere });
+export const handler = page({ name: "show-nowhere", for: "everyone", run: showNotFound });

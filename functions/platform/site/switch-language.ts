@@ -2,10 +2,10 @@ import { Language } from "../../../schemas/primitives.ts";
 import { openRoute } from "../open-route.ts";
 import { sameSitePath } from "../pure/same-site-path.ts";
 import { languageCookie, seeOther, type Reply } from "../reply.ts";
-import type { Asked } from "../request.ts";
+import type { ParsedRequest } from "../request.ts";
 
-/** Remembers a language in the browser and goes back to the page, on this site only. */
-export const switchLanguage = ({ form }: Asked): Reply => {
+/** Stores the chosen language in a cookie and redirects back to the page, on this site only. */
+export const switchLanguage = ({ form }: ParsedRequest): Reply => {
   const to = sameSitePath(form.get("to"));
   const { data: language } = Language.safeParse(form.get("language"));
   return seeOther(to, language ? [languageCookie(language)] : []);

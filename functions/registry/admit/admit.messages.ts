@@ -1,12 +1,12 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which a cooperative that asked by itself is confirmed or refused. */
-export const admitWords = catalogue({
+/** Messages for the page that confirms or refuses a cooperative's request to join. */
+export const admitMessages = defineMessages({
   vi: {
     title: "Xác nhận một hợp tác xã",
     lead: (since: string, due: string) =>
       `Đơn gửi ${since}, cần trả lời trước ${due}. Người đăng ký đã nhận thư ở địa chỉ dưới đây; những điều còn lại do người đó tự khai.`,
-    asker: "Người đăng ký",
+    applicant: "Người đăng ký",
     position: "Chức vụ",
     email: "Thư điện tử",
     phone: "Điện thoại",
@@ -15,8 +15,9 @@ export const admitWords = catalogue({
     name: "Tên hợp tác xã",
     registrationNumber: "Mã số đăng ký",
     place: "Địa chỉ trụ sở",
-    twinTitle: (name: string) => `Đã có trong danh bạ: ${name}`,
-    twin: "Tên hoặc mã số trùng với đơn vị này, nên không ghi thêm đơn vị mới. Nếu ông/bà xác nhận, người đăng ký thành cán bộ lập hồ sơ của đơn vị đã có, xem và sửa được mọi hồ sơ của đơn vị.",
+    duplicateTitle: (name: string) => `Đã có trong danh bạ: ${name}`,
+    duplicate:
+      "Tên hoặc mã số trùng với đơn vị này, nên không ghi thêm đơn vị mới. Nếu ông/bà xác nhận, người đăng ký thành cán bộ lập hồ sơ của đơn vị đã có, xem và sửa được mọi hồ sơ của đơn vị.",
     officers: (names: string) => `Đang lập hồ sơ cho đơn vị: ${names}. Nên gọi hỏi trước.`,
     noOfficers: "Đơn vị này chưa có cán bộ lập hồ sơ.",
     different: "Nếu là hai đơn vị khác nhau, hãy sửa tên hoặc mã số ở trên cho khác rồi xác nhận.",
@@ -50,46 +51,49 @@ export const admitWords = catalogue({
   en: {
     title: "Confirm a cooperative",
     lead: (since: string, due: string) =>
-      `Asked on ${since}, to be answered by ${due}. The address below was checked by a mail; the rest is what the person says.`,
-    asker: "Who asks",
+      `Requested on ${since}; an answer is due by ${due}. The email address below has been verified; the other details are as stated by the applicant.`,
+    applicant: "Applicant",
     position: "Position",
-    email: "Mail address",
+    email: "Email address",
     phone: "Phone",
     province: "Province or city",
-    check: "Compare, and correct if needed",
+    check: "Check the details and correct them if needed",
     name: "Name of the cooperative",
     registrationNumber: "Registration number",
-    place: "Address of its office",
-    twinTitle: (name: string) => `On record already: ${name}`,
-    twin: "Name or number are those of this unit, so no other one is added. If you confirm, the person becomes an officer of the unit on record, and can read and change all its nominations.",
-    officers: (names: string) => `Its officers now: ${names}. Better ask them first.`,
+    place: "Office address",
+    duplicateTitle: (name: string) => `Already registered: ${name}`,
+    duplicate:
+      "The name or number matches this unit, so no new unit will be added. If you confirm, the person becomes an officer of the existing unit and can read and change all its nominations.",
+    officers: (names: string) => `Current officers: ${names}. Check with them first.`,
     noOfficers: "It has no officer yet.",
-    different: "If these are two units, change name or number above, then confirm.",
-    consequence: "Then the cooperative can submit at once. Your name goes into the log.",
+    different: "If these are two different units, change the name or number above, then confirm.",
+    consequence:
+      "The cooperative can then submit nominations immediately. Your name is recorded in the log.",
     choice: "I have checked this request and confirm it",
     confirm: "Confirm the cooperative",
     confirmOfficer: "Confirm this person as officer",
     refuseTitle: "Cannot confirm it?",
     reason: "Reason",
-    reasonHint: "The person reads it as it is, for example: this cooperative belongs to Gia Lai.",
-    refuse: "Refuse, and send the reason",
+    reasonHint:
+      "The applicant sees this exactly as written, for example: this cooperative belongs to Gia Lai.",
+    refuse: "Refuse and send the reason",
     back: "Back to the units",
     changedTitle: "Something has just changed, so nothing was recorded",
-    changed: "Look at the page below again, then answer.",
+    changed: "Review the page below again, then answer.",
     own: "You cannot confirm your own request",
-    ownNext: "Somebody else who keeps the province, or the desk, was asked.",
+    ownNext: "Another manager of the province, or the desk, has been asked.",
     confirmed: (name: string) => `${name} was confirmed`,
-    confirmedNext: "The person was told by mail, and can submit nominations.",
+    confirmedNext: "The applicant was notified by email and can submit nominations.",
     refused: (name: string) => `${name} was refused`,
     refusedNext:
-      "The person got the reason by mail, and can correct the request and send it again.",
+      "The applicant received the reason by email and can correct the request and send it again.",
     answered: (by: string, at: string) => `Answered by ${by}, ${at}.`,
     errors: {
-      name: "Give the name, 3 to 200 characters",
+      name: "Enter a name of 3 to 200 characters",
       registrationNumber:
-        "Give the number as registered, for example 5900 123 456, or leave it empty",
-      place: "The address has more than 200 characters",
-      reason: "Give the reason, so that the person knows what to do, 5 to 500 characters",
+        "Enter the number as registered, for example 5900 123 456, or leave it empty",
+      place: "The address is longer than 200 characters",
+      reason: "Enter a reason of 5 to 500 characters, so that the applicant knows what to do",
       alliance: "This is the name of an alliance, not of a cooperative; correct it or refuse",
     },
   },

@@ -1,165 +1,188 @@
-import type { Joining } from "../../../schemas/joining.ts";
+import type { JoinRecord } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { untickedError } from "../../platform/components/consent.tsx";
 import {
   CheckboxField,
   ErrorSummary,
-  HiddenNonce,
+  CsrfField,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { AdmitError, AdmitForm } from "./admit.rules.ts";
-import { admitWords } from "./admit.messages.ts";
+import { admitMessages } from "./admit.messages.ts";
 
-/** What the page knows of a request. */
-export type AdmitView = {
-  readonly frame: Frame;
+/** Data shown for a cooperative's request to join the registry. */
+export type JoinRequestView = {
+  readonly pageContext: PageContext;
   readonly unit: Organisation;
-  readonly joining: Joining;
-  readonly asker: Person;
+  readonly joining: JoinRecord;
+  readonly applicant: Person;
 };
 
-type Props = AdmitView & {
-  /** What was read: an answer counts for this alone. */
-  readonly seen: string;
+type Props = JoinRequestView & {
+  /**
+   * Identifies what the page showed (request version and duplicate). A confirmation is accepted
+   * only if that has not changed.
+   */
+  readonly seenState: string;
   readonly form: AdmitForm;
-  /** The unit on record that is meant, and who nominates for it. */
-  readonly twin: Organisation | undefined;
+  /** The existing unit that the request duplicates, if any; `officers` names its officers. */
+  readonly duplicate: Organisation | undefined;
   readonly officers: readonly string[];
   readonly errors?: readonly AdmitError[];
   readonly changed?: boolean;
-  /** The form was submitted without the choice to confirm. */
+  /** The form was submitted without ticking the confirmation box. */
   readonly unticked?: boolean;
 };
 
-/** Who asks for what; to be corrected and confirmed, or refused with a reason. */
-export const AdmitPage = (props: Props) => {
-  const { frame, joining, form, twin, errors = [], changed } = props;
-  const { language } = frame;
-  const words = admitWords[language];
-  const mistakes = [
+/**
+ * Renders a cooperative's join request, with one form to correct and confirm it and another to
+ * refuse it with a reason.
+ */
+export const JoinRequestPage = (props: Props) => {
+  const { pageContext, joining, form, duplicate, errors = [], changed } = props;
+  const { language } = pageContext;
+  const messages = admitMessages[language];
+  const fieldErrors = [
     ...errors.map((error) => ({
       field: error === "alliance" ? "name" : error,
-      message: words.errors[error],
+      message: messages.errors[error],
     })),
     ...(props.unticked === true ? [untickedError("answer", language)] : []),
   ];
-  const day = (instant: string) => longDate(dayOf(instant), language);
+  const formatDay = (instant: string) => formatLongDate(toLocalDate(instant), language);
   const field = (name: keyof AdmitForm) => ({
     language,
     name,
-    label: words[name],
+    label: messages[name],
     value: form[name],
-    errors: mistakes,
+    errors: fieldErrors,
   });
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
       {changed === true && (
-        <Notice kind="warning" title={words.changedTitle}>
-          <p>{words.changed}</p>
+        <Notice kind="warning" title={messages.changedTitle}>
+          <p>{messages.changed}</p>
         </Notice>
       )}
-      <PageHead title={words.title} lead={words.lead(day(joining.at), day(joining.due))} />
-      <Facts {...props} />
-      <form class="confirm" method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        <input type="hidden" name="seen" value={props.seen} />
-        <h2>{words.check}</h2>
+      <PageHead
+        title={messages.title}
+        lead={messages.lead(formatDay(joining.at), formatDay(joining.due))}
+      />
+      <ApplicantDetails {...props} />
+      <form class="confirm" method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        <input type="hidden" name="seen" value={props.seenState} />
+        <h2>{messages.check}</h2>
         <TextField {...field("name")} maxlength={200} />
         <TextField {...field("registrationNumber")} maxlength={30} width="medium" optional />
         <TextField {...field("place")} maxlength={200} optional />
-        {twin && <Twin {...props} twin={twin} />}
-        <p>{words.consequence}</p>
+        {duplicate && <DuplicateNotice {...props} duplicate={duplicate} />}
+        <p>{messages.consequence}</p>
         <CheckboxField
           language={language}
           name="answer"
           value="confirmed"
-          label={words.choice}
-          errors={mistakes}
+          label={messages.choice}
+          errors={fieldErrors}
         />
         <div class="acts">
-          <Button kind="agree">{twin ? words.confirmOfficer : words.confirm}</Button>
+          <Button kind="agree">{duplicate ? messages.confirmOfficer : messages.confirm}</Button>
         </div>
       </form>
-      {/* A form of its own: the enter key after the reason must not confirm. */}
-      <form class="confirm" method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        <h2>{words.refuseTitle}</h2>
-        <TextField {...field("reason")} hint={words.reasonHint} maxlength={500} />
+      {/* A separate form, so that pressing Enter in the reason field cannot confirm the request. */}
+      <form class="confirm" method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        <h2>{messages.refuseTitle}</h2>
+        <TextField {...field("reason")} hint={messages.reasonHint} maxlength={500} />
         <div class="acts">
           <Button kind="secondary" name="answer" value="refused">
-            {words.refuse}
+            {messages.refuse}
           </Button>
         </div>
       </form>
-      <Back frame={frame} />
+      <BackLink pageContext={pageContext} />
     </Layout>
   );
 };
 
-const Facts = ({ frame: { language }, unit, joining, asker }: AdmitView) => {
-  const words = admitWords[language];
+const ApplicantDetails = ({
+  pageContext: { language },
+  unit,
+  joining,
+  applicant,
+}: JoinRequestView) => {
+  const messages = admitMessages[language];
   return (
     <SummaryList
       rows={[
-        { label: words.asker, value: asker.name },
-        { label: words.position, value: joining.position },
-        { label: words.email, value: asker.email },
-        ...(joining.phone === undefined ? [] : [{ label: words.phone, value: joining.phone }]),
-        { label: words.province, value: unit.province },
+        { label: messages.applicant, value: applicant.name },
+        { label: messages.position, value: joining.position },
+        { label: messages.email, value: applicant.email },
+        ...(joining.phone === undefined ? [] : [{ label: messages.phone, value: joining.phone }]),
+        { label: messages.province, value: unit.province },
       ]}
     />
   );
 };
 
-const Twin = ({ frame, twin, officers }: Props & { readonly twin: Organisation }) => {
-  const words = admitWords[frame.language];
+const DuplicateNotice = ({
+  pageContext,
+  duplicate,
+  officers,
+}: Props & { readonly duplicate: Organisation }) => {
+  const messages = admitMessages[pageContext.language];
   return (
-    <Notice kind="warning" title={words.twinTitle(twin.name)}>
-      <p>{words.twin}</p>
-      <p>{officers.length > 0 ? words.officers(officers.join(", ")) : words.noOfficers}</p>
-      <p>{words.different}</p>
+    <Notice kind="warning" title={messages.duplicateTitle(duplicate.name)}>
+      <p>{messages.duplicate}</p>
+      <p>{officers.length > 0 ? messages.officers(officers.join(", ")) : messages.noOfficers}</p>
+      <p>{messages.different}</p>
     </Notice>
   );
 };
 
-/** What became of a request, or that its own sender cannot answer it. */
-export const AdmittedPage = (view: AdmitView) => {
-  const { frame, unit, joining } = view;
-  const { language } = frame;
-  const words = admitWords[language];
+/**
+ * Renders the outcome of a join request, or a notice that applicants cannot answer their own
+ * request.
+ */
+export const JoinRequestOutcomePage = (view: JoinRequestView) => {
+  const { pageContext, unit, joining } = view;
+  const { language } = pageContext;
+  const messages = admitMessages[language];
   const { answer } = joining;
-  const title = answer ? words[answer.given](unit.name) : words.own;
+  const title = answer ? messages[answer.given](unit.name) : messages.own;
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <PageHead title={title} />
       {answer ? (
         <Notice
           kind={answer.given === "confirmed" ? "done" : "info"}
-          title={answer.given === "confirmed" ? words.confirmedNext : words.refusedNext}
+          title={answer.given === "confirmed" ? messages.confirmedNext : messages.refusedNext}
         >
-          <p>{words.answered(answer.by.name, dateAndTime(answer.at, language))}</p>
+          <p>{messages.answered(answer.by.name, formatDateTime(answer.at, language))}</p>
           {answer.reason !== undefined && <p>{answer.reason}</p>}
         </Notice>
       ) : (
-        <p>{words.ownNext}</p>
+        <p>{messages.ownNext}</p>
       )}
-      <Facts {...view} />
-      <Back frame={frame} />
+      <ApplicantDetails {...view} />
+      <BackLink pageContext={pageContext} />
     </Layout>
   );
 };
 
-/** For who came by the list, not by a mail. */
-const Back = ({ frame }: Pick<AdmitView, "frame">) =>
-  frame.viewer ? (
+/**
+ * Link back to the list, for signed-in viewers only and not for those who followed an emailed link.
+ */
+const BackLink = ({ pageContext }: Pick<JoinRequestView, "pageContext">) =>
+  pageContext.viewer ? (
     <p>
-      <a href="/registry/organisations">{admitWords[frame.language].back}</a>
+      <a href="/registry/organisations">{admitMessages[pageContext.language].back}</a>
     </p>
   ) : null;

@@ -4,14 +4,20 @@ import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 
 const fields = ["name", "registrationNumber", "place", "reason"] as const;
 
-/** What whoever answers may correct, and why it is refused. */
+/**
+ * Input of the form that answers a join request: the unit's details, which the approver may
+ * correct, and the reason for a refusal.
+ */
 export type AdmitForm = Readonly<Record<(typeof fields)[number], string>>;
 
-/** What is wrong with a field; `alliance` where the name is that of an alliance. */
+/**
+ * An invalid field of the join-request answer form, or `alliance` if the entered name belongs to an
+ * alliance.
+ */
 export type AdmitError = (typeof fields)[number] | "alliance";
 
-/** Takes the form's fields out of what was posted. */
-export const typedAdmit = (form: URLSearchParams): AdmitForm => {
+/** Reads the fields of a join request's answer from a posted form, without validating them. */
+export const readAdmitForm = (form: URLSearchParams): AdmitForm => {
   const text = (field: string) => Line.parse(form.get(field) ?? "");
   return {
     name: text("name"),
@@ -21,33 +27,36 @@ export const typedAdmit = (form: URLSearchParams): AdmitForm => {
   };
 };
 
-/** The form as it stands before anything is corrected. */
-export const formOfUnit = ({ name, registrationNumber, place }: Organisation): AdmitForm => ({
+/** Returns the join-request answer form prefilled with the unit's details as submitted. */
+export const toAdmitForm = ({ name, registrationNumber, place }: Organisation): AdmitForm => ({
   name,
   registrationNumber: registrationNumber ?? "",
   place: place ?? "",
   reason: "",
 });
 
-/** What keeps an answer from being taken. A refusal needs its reason alone, a confirmation all but that. */
-export const admitErrors = (
-  given: "confirmed" | "refused",
+/**
+ * Validates the answer to a join request. A refusal needs only the reason; a confirmation checks
+ * every other field.
+ */
+export const validateAdmitForm = (
+  verdict: "confirmed" | "refused",
   { name, registrationNumber, place, reason }: AdmitForm,
 ): readonly AdmitError[] => {
-  if (given === "refused") return within(reason, 5, 500) ? [] : ["reason"];
-  const wrong: readonly (AdmitError | false)[] = [
-    !within(name, 3, 200) && "name",
+  if (verdict === "refused") return hasLengthBetween(reason, 5, 500) ? [] : ["reason"];
+  const invalidFields: readonly (AdmitError | false)[] = [
+    !hasLengthBetween(name, 3, 200) && "name",
     registrationNumber !== "" && !isRegistrationNumber(registrationNumber) && "registrationNumber",
-    !within(place, 0, 200) && "place",
+    !hasLengthBetween(place, 0, 200) && "place",
   ];
-  return wrong.filter((error) => error !== false);
+  return invalidFields.filter((error) => error !== false);
 };
 
-const within = (text: string, least: number, most: number) =>
-  text.length >= least && text.length <= most;
+const hasLengthBetween = (text: string, min: number, max: number) =>
+  text.length >= min && text.length <= max;
 
-/** A unit as the form corrects it. */
-export const correctedUnit = (
+/** Returns the unit with the approver's corrections applied. */
+export const applyUnitCorrections = (
   { place: _place, registrationNumber: _number, ...unit }: Organisation,
   { name, registrationNumber, place }: AdmitForm,
 ): Organisation => ({

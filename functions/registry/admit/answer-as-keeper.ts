@@ -1,11 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { deskSeat, seatOf } from "../../platform/pure/permissions.ts";
+import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { keptProvinces } from "../kept-provinces.ts";
-import { answerRequest } from "./answer-request.ts";
+import { loadManagedProvinces } from "../kept-provinces.ts";
+import { answerJoinRequest } from "./answer-request.ts";
 
 const dependencies = [
   providers.clock,
@@ -15,23 +15,25 @@ const dependencies = [
   providers.registry,
 ];
 
-/** A cooperative's request, for whoever is signed in and keeps its province. */
-export const answerAsKeeper =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { viewer, params } = visit;
+/** Lets a signed-in manager of the province view and answer a cooperative's join request. */
+export const answerJoinRequestAsManager =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { viewer, params } = request;
     const [provinces, unit] = await Promise.all([
-      keptProvinces(world)(viewer),
-      world.registry.organisation(params["organisation"] ?? ""),
+      loadManagedProvinces(deps)(viewer),
+      deps.registry.findOrganisation(params["organisation"] ?? ""),
     ]);
-    const seat = deskSeat(viewer) ?? seatOf(viewer, ["reviewer"]);
-    if (!seat || !unit || !provinces.includes(unit.province)) throw new NotFound("unit");
-    return answerRequest(world)(visit, unit, { person: viewer.person, seat });
+    const seat = findDeskSeat(viewer) ?? findViewerSeat(viewer, ["reviewer"]);
+    if (!seat || !unit || !provinces.includes(unit.province))
+      throw new NotFound("Unit was not found in a province that the viewer manages");
+    return answerJoinRequest(deps)(request, unit, { person: viewer.person, seat });
   };
 
 export const handler = page({
   name: "answer-as-keeper",
   for: "signed-in",
-  ahead: ({ params: { organisation = "" } }) => providers.registry.get().organisation(organisation),
-  run: inject(dependencies, answerAsKeeper),
+  prefetch: ({ params: { organisation = "" } }) =>
+    providers.registry.get().findOrganisation(organisation),
+  run: inject(dependencies, answerJoinRequestAsManager),
 });

@@ -1,11 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { answerRequest } from "./answer-request.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { answerJoinRequest } from "./answer-request.ts";
 
 const dependencies = [
   providers.clock,
@@ -16,36 +16,40 @@ const dependencies = [
   providers.registry,
 ];
 
-/** A cooperative's request by mailed link: shown on GET, answered on POST, once. */
-export const answerByLink =
-  (world: DepsFrom<typeof dependencies>) =>
+/**
+ * Handles the emailed link to a cooperative's join request: GET shows the request, POST answers it
+ * once.
+ */
+export const answerJoinRequestByLink =
+  (deps: DepsFrom<typeof dependencies>) =>
   async (
-    visit: Pick<Visit, "frame" | "method" | "form"> & { readonly token: string },
+    request: Pick<PageRequest, "pageContext" | "method" | "form"> & { readonly token: string },
   ): Promise<Reply> => {
-    const link = await world.links.find(visit.token);
-    if (link?.purpose !== "unit") throw new NotFound("link");
-    const { registry } = world;
+    const link = await deps.links.find(request.token);
+    if (link?.purpose !== "unit") throw new NotFound("Join request link was not found");
+    const { registry } = deps;
     const [unit, person] = await Promise.all([
-      registry.organisation(link.subjectId),
-      registry.person(link.personId),
+      registry.findOrganisation(link.subjectId),
+      registry.findPerson(link.personId),
     ]);
-    // What was answered is told to everybody who was asked, however old the link is.
+    // Every recipient can see the outcome of an answered request, even after the link expires.
     if (!unit?.joining?.answer) {
-      const followed = await followLink(world)(visit.token, "unit");
-      // A request that was corrected since may be another province's.
-      const why =
-        followed.outcome === "dead"
-          ? followed.why
+      const resolved = await resolveLink(deps)(request.token, "unit");
+      // A request that was edited after the link was sent may now belong to another province.
+      const deadLinkReason =
+        resolved.outcome === "dead"
+          ? resolved.why
           : link.occasion === unit?.joining?.version
             ? undefined
             : "new-version";
-      if (why !== undefined) return showDeadLink(world)(visit.frame, why);
+      if (deadLinkReason !== undefined)
+        return showDeadLink(deps)(request.pageContext, deadLinkReason);
     }
-    return answerRequest(world)(visit, unit, person && { person, seat: link });
+    return answerJoinRequest(deps)(request, unit, person && { person, seat: link });
   };
 
 export const handler = page({
   name: "answer-by-link",
   for: "link",
-  run: inject(dependencies, answerByLink),
+  run: inject(dependencies, answerJoinRequestByLink),
 });

@@ -1,105 +1,123 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
-import { officerJoined, unitAnswered } from "../../desk/joining.mails.ts";
-import { settleUnit } from "../../desk/settle-unit.ts";
-import type { Visit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { officerJoinedEmail, joinAnsweredEmail } from "../../desk/joining.mails.ts";
+import { completeUnitJoin } from "../../desk/settle-unit.ts";
+import type { PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
-import type { World } from "../../ports/deps.ts";
-import { isKept } from "../organisations/organisation.rules.ts";
-import { AdmitPage, AdmittedPage, type AdmitView } from "./admit.page.tsx";
+import type { Deps } from "../../ports/deps.ts";
+import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
+import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
 import {
-  admitErrors,
+  validateAdmitForm,
   type AdmitError,
   type AdmitForm,
-  correctedUnit,
-  formOfUnit,
-  typedAdmit,
+  applyUnitCorrections,
+  toAdmitForm,
+  readAdmitForm,
 } from "./admit.rules.ts";
 
-type Answering = Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
+type AnswerJoinRequestDeps = Pick<
+  Deps,
+  "clock" | "mailer" | "nominations" | "publicUrl" | "registry"
+>;
 
-/** Who answers, and by which seat. */
-type Keeper = { readonly person: Person; readonly seat: Parameters<typeof actorIn>[0] };
+/** The manager who answers, and the seat they act in. */
+type Manager = { readonly person: Person; readonly seat: Parameters<typeof actorFromSeat>[0] };
 
-type Answer = NonNullable<AdmitView["joining"]["answer"]>;
+type JoinAnswer = NonNullable<JoinRequestView["joining"]["answer"]>;
 
 /**
- * Shows what a cooperative asks for, and takes the answer of whoever keeps its province, once. One that is on
- * record is never made twice: its sender becomes an officer of the one that there is.
+ * Shows a cooperative's join request and records the first answer from a manager of its province.
+ * If the cooperative is already registered, no duplicate is created: the applicant becomes an
+ * officer of the existing unit.
  */
-export const answerRequest =
-  (world: Answering) =>
+export const answerJoinRequest =
+  (deps: AnswerJoinRequestDeps) =>
   async (
-    { frame, method, form }: Pick<Visit, "frame" | "method" | "form">,
+    { pageContext, method, form }: Pick<PageRequest, "pageContext" | "method" | "form">,
     unit: Organisation | undefined,
-    keeper: Keeper | undefined,
+    manager: Manager | undefined,
   ): Promise<Reply> => {
-    const asker = unit?.joining && (await world.registry.person(unit.joining.personId));
-    if (!unit?.joining || !asker) throw new NotFound("unit");
-    const view: AdmitView = { frame, unit, joining: unit.joining, asker };
-    const done = seeOther(frame.path);
-    if (unit.joining.answer || !keeper || maybeOnePerson(asker, keeper.person)) {
-      return method === "POST" ? done : show(AdmittedPage(view));
+    const applicant = unit?.joining && (await deps.registry.findPerson(unit.joining.personId));
+    if (!unit?.joining || !applicant)
+      throw new NotFound("Join request or its applicant was not found");
+    const view: JoinRequestView = { pageContext, unit, joining: unit.joining, applicant };
+    const redirect = seeOther(pageContext.path);
+    if (unit.joining.answer || !manager || mayBeSamePerson(applicant, manager.person)) {
+      return method === "POST" ? redirect : htmlReply(JoinRequestOutcomePage(view));
     }
-    const given = form.getAll("answer").join();
-    const asked = formOfUnit(unit);
-    const unticked = method === "POST" && given === "";
-    const typed =
-      given === "confirmed" || (unticked && form.has("name"))
-        ? typedAdmit(form)
-        : { ...asked, reason: typedAdmit(form).reason };
-    const { twin, officers } = await known(world, correctedUnit(unit, typed));
+    const verdict = form.getAll("answer").join();
+    const submitted = toAdmitForm(unit);
+    const unticked = method === "POST" && verdict === "";
+    const formInput =
+      verdict === "confirmed" || (unticked && form.has("name"))
+        ? readAdmitForm(form)
+        : { ...submitted, reason: readAdmitForm(form).reason };
+    const { duplicate, officers } = await findDuplicate(
+      deps,
+      applyUnitCorrections(unit, formInput),
+    );
     const { version } = unit.joining;
-    const seen = `${version} ${twin?.id ?? ""}`;
-    const page = { ...view, seen, form: typed, twin, officers: officers.map(({ name }) => name) };
-    if (method === "GET") return show(AdmitPage(page));
+    const seenState = `${version} ${duplicate?.id ?? ""}`;
+    const pageProps = {
+      ...view,
+      seenState,
+      form: formInput,
+      duplicate,
+      officers: officers.map(({ name }) => name),
+    };
+    if (method === "GET") return htmlReply(JoinRequestPage(pageProps));
 
-    if (unticked) return show(AdmitPage({ ...page, unticked }), 422);
-    if (given !== "confirmed" && given !== "refused") throw new InvalidInput("answer");
-    const alliance: readonly AdmitError[] =
-      given === "confirmed" && twin && !isKept(twin) ? ["alliance"] : [];
-    const errors = [...admitErrors(given, typed), ...alliance];
-    if (errors.length > 0) return show(AdmitPage({ ...page, errors }), 422);
-    // Whoever gives another name, as the page asks for, means no unit on record any more.
-    const before = twin ?? (await known(world, unit)).twin;
-    const read = [seen, `${version} ${before?.id ?? ""}`];
-    if (given === "confirmed" && !read.includes(form.get("seen") ?? "")) {
-      return show(AdmitPage({ ...page, changed: true }), 409);
+    if (unticked) return htmlReply(JoinRequestPage({ ...pageProps, unticked }), 422);
+    if (verdict !== "confirmed" && verdict !== "refused")
+      throw new InvalidInput("Field `answer` must be `confirmed` or `refused`");
+    const allianceErrors: readonly AdmitError[] =
+      verdict === "confirmed" && duplicate && !isEditableOrganisation(duplicate)
+        ? ["alliance"]
+        : [];
+    const errors = [...validateAdmitForm(verdict, formInput), ...allianceErrors];
+    if (errors.length > 0) return htmlReply(JoinRequestPage({ ...pageProps, errors }), 422);
+    // The page invites the manager to change the name, after which the duplicate it showed no
+    // longer matches. That is not a conflict.
+    const shownDuplicate = duplicate ?? (await findDuplicate(deps, unit)).duplicate;
+    const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
+    if (verdict === "confirmed" && !acceptedStates.includes(form.get("seen") ?? "")) {
+      return htmlReply(JoinRequestPage({ ...pageProps, changed: true }), 409);
     }
     try {
-      if (given === "refused") await refuse(world, view, typed, keeper);
-      else await confirm(world, view, typed, { keeper, twin, officers });
+      if (verdict === "refused") await refuseRequest(deps, view, formInput, manager);
+      else await confirmRequest(deps, view, formInput, { manager, duplicate, officers });
     } catch (error) {
-      // Somebody else answered at the same moment: the page says what stands.
+      // Another manager answered concurrently; the redirect shows the recorded answer.
       if (!(error instanceof StaleWrite)) throw error;
     }
-    return done;
+    return redirect;
   };
 
-/** The unit on record that is meant, and who nominates for it. */
-const known = async (world: Answering, unit: Organisation) => {
-  const meant = await world.registry.twinOf(unit, dayOf(world.clock.now()));
-  return meant ? onRecord(world, meant.id) : { twin: undefined, officers: [] };
+/** Finds the existing unit that a request duplicates, and that unit's officers. */
+const findDuplicate = async (deps: AnswerJoinRequestDeps, unit: Organisation) => {
+  const match = await deps.registry.findDuplicateUnit(unit, toLocalDate(deps.clock.now()));
+  return match ? loadUnitWithOfficers(deps, match.id) : { duplicate: undefined, officers: [] };
 };
 
-const onRecord = async ({ registry, clock }: Answering, id: string) => {
-  const [twin, holders] = await Promise.all([
-    registry.organisation(id),
-    registry.holdersOf({ role: "officer", organisationId: id }, dayOf(clock.now())),
+const loadUnitWithOfficers = async ({ registry, clock }: AnswerJoinRequestDeps, id: string) => {
+  const [duplicate, holders] = await Promise.all([
+    registry.findOrganisation(id),
+    registry.listSeatHolders({ role: "officer", organisationId: id }, toLocalDate(clock.now())),
   ]);
-  return { twin, officers: twin ? holders.map(({ person }) => person) : [] };
+  return { duplicate, officers: duplicate ? holders.map(({ person }) => person) : [] };
 };
 
-/** A request with its answer, as its next version. */
-const answered = (
-  { unit, joining, asker }: AdmitView,
-  answer: Omit<Answer, "at" | "by">,
-  { person: { id: personId, name } }: Keeper,
+/** Returns the next version of a join request, with the answer added. */
+const withAnswer = (
+  { unit, joining, applicant }: JoinRequestView,
+  answer: Omit<JoinAnswer, "at" | "by">,
+  { person: { id: personId, name } }: Manager,
   at: string,
 ) => {
   const next = {
@@ -107,79 +125,97 @@ const answered = (
     version: joining.version + 1,
     answer: { ...answer, by: { personId, name }, at },
   };
-  return { unit: { ...unit, joining: next }, joining: next, asker };
+  return { unit: { ...unit, joining: next }, joining: next, asker: applicant };
 };
 
-const refuse = async (world: Answering, view: AdmitView, { reason }: AdmitForm, keeper: Keeper) => {
+const refuseRequest = async (
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  { reason }: AdmitForm,
+  manager: Manager,
+) => {
   const answer = { given: "refused", reason, settled: true } as const;
-  const done = answered(view, answer, keeper, world.clock.now());
-  const mails = toldAsker(world, done);
-  await world.registry.join(done.unit, { mails });
-  await world.mailer.sendWritten(...mails);
+  const answeredRequest = withAnswer(view, answer, manager, deps.clock.now());
+  const mails = buildApplicantMails(deps, answeredRequest);
+  await deps.registry.saveJoinRequest(answeredRequest.unit, { mails });
+  await deps.mailer.sendQueued(...mails);
 };
 
-type Confirming = {
-  readonly keeper: Keeper;
-  readonly twin: Organisation | undefined;
+type ConfirmOptions = {
+  readonly manager: Manager;
+  readonly duplicate: Organisation | undefined;
   readonly officers: readonly Person[];
 };
 
-const confirm = async (
-  world: Answering,
-  view: AdmitView,
-  typed: AdmitForm,
-  { keeper, twin, officers }: Confirming,
+const confirmRequest = async (
+  deps: AnswerJoinRequestDeps,
+  view: JoinRequestView,
+  formInput: AdmitForm,
+  { manager, duplicate, officers }: ConfirmOptions,
 ) => {
-  const at = world.clock.now();
-  const { asker } = view;
-  const answer = { given: "confirmed", settled: false, ...(twin && { knownAs: twin.id }) } as const;
-  const corrected = { ...view, unit: twin ? view.unit : correctedUnit(view.unit, typed) };
-  const done = answered(corrected, answer, keeper, at);
-  const known = { ...done, unit: twin ?? done.unit };
-  const seat = { role: "officer", organisationId: known.unit.id } as const;
+  const at = deps.clock.now();
+  const { applicant } = view;
+  const answer = {
+    given: "confirmed",
+    settled: false,
+    ...(duplicate && { knownAs: duplicate.id }),
+  } as const;
+  const corrected = {
+    ...view,
+    unit: duplicate ? view.unit : applyUnitCorrections(view.unit, formInput),
+  };
+  const answeredRequest = withAnswer(corrected, answer, manager, at);
+  const admitted = { ...answeredRequest, unit: duplicate ?? answeredRequest.unit };
+  const seat = { role: "officer", organisationId: admitted.unit.id } as const;
   const role: PersonRole = {
     ...seat,
-    personId: asker.id,
-    from: dayOf(at),
-    givenBy: [keeper.person.id],
+    personId: applicant.id,
+    from: toLocalDate(at),
+    givenBy: [manager.person.id],
   };
-  // In a new unit whoever asked is the officer already.
-  const isNew = twin !== undefined && !officers.some(({ id }) => id === asker.id);
-  const others = isNew ? officers : [];
+  // In a new unit, the applicant is already the officer.
+  const needsOfficerRole =
+    duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
+  const existingOfficers = needsOfficerRole ? officers : [];
   const mails = [
-    ...toldAsker(world, known),
-    ...others.map((officer) => officerJoined(known, officer, keeper.person.name)),
+    ...buildApplicantMails(deps, admitted),
+    ...existingOfficers.map((officer) =>
+      officerJoinedEmail(admitted, officer, manager.person.name),
+    ),
   ];
-  const { name, id } = known.unit;
-  await world.registry.keep(
-    { roles: isNew ? [role] : [] },
+  const { name, id } = admitted.unit;
+  await deps.registry.saveEdit(
+    { roles: needsOfficerRole ? [role] : [] },
     {
-      kind: twin ? "appointed" : "added",
-      actor: actorIn(keeper.seat),
-      answered: done.unit,
+      kind: duplicate ? "appointed" : "added",
+      actor: actorFromSeat(manager.seat),
+      answeredRequest: answeredRequest.unit,
       facts: {
         name,
         organisation: id,
         role: seat.role,
-        to: asker.id,
-        toName: asker.name,
-        email: asker.email,
+        to: applicant.id,
+        toName: applicant.name,
+        email: applicant.email,
       },
       mails,
     },
   );
-  await world.mailer.sendWritten(...mails);
-  // The answer is safe by now: what fails here is made good by the sweep.
-  await settleUnit(world)(done.unit).catch((error: unknown) => {
+  await deps.mailer.sendQueued(...mails);
+  // The answer is already stored; the sweep retries anything that fails here.
+  await completeUnitJoin(deps)(answeredRequest.unit).catch((error: unknown) => {
     reportFailure(error, {
       metric: "FollowUpFailures",
       operation: "Complete join request",
-      recordId: done.unit.id,
+      recordId: answeredRequest.unit.id,
     });
   });
 };
 
-const toldAsker = ({ publicUrl }: Answering, done: Parameters<typeof unitAnswered>[0]): Mail[] => {
-  const mail = unitAnswered(done, publicUrl);
+const buildApplicantMails = (
+  { publicUrl }: AnswerJoinRequestDeps,
+  answeredRequest: Parameters<typeof joinAnsweredEmail>[0],
+): Mail[] => {
+  const mail = joinAnsweredEmail(answeredRequest, publicUrl);
   return mail ? [mail] : [];
 };

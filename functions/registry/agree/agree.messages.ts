@@ -1,35 +1,37 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which a second person agrees that a deciding seat changes hands, or does not. */
-export const agreeWords = catalogue({
+/**
+ * Messages for the page on which a second approver approves or rejects a proposed registry change.
+ */
+export const approvalMessages = defineMessages({
   vi: {
     holder: {
       title: "Thay người giữ vai trò quyết định",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị thay đổi dưới đây và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, người nhận giữ vai trò ngay hôm nay, với mọi việc đang chờ; cả hai người được báo qua thư. Nếu không đồng ý, người đang giữ vai trò vẫn tiếp tục. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý thay người",
       agreed: {
         title: "Đã đồng ý: vai trò đã chuyển",
-        then: "Người nhận đang giữ vai trò. Cả hai người đã được báo qua thư.",
+        detail: "Người nhận đang giữ vai trò. Cả hai người đã được báo qua thư.",
       },
     },
     added: {
       title: "Thêm người giữ vai trò quyết định",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị giao vai trò dưới đây cho thêm một người và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, người nhận giữ vai trò ngay hôm nay và được báo qua thư; những người đang giữ vai trò này vẫn tiếp tục. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý thêm người",
       agreed: {
         title: "Đã đồng ý: vai trò đã được giao",
-        then: "Người nhận giữ vai trò từ hôm nay và đã được báo qua thư.",
+        detail: "Người nhận giữ vai trò từ hôm nay và đã được báo qua thư.",
       },
     },
     ended: {
       title: "Thôi giữ vai trò",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị ghi rằng người dưới đây thôi giữ vai trò và chưa có ai thay, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, sau ngày đã ghi người đó không ký, không bỏ phiếu được bằng vai trò này nữa, và được báo qua thư. Nếu không đồng ý, người đó vẫn giữ vai trò. Câu trả lời đầu tiên được ghi và không đổi được.",
@@ -37,24 +39,25 @@ export const agreeWords = catalogue({
       until: "Ngày cuối cùng giữ vai trò",
       agreed: {
         title: "Đã đồng ý: vai trò kết thúc",
-        then: "Người đó đã được báo qua thư. Khi có người thay, quản trị ghi thêm người đó trong danh bạ.",
+        detail:
+          "Người đó đã được báo qua thư. Khi có người thay, quản trị ghi thêm người đó trong danh bạ.",
       },
     },
     passkeys: {
       title: "Gỡ khóa truy cập bị mất",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký. Cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, người đó lại ký và trả lời được chỉ bằng đường dẫn trong thư, cho đến khi thêm khóa mới. Kẻ chiếm được hộp thư cũng có thể gửi lời xin này, nên xin hỏi qua điện thoại hoặc gặp trực tiếp.",
       agree: "Đồng ý gỡ khóa",
       agreed: {
         title: "Đã đồng ý: khóa truy cập đã được gỡ",
-        then: "Người đó ký và trả lời bằng đường dẫn trong thư cho đến khi thêm khóa mới.",
+        detail: "Người đó ký và trả lời bằng đường dẫn trong thư cho đến khi thêm khóa mới.",
       },
     },
     record: {
       title: "Sửa tên, địa chỉ thư của người giữ vai trò",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị sửa thông tin dưới đây và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, từ nay thư và mã đăng nhập đến địa chỉ mới. Ai đọc được địa chỉ đó thì ký và bỏ phiếu được, nên xin hỏi chính người được sửa qua điện thoại.",
@@ -63,12 +66,12 @@ export const agreeWords = catalogue({
       to: "Sửa thành",
       agreed: {
         title: "Đã đồng ý: thông tin đã được sửa",
-        then: "Người đó đã được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
+        detail: "Người đó đã được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
       },
     },
     merger: {
       title: "Sáp nhập liên minh",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị các liên minh dưới đây thành một, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, từ ngày đã ghi liên minh mới thay các liên minh cũ: hợp tác xã, hồ sơ đang xét, vai trò và chỗ trong cụm chuyển sang đó, và các liên minh cũ chỉ còn một phiếu chung. Nếu không đồng ý, không có gì thay đổi. Câu trả lời đầu tiên được ghi và không đổi được.",
@@ -80,27 +83,30 @@ export const agreeWords = catalogue({
         "Xin xem văn bản về việc sáp nhập, hoặc hỏi trực tiếp người đề nghị, không hỏi qua thư.",
       agreed: {
         title: "Đã đồng ý sáp nhập",
-        then: "Từ ngày đã ghi, mọi việc tự chuyển sang liên minh mới. Ai giữ vai trò được báo qua thư.",
+        detail:
+          "Từ ngày đã ghi, mọi việc tự chuyển sang liên minh mới. Ai giữ vai trò được báo qua thư.",
       },
       states: {
-        waiting: { title: "Đang chờ", then: "Chưa có ai trả lời." },
+        waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
         refused: {
           title: "Không được đồng ý",
-          then: "Các liên minh vẫn như cũ; không có gì thay đổi.",
+          detail: "Các liên minh vẫn như cũ; không có gì thay đổi.",
         },
         lapsed: {
           title: "Đề nghị đã hết hạn",
-          then: "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
+          detail:
+            "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
         },
         overtaken: {
           title: "Đề nghị không còn hiệu lực",
-          then: "Một trong các liên minh đã sáp nhập theo cách khác, hoặc người đề nghị không còn là quản trị.",
+          detail:
+            "Một trong các liên minh đã sáp nhập theo cách khác, hoặc người đề nghị không còn là quản trị.",
         },
       },
     },
     unmerger: {
       title: "Hủy việc sáp nhập liên minh",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị hủy việc sáp nhập dưới đây, đã được đồng ý trước đó, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, các liên minh cũ tiếp tục như chưa có việc sáp nhập. Nếu không đồng ý, các liên minh vẫn sáp nhập vào ngày đã ghi. Câu trả lời đầu tiên được ghi và không đổi được.",
@@ -109,27 +115,27 @@ export const agreeWords = catalogue({
         "Xin xem văn bản về việc hủy hoặc hoãn sáp nhập, hoặc hỏi trực tiếp người đề nghị, không hỏi qua thư.",
       agreed: {
         title: "Đã đồng ý hủy việc sáp nhập",
-        then: "Các liên minh tiếp tục như trước.",
+        detail: "Các liên minh tiếp tục như trước.",
       },
       states: {
-        waiting: { title: "Đang chờ", then: "Chưa có ai trả lời." },
+        waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
         refused: {
           title: "Không được đồng ý",
-          then: "Các liên minh vẫn sáp nhập vào ngày đã ghi.",
+          detail: "Các liên minh vẫn sáp nhập vào ngày đã ghi.",
         },
         lapsed: {
           title: "Đề nghị đã hết hạn",
-          then: "Không ai trả lời trước hạn, nên các liên minh vẫn sáp nhập vào ngày đã ghi.",
+          detail: "Không ai trả lời trước hạn, nên các liên minh vẫn sáp nhập vào ngày đã ghi.",
         },
         overtaken: {
           title: "Đề nghị không còn hiệu lực",
-          then: "Việc sáp nhập này đã diễn ra, hoặc đã được hủy.",
+          detail: "Việc sáp nhập này đã diễn ra, hoặc đã được hủy.",
         },
       },
     },
     regulation: {
       title: "Quy định mới về bỏ phiếu",
-      asks: (by: string, until: string) =>
+      lead: (by: string, until: string) =>
         `${by} đề nghị áp dụng quy định dưới đây khi kiểm phiếu, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, phiên mở từ ngày có hiệu lực trở đi theo quy định này; phiên đã gửi thư mời và kết quả đã công bố giữ nguyên. Nếu không đồng ý, không có gì thay đổi. Câu trả lời đầu tiên được ghi và không đổi được.",
@@ -138,18 +144,21 @@ export const agreeWords = catalogue({
       more: "Xem tiếp các phiên cũ hơn",
       agreed: {
         title: "Đã đồng ý: quy định sẽ được áp dụng",
-        then: "Phiên mở từ ngày có hiệu lực trở đi theo quy định này. Người đề nghị đã được báo qua thư.",
+        detail:
+          "Phiên mở từ ngày có hiệu lực trở đi theo quy định này. Người đề nghị đã được báo qua thư.",
       },
       states: {
-        waiting: { title: "Đang chờ", then: "Chưa có ai trả lời." },
-        refused: { title: "Không được đồng ý", then: "Quy tắc bỏ phiếu vẫn như cũ." },
+        waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
+        refused: { title: "Không được đồng ý", detail: "Quy tắc bỏ phiếu vẫn như cũ." },
         lapsed: {
           title: "Đề nghị đã hết hạn",
-          then: "Không ai trả lời trước hạn hoặc trước ngày có hiệu lực, nên không có gì thay đổi. Nếu vẫn cần, xin ghi lại quy định với ngày mới.",
+          detail:
+            "Không ai trả lời trước hạn hoặc trước ngày có hiệu lực, nên không có gì thay đổi. Nếu vẫn cần, xin ghi lại quy định với ngày mới.",
         },
         overtaken: {
           title: "Đề nghị không còn hiệu lực",
-          then: "Văn bản mang số này, hoặc văn bản khác quy định khác từ cùng ngày, đã được áp dụng. Không có gì thay đổi thêm.",
+          detail:
+            "Văn bản mang số này, hoặc văn bản khác quy định khác từ cùng ngày, đã được áp dụng. Không có gì thay đổi thêm.",
         },
       },
     },
@@ -169,221 +178,236 @@ export const agreeWords = catalogue({
     send: "Gửi ý kiến",
     refuse: "Không đồng ý",
     states: {
-      waiting: { title: "Đang chờ", then: "Chưa có ai trả lời." },
+      waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
       refused: {
         title: "Không được đồng ý",
-        then: "Người đang giữ vai trò vẫn tiếp tục; không có gì thay đổi.",
+        detail: "Người đang giữ vai trò vẫn tiếp tục; không có gì thay đổi.",
       },
       lapsed: {
         title: "Đề nghị đã hết hạn",
-        then: "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
+        detail:
+          "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
       },
       overtaken: {
         title: "Đề nghị không còn hiệu lực",
-        then: "Người được thay không còn giữ vai trò này nữa, nên không còn gì để đồng ý.",
+        detail: "Người được thay không còn giữ vai trò này nữa, nên không còn gì để đồng ý.",
       },
     },
     changed: {
       title: "Đề nghị không còn hiệu lực: thông tin đã thay đổi",
-      then: "Tên, địa chỉ thư, vai trò hoặc thời hạn nêu trong đề nghị đã thay đổi sau khi gửi, nên đề nghị này không được thực hiện. Nếu vẫn cần, người đề nghị phải gửi đề nghị mới.",
+      detail:
+        "Tên, địa chỉ thư, vai trò hoặc thời hạn nêu trong đề nghị đã thay đổi sau khi gửi, nên đề nghị này không được thực hiện. Nếu vẫn cần, người đề nghị phải gửi đề nghị mới.",
     },
     lastAdministrator: {
       title: "Không thể đồng ý: sẽ không còn quản trị",
-      then: "Nếu người này thôi giữ vai trò, sẽ có ngày không còn ai quản trị hệ thống. Cần ghi thêm một quản trị trước. Chưa có gì thay đổi.",
+      detail:
+        "Nếu người này thôi giữ vai trò, sẽ có ngày không còn ai quản trị hệ thống. Cần ghi thêm một quản trị trước. Chưa có gì thay đổi.",
     },
     proposersMailbox: {
       title: "Địa chỉ này là hộp thư của người đề nghị",
-      then: "Nếu ông/bà đồng ý, người đề nghị sẽ nhận mọi thư và đường dẫn của vai trò này.",
+      detail: "Nếu ông/bà đồng ý, người đề nghị sẽ nhận mọi thư và đường dẫn của vai trò này.",
     },
     answered: (name: string, at: string) => `${name} đã trả lời lúc ${at}.`,
     done: "Ông/bà không cần làm gì thêm.",
   },
   en: {
     holder: {
-      title: "Another holder for a role that decides",
-      asks: (by: string, until: string) =>
-        `${by} proposes the change below, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      title: "New holder for a decision-making role",
+      lead: (by: string, until: string) =>
+        `${by} proposes the change below. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, the next person holds the role from today, with all that waits for it; both are told by mail. If you do not, the present holder goes on. The first answer is recorded and stands.",
+        "If you agree, the successor holds the role from today and takes over its pending work; both people are notified by email. If you do not, the current holder continues. The first answer is recorded and is final.",
       agree: "Agree to the change",
       agreed: {
-        title: "Agreed: the role has passed",
-        then: "The next person holds the role. Both were told by mail.",
+        title: "Agreed: the role has been handed over",
+        detail: "The successor now holds the role. Both people were notified by email.",
       },
     },
     added: {
-      title: "One more holder for a role that decides",
-      asks: (by: string, until: string) =>
-        `${by} proposes to give the role below to one more person, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      title: "Additional holder for a decision-making role",
+      lead: (by: string, until: string) =>
+        `${by} proposes giving the role below to an additional person. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, this person holds the role from today and is told by mail; those who hold it now go on. The first answer is recorded and stands.",
-      agree: "Agree to one more",
+        "If you agree, this person holds the role from today and is notified by email; the current holders continue. The first answer is recorded and is final.",
+      agree: "Agree to the additional holder",
       agreed: {
-        title: "Agreed: the role was given",
-        then: "This person holds the role from today, and was told by mail.",
+        title: "Agreed: the role was assigned",
+        detail: "This person holds the role from today and was notified by email.",
       },
     },
     ended: {
       title: "End a role",
-      asks: (by: string, until: string) =>
-        `${by} proposes that the person below leaves the role while nobody follows, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      lead: (by: string, until: string) =>
+        `${by} proposes that the person below leave the role without a successor. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, this person neither signs nor votes by the role after that day, and is told by mail. If you do not, the person goes on. The first answer is recorded and stands.",
+        "If you agree, this person can no longer sign or vote in the role after that day, and is notified by email. If you do not, the person continues. The first answer is recorded and is final.",
       agree: "Agree",
       until: "Last day in the role",
       agreed: {
         title: "Agreed: the role ends",
-        then: "The person was told by mail. Whoever follows later is recorded in the registry.",
+        detail:
+          "The person was notified by email. A successor can be recorded in the registry later.",
       },
     },
     passkeys: {
       title: "Remove lost passkeys",
-      asks: (by: string, until: string) =>
-        `${by} has lost the passkeys on record and asks to have them removed. A second person has to agree before ${until}. Nothing has changed yet.`,
+      lead: (by: string, until: string) =>
+        `${by} has lost their registered passkeys and asks to have them removed. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, this person signs and answers by mailed links alone again, until a new passkey is added. Whoever has taken over a mailbox could ask for this, too: please check by phone or in person.",
+        "If you agree, this person signs and answers with emailed links alone until a new passkey is added. An attacker who has taken over the mailbox could make this request too, so please check by phone or in person.",
       agree: "Agree to remove them",
       agreed: {
         title: "Agreed: the passkeys were removed",
-        then: "This person signs and answers by mailed links until a new passkey is added.",
+        detail: "This person signs and answers with emailed links until a new passkey is added.",
       },
     },
     record: {
-      title: "Correct the name or address of somebody with a role",
-      asks: (by: string, until: string) =>
-        `${by} proposes the correction below, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      title: "Correct a role holder’s name or email address",
+      lead: (by: string, until: string) =>
+        `${by} proposes the correction below. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, mails and codes to sign in go to the new address from now. Whoever reads that mailbox can sign and vote, so please ask the person by phone.",
+        "If you agree, emails and sign-in codes go to the new address from now on. Anyone who can read that mailbox can sign and vote, so please check with the person by phone.",
       agree: "Agree to the correction",
       from: "On record",
-      to: "To be",
+      to: "Corrected to",
       agreed: {
         title: "Agreed: the record was corrected",
-        then: "The person was told by mail, at the old address and the new one.",
+        detail: "The person was notified by email at both the old and the new address.",
       },
     },
     merger: {
       title: "Merge alliances",
-      asks: (by: string, until: string) =>
-        `${by} proposes that the alliances below become one, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      lead: (by: string, until: string) =>
+        `${by} proposes merging the alliances below. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, the new alliance takes the place of the old ones from that day: cooperatives, nominations under way, roles and places in clusters go there, and the old ones have one vote together. If you do not, nothing changes. The first answer is recorded and stands.",
+        "If you agree, the new alliance replaces the old ones from that day: it takes over their cooperatives, nominations in progress, roles and cluster memberships, and they share one vote. If you do not, nothing changes. The first answer is recorded and is final.",
       agree: "Agree to the merger",
       before: "Old alliances",
       after: "New alliance",
       since: "From",
       check:
-        "Look at the paper that orders the merger, or ask the proposer in person, not by mail.",
+        "Check the document that orders the merger, or ask the proposer in person, not by email.",
       agreed: {
-        title: "Agreed: the alliances merge",
-        then: "From that day everything goes to the new alliance by itself. Whoever holds a role is told by mail.",
+        title: "Agreed: the alliances will merge",
+        detail:
+          "From that day, everything moves to the new alliance automatically. Role holders are notified by email.",
       },
       states: {
-        waiting: { title: "Waiting", then: "Nobody has answered yet." },
-        refused: { title: "Not agreed", then: "The alliances stay as they are." },
+        waiting: { title: "Waiting", detail: "No one has answered yet." },
+        refused: { title: "Not agreed", detail: "The alliances stay as they are." },
         lapsed: {
           title: "The proposal has lapsed",
-          then: "Nobody answered in time, so nothing has changed. If it is still needed, propose it again.",
+          detail:
+            "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
         },
         overtaken: {
           title: "The proposal is void",
-          then: "One of the alliances has merged otherwise, or the proposer is no administrator any more.",
+          detail:
+            "One of the alliances is already part of another merger, or the proposer is no longer an administrator.",
         },
       },
     },
     unmerger: {
-      title: "Take a merger back",
-      asks: (by: string, until: string) =>
-        `${by} proposes to take back the merger below, which was agreed to before, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      title: "Cancel a merger",
+      lead: (by: string, until: string) =>
+        `${by} proposes cancelling the previously agreed merger below. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, the old alliances go on as if there had been no merger. If you do not, they merge on that day. The first answer is recorded and stands.",
-      agree: "Agree to take it back",
+        "If you agree, the old alliances continue as if there had been no merger. If you do not, they merge on that day. The first answer is recorded and is final.",
+      agree: "Agree to cancel it",
       check:
-        "Look at the paper that cancels the merger, or ask the proposer in person, not by mail.",
+        "Check the document that cancels the merger, or ask the proposer in person, not by email.",
       agreed: {
-        title: "Agreed: the merger was taken back",
-        then: "The alliances go on as before.",
+        title: "Agreed: the merger was cancelled",
+        detail: "The alliances continue as before.",
       },
       states: {
-        waiting: { title: "Waiting", then: "Nobody has answered yet." },
-        refused: { title: "Not agreed", then: "The alliances merge on that day." },
+        waiting: { title: "Waiting", detail: "No one has answered yet." },
+        refused: { title: "Not agreed", detail: "The alliances merge on that day." },
         lapsed: {
           title: "The proposal has lapsed",
-          then: "Nobody answered in time, so the alliances merge on that day.",
+          detail: "No one answered in time, so the alliances merge on that day.",
         },
         overtaken: {
           title: "The proposal is void",
-          then: "The merger has happened, or was taken back already.",
+          detail: "The merger has already taken effect or been cancelled.",
         },
       },
     },
     regulation: {
-      title: "A new rule of votes",
-      asks: (by: string, until: string) =>
-        `${by} proposes to count votes by the regulation below, and a second person has to agree before ${until}. Nothing has changed yet.`,
+      title: "New voting rule",
+      lead: (by: string, until: string) =>
+        `${by} proposes counting votes under the regulation below. A second person must agree before ${until}. Nothing has changed yet.`,
       consequence:
-        "If you agree, sessions that open from its day on follow it; those whose invitations went out before, and results that were announced, stay as they are. If you do not, nothing changes. The first answer is recorded and stands.",
+        "If you agree, it applies to sessions opened on or after its effective date; sessions whose invitations went out earlier, and results already announced, are unaffected. If you do not, nothing changes. The first answer is recorded and is final.",
       agree: "Agree to the rule",
-      check: "Please compare it with the regulation itself: its number, its day, and every share.",
-      more: "Go on with older sessions",
+      check:
+        "Please compare it with the regulation itself: its number, its effective date and every threshold.",
+      more: "Continue with older sessions",
       agreed: {
-        title: "Agreed: the rule will count",
-        then: "Sessions that open from its day on follow it. Whoever proposed it was told by mail.",
+        title: "Agreed: the rule will apply",
+        detail:
+          "It applies to sessions opened on or after its effective date. The proposer was notified by email.",
       },
       states: {
-        waiting: { title: "Waiting", then: "Nobody has answered yet." },
-        refused: { title: "Not agreed", then: "Votes are counted as before." },
+        waiting: { title: "Waiting", detail: "No one has answered yet." },
+        refused: { title: "Not agreed", detail: "Votes are counted as before." },
         lapsed: {
           title: "The proposal has lapsed",
-          then: "Nobody answered in time, or before its day, so nothing has changed. If it is still needed, enter it again with a new day.",
+          detail:
+            "No one answered in time, or before its effective date, so nothing has changed. If it is still needed, enter it again with a new date.",
         },
         overtaken: {
           title: "The proposal is void",
-          then: "A regulation with this number, or one that says something else from the same day on, counts already. Nothing else has changed.",
+          detail:
+            "A regulation with this number, or a different one with the same effective date, has already been adopted. Nothing else has changed.",
         },
       },
     },
     role: "Role",
-    organisation: "Body",
+    organisation: "Organisation",
     from: "Held by",
-    to: "Next holder",
+    to: "Successor",
     signsAs: "Signs as",
     reason: "Reason",
     by: "Proposed by",
     agreedBy: "Agreed by",
     actTitle: "Before you answer",
     check:
-      "Ask the present holder or the proposer in person, not by mail, whether this is real and the address of the next holder is right.",
+      "Ask the current holder or the proposer in person, not by email, whether this request is genuine and the successor’s address is correct.",
     choose: "Your answer",
     unanswered: "Choose whether you agree or not.",
     send: "Send the answer",
     refuse: "Do not agree",
     states: {
-      waiting: { title: "Waiting", then: "Nobody has answered yet." },
+      waiting: { title: "Waiting", detail: "No one has answered yet." },
       refused: {
         title: "Not agreed",
-        then: "The present holder goes on; nothing has changed.",
+        detail: "The current holder continues; nothing has changed.",
       },
       lapsed: {
         title: "The proposal has lapsed",
-        then: "Nobody answered in time, so nothing has changed. If it is still needed, propose it again.",
+        detail:
+          "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
       },
       overtaken: {
         title: "The proposal is void",
-        then: "Whoever was to be replaced does not hold the role any more, so there is nothing to agree to.",
+        detail:
+          "The person to be replaced no longer holds the role, so there is nothing to agree to.",
       },
     },
     changed: {
       title: "The proposal has lapsed: its details have changed",
-      then: "A name, address, role or date in this proposal changed after it was sent, so it will not be carried out. If it is still needed, the proposer must send a new one.",
+      detail:
+        "A name, address, role or date in this proposal changed after it was sent, so it will not be carried out. If it is still needed, the proposer must send a new one.",
     },
     lastAdministrator: {
       title: "This cannot be approved: no administrator would remain",
-      then: "Ending this role would leave a day without an administrator. Another administrator must be appointed first. Nothing has changed.",
+      detail:
+        "Ending this role would leave a day without an administrator. Another administrator must be appointed first. Nothing has changed.",
     },
     proposersMailbox: {
       title: "This address is the proposer’s own mailbox",
-      then: "If you agree, the proposer receives every email and link of this role.",
+      detail: "If you agree, the proposer receives every email and link of this role.",
     },
     answered: (name: string, at: string) => `${name} answered at ${at}.`,
     done: "There is nothing left for you to do.",

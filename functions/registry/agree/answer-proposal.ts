@@ -2,115 +2,141 @@ import type { Person } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { challengeFor } from "../../platform/pure/challenge.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { endingRefused } from "../ending.mails.ts";
-import { mergerRefused } from "../merger.mails.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { seatEndingRefusedMail } from "../ending.mails.ts";
+import { mergerRefusedMail } from "../merger.mails.ts";
 import { loadProposalState } from "../proposal-state.ts";
-import { regulationRefused } from "../regulation.mails.ts";
-import { rehearse } from "../rehearse.ts";
-import { seatRefused } from "../seat-changes.mails.ts";
-import { secondVoices } from "../second-word.ts";
-import { type Answering, carryOut, followAnswer, recordAnswer } from "./carry-out.ts";
+import { regulationRefusedMail } from "../regulation.mails.ts";
+import { simulateRegulation } from "../rehearse.ts";
+import { seatRefusedMail } from "../seat-changes.mails.ts";
+import { findSecondApprovers } from "../second-word.ts";
+import {
+  type ProposalAnswerDeps,
+  applyProposal,
+  followUpOnProposal,
+  recordProposalAnswer,
+} from "./carry-out.ts";
 import { ProposalPage } from "./proposal.page.tsx";
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame" | "query"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
+  readonly token: string;
+};
 
-/** The second word on who gets a deciding seat, by mailed link: shown on GET, given on POST, once. */
+/**
+ * Handles the emailed link for the second approval of a registry proposal: GET shows the proposal,
+ * POST records the first answer.
+ */
 export const answerProposal =
-  (world: Answering) =>
-  async (visit: LinkVisit): Promise<Reply> => {
-    const { frame, method, form, token, query } = visit;
-    const { registry, passkeys } = world;
-    const today = dayOf(world.clock.now());
-    const link = await world.links.find(token);
-    if (link?.purpose !== "seat") throw new NotFound("link");
-    const proposal = await world.seatChanges.find(link.subjectId);
-    if (!proposal) throw new NotFound("link");
-    const [holders, state, from, body] = await Promise.all([
-      registry.holdersOf(proposal.seat, today),
-      loadProposalState(world, proposal),
-      proposal.from === undefined ? undefined : registry.person(proposal.from),
-      registry.organisation(proposal.seat.organisationId),
+  (deps: ProposalAnswerDeps) =>
+  async (request: LinkRequest): Promise<Reply> => {
+    const { pageContext, method, form, token, query } = request;
+    const { registry, passkeys } = deps;
+    const today = toLocalDate(deps.clock.now());
+    const link = await deps.links.find(token);
+    if (link?.purpose !== "seat") throw new NotFound("Approval link was not found");
+    const proposal = await deps.seatChanges.find(link.subjectId);
+    if (!proposal) throw new NotFound(`Proposal ${link.subjectId} was not found`);
+    const [holders, state, from, organisation] = await Promise.all([
+      registry.listSeatHolders(proposal.seat, today),
+      loadProposalState(deps, proposal),
+      proposal.from === undefined ? undefined : registry.findPerson(proposal.from),
+      registry.findOrganisation(proposal.seat.organisationId),
     ]);
     const facts = {
-      organisation: body?.name ?? "",
+      organisation: organisation?.name ?? "",
       fromName: from ? from.name : proposal.from,
       today,
     };
     const holding = holders.find(({ person }) => person.id === proposal.from);
     if (state !== "waiting") {
-      // Whoever comes back heals what was recorded and not passed on.
-      if (method === "POST") await followAnswer(world, proposal, from);
+      // A repeated POST completes any follow-up that failed after the answer was stored.
+      if (method === "POST") await followUpOnProposal(deps, proposal, from);
       return method === "POST"
-        ? seeOther(frame.path)
-        : show(ProposalPage({ frame, proposal, ...facts, state }));
+        ? seeOther(pageContext.path)
+        : htmlReply(ProposalPage({ pageContext, proposal, ...facts, state }));
     }
 
-    const followed = await followLink(world)(token, "seat");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const [voices, ownPasskeys] = await Promise.all([
-      secondVoices(world)(proposal),
-      passkeys.of(link.personId),
+    const resolved = await resolveLink(deps)(token, "seat");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const [approvers, ownPasskeys] = await Promise.all([
+      findSecondApprovers(deps)(proposal),
+      passkeys.listByPerson(link.personId),
     ]);
-    const voice = voices.find(({ person }) => person.id === link.personId);
-    if (!voice) return showDeadLink(world)(frame, "role-passed");
-    const allow = ownPasskeys.map(({ id }) => id);
-    const about = [proposal.id, proposal.version, "agreed"];
-    const proof = { challenge: challengeFor(world.digester, token, about), allow };
-    const shown = { frame, proposal, ...facts, state, ...(allow.length > 0 && { proof }) };
-    const { regulates } = proposal;
-    const proposed = async (
-      problem: { readonly unproven?: true; readonly unanswered?: true } = {},
-    ) => {
-      const rehearsal = regulates && (await rehearse(world)(regulates, query.get("after") ?? ""));
-      return ProposalPage({ ...shown, rehearsal, ...problem });
+    const approver = approvers.find(({ person }) => person.id === link.personId);
+    if (!approver) return showDeadLink(deps)(pageContext, "role-passed");
+    const passkeyIds = ownPasskeys.map(({ id }) => id);
+    const challengeParts = [proposal.id, proposal.version, "agreed"];
+    const proof = {
+      challenge: derivePasskeyChallenge(deps.digester, token, challengeParts),
+      allow: passkeyIds,
     };
-    if (method === "GET") return show(await proposed());
+    const pageProps = {
+      pageContext,
+      proposal,
+      ...facts,
+      state,
+      ...(passkeyIds.length > 0 && { proof }),
+    };
+    const { regulates } = proposal;
+    const renderProposal = async (
+      problem: { readonly passkeyFailed?: true; readonly unanswered?: true } = {},
+    ) => {
+      const simulation =
+        regulates && (await simulateRegulation(deps)(regulates, query.get("after") ?? ""));
+      return ProposalPage({ ...pageProps, rehearsal: simulation, ...problem });
+    };
+    if (method === "GET") return htmlReply(await renderProposal());
 
-    const given = form.getAll("answer").join();
-    if (given === "") return show(await proposed({ unanswered: true }), 422);
-    if (given !== "agreed" && given !== "refused") throw new InvalidInput("answer");
-    const answered = form.getAll("proof").join();
+    const verdict = form.getAll("answer").join();
+    if (verdict === "") return htmlReply(await renderProposal({ unanswered: true }), 422);
+    if (verdict !== "agreed" && verdict !== "refused")
+      throw new InvalidInput("Field `answer` must be `agreed` or `refused`");
+    const passkeyResponse = form.getAll("proof").join();
     if (
-      given === "agreed" &&
-      allow.length > 0 &&
-      !(await passkeys.prove(link.personId, answered, proof.challenge))
+      verdict === "agreed" &&
+      passkeyIds.length > 0 &&
+      !(await passkeys.verify(link.personId, passkeyResponse, proof.challenge))
     ) {
-      return show(await proposed({ unproven: true }), 409);
+      return htmlReply(await renderProposal({ passkeyFailed: true }), 409);
     }
-    const answer = { given, by: nameOf(voice.person), at: world.clock.now() } as const;
+    const answer = {
+      given: verdict,
+      by: toPersonRef(approver.person),
+      at: deps.clock.now(),
+    } as const;
     try {
-      if (given === "agreed") await carryOut(world, { ...proposal, answer }, link, holding);
-      else await recordAnswer(world, "refused", { ...proposal, answer }, link, from);
+      if (verdict === "agreed") await applyProposal(deps, { ...proposal, answer }, link, holding);
+      else await recordProposalAnswer(deps, "refused", { ...proposal, answer }, link, from);
     } catch (error) {
-      // Somebody else answered at the same moment: the page says what stands.
+      // Another approver answered concurrently; the redirect shows the recorded answer.
       if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
-      return seeOther(frame.path);
+      return seeOther(pageContext.path);
     }
-    if (given === "agreed") {
-      await followAnswer(world, { ...proposal, answer }, from);
+    if (verdict === "agreed") {
+      await followUpOnProposal(deps, { ...proposal, answer }, from);
     } else {
-      const proposer = await registry.person(proposal.by.personId);
-      const told = { proposal, ...facts };
-      const refused = refusalOf(proposal);
-      if (proposer) await world.mailer.send(refused(told, proposer, voice.person.name));
+      const proposer = await registry.findPerson(proposal.by.personId);
+      const mailContext = { proposal, ...facts };
+      const buildRefusalMail = selectRefusalMail(proposal);
+      if (proposer)
+        await deps.mailer.send(buildRefusalMail(mailContext, proposer, approver.person.name));
     }
-    return seeOther(frame.path);
+    return seeOther(pageContext.path);
   };
 
-const refusalOf = ({ merges, regulates, ends }: SeatProposal) => {
-  if (merges) return mergerRefused;
-  if (regulates) return regulationRefused;
-  return ends === undefined ? seatRefused : endingRefused;
+const selectRefusalMail = ({ merges, regulates, ends }: SeatProposal) => {
+  if (merges) return mergerRefusedMail;
+  if (regulates) return regulationRefusedMail;
+  return ends === undefined ? seatRefusedMail : seatEndingRefusedMail;
 };
 
-const nameOf = ({ id, name }: Person) => ({ personId: id, name });
+const toPersonRef = ({ id, name }: Person) => ({ personId: id, name });
 
 export const handler = page({
   name: "answer-proposal",

@@ -1,27 +1,27 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Person } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
-import { actorIn } from "../../platform/pure/permissions.ts";
-import type { World } from "../../ports/deps.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import type { Precondition } from "../../ports/seat-log.ts";
-import { askNewcomer } from "../ask-newcomer.ts";
-import { type Correction, followCorrection, writeCorrection } from "../correct-record.ts";
+import { notifyNewHolder } from "../ask-newcomer.ts";
+import { type PersonCorrection, followUpOnCorrection, saveCorrection } from "../correct-record.ts";
 import { endSeat } from "../end-seat.ts";
-import { giveRoles } from "../give-roles.ts";
-import { followPassing, passSeat, seatFacts } from "../pass-seat.ts";
+import { assignRoles } from "../give-roles.ts";
+import { followUpOnHandOver, handOverSeat, seatChangeLogFacts } from "../pass-seat.ts";
 import { loadProposalState } from "../proposal-state.ts";
-import { namedInLog } from "../propose-change.ts";
-import { regulationAgreed } from "../regulation.mails.ts";
-import { regulationFacts } from "../regulate/regulation.rules.ts";
-import { passkeysRemoved } from "../seat-changes.mails.ts";
+import { nonSeatLogFacts } from "../propose-change.ts";
+import { regulationAgreedMail } from "../regulation.mails.ts";
+import { regulationLogFacts } from "../regulate/regulation.rules.ts";
+import { passkeysRemovedMail } from "../seat-changes.mails.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
 
-/** What the second word on a proposal takes. */
-export type Answering = Pick<
-  World,
+/** Dependencies for answering a registry proposal and applying it. */
+export type ProposalAnswerDeps = Pick<
+  Deps,
   | "ballotBoxes"
   | "clock"
   | "decisions"
@@ -38,73 +38,85 @@ export type Answering = Pick<
   | "sessions"
 >;
 
-const nextOf = ({ to }: SeatProposal): Person => ({
+const proposedHolder = ({ to }: SeatProposal): Person => ({
   id: to.personId,
   name: to.name,
   email: to.email,
 });
 
-/** Writes what a proposal comes to that was agreed to, with the answer. */
-export const carryOut = async (
-  world: Pick<World, "clock" | "mailer" | "passkeys" | "publicUrl" | "registry" | "seatChanges">,
+/** Applies an approved proposal to the registry and stores its answer in the same write. */
+export const applyProposal = async (
+  deps: Pick<Deps, "clock" | "mailer" | "passkeys" | "publicUrl" | "registry" | "seatChanges">,
   proposal: SeatProposal,
   link: Link,
   holding: SeatHolder | undefined,
 ): Promise<void> => {
   const { answer: _answer, ...unanswered } = proposal;
   const precondition = async () => {
-    const state = await loadProposalState(world, unanswered);
+    const state = await loadProposalState(deps, unanswered);
     if (state !== "waiting") throw new IllegalMove(`Proposal ${proposal.id} is ${state}`);
   };
-  const word = { actor: actorIn(link), proposal, precondition };
+  const audit = { actor: actorFromSeat(link), proposal, precondition };
   if (proposal.removes === "passkeys") {
-    return recordAnswer(world, "passkeys-removed", proposal, link, holding?.person, precondition);
+    return recordProposalAnswer(
+      deps,
+      "passkeys-removed",
+      proposal,
+      link,
+      holding?.person,
+      precondition,
+    );
   }
   if (proposal.corrects) {
-    return writeCorrection(world)(correctionIn(proposal, proposal.corrects), word);
+    return saveCorrection(deps)(toCorrection(proposal, proposal.corrects), audit);
   }
-  const named = { ...namedInLog(proposal), proposal: proposal.id };
+  const logFacts = { ...nonSeatLogFacts(proposal), proposal: proposal.id };
   if (proposal.merges) {
-    const { heir, undone } = proposal.merges;
-    const told = { ...word, facts: { ...named, proposedBy: proposal.by.name } };
-    return undone ? world.registry.unmerge(heir.id, told) : world.registry.merge(heir, told);
+    const { heir: successor, undone } = proposal.merges;
+    const mergerAudit = { ...audit, facts: { ...logFacts, proposedBy: proposal.by.name } };
+    return undone
+      ? deps.registry.cancelMerger(successor.id, mergerAudit)
+      : deps.registry.mergeAlliances(successor, mergerAudit);
   }
   if (proposal.regulates) {
     const regulation = { ...proposal.regulates, proposal: proposal.id };
-    const facts = { ...named, ...regulationFacts(regulation), proposedBy: proposal.by.name };
-    return world.registry.regulate(regulation, { ...word, facts });
+    const facts = { ...logFacts, ...regulationLogFacts(regulation), proposedBy: proposal.by.name };
+    return deps.registry.saveRegulation(regulation, { ...audit, facts });
   }
   if (proposal.ends !== undefined) {
-    if (!holding) throw new IllegalMove("nobody leaves");
-    return endSeat(world)({ holding, until: proposal.ends, reason: proposal.reason, ...word });
+    if (!holding)
+      throw new IllegalMove(`Proposal ${proposal.id} ends a seat that the person does not hold`);
+    return endSeat(deps)({ holding, until: proposal.ends, reason: proposal.reason, ...audit });
   }
-  const next = nextOf(proposal);
-  await revokeForeignPasskeys(world, next, proposal.id);
-  // A leaver who only consents has not chosen the successor; a proposer always has.
+  const next = proposedHolder(proposal);
+  await revokeForeignPasskeys(deps, next, proposal.id);
+  // An outgoing holder who only approves did not choose the successor; the proposer always did.
   const givenBy = [
     proposal.by.personId,
     ...(link.personId === proposal.from ? [] : [link.personId]),
   ];
   const { signsAs, seat, reason } = proposal;
   if (!holding)
-    return giveRoles(world)({ ...seat, roles: [seat.role], next, reason, givenBy, ...word });
-  await passSeat(world)({ holding, next, signsAs, occasion: proposal.id, givenBy, ...word });
+    return assignRoles(deps)({ ...seat, roles: [seat.role], next, reason, givenBy, ...audit });
+  await handOverSeat(deps)({ holding, next, signsAs, occasion: proposal.id, givenBy, ...audit });
 };
 
-const correctionIn = (
+const toCorrection = (
   proposal: SeatProposal,
   was: NonNullable<SeatProposal["corrects"]>,
-): Correction => ({
+): PersonCorrection => ({
   was,
-  now: nextOf(proposal),
+  now: proposedHolder(proposal),
   reason: proposal.reason,
   by: proposal.by.name,
   occasion: proposal.id.slice(2),
 });
 
-/** Writes an answer by which nothing in the registry changes. */
-export const recordAnswer = (
-  { seatChanges }: Pick<World, "seatChanges">,
+/**
+ * Stores the answer to a proposal that changes no registry entry: a refusal or a passkey removal.
+ */
+export const recordProposalAnswer = (
+  { seatChanges }: Pick<Deps, "seatChanges">,
   kind: "refused" | "passkeys-removed",
   proposal: SeatProposal,
   link: Link,
@@ -116,9 +128,10 @@ export const recordAnswer = (
     {
       kind,
       at: proposal.answer?.at ?? proposal.at,
-      actor: actorIn(link),
+      actor: actorFromSeat(link),
       facts: {
-        ...(namedInLog(proposal) ?? seatFacts(proposal.seat, from, nextOf(proposal))),
+        ...(nonSeatLogFacts(proposal) ??
+          seatChangeLogFacts(proposal.seat, from, proposedHolder(proposal))),
         proposal: proposal.id,
         ...(proposal.corrects && { fromEmail: proposal.corrects.email }),
         ...(proposal.ends !== undefined && { until: proposal.ends }),
@@ -128,31 +141,38 @@ export const recordAnswer = (
     precondition,
   );
 
-/** Tells both people, and asks the next for everything that waits, as long as that one holds the seat. */
-export const followAnswer = async (
-  world: Answering,
+/**
+ * Runs the follow-up of an approved proposal: notifies the people involved, removes lost passkeys,
+ * or sends the seat's pending work to its new holder if they still hold it.
+ */
+export const followUpOnProposal = async (
+  deps: ProposalAnswerDeps,
   proposal: SeatProposal,
   from: Person | undefined,
 ): Promise<void> => {
   const { answer, id, seat, to, corrects } = proposal;
-  // What follows from a merger is done on its day; from a seat that has ended, nothing does.
+  // A merger's follow-up runs on its effective date, and an ended seat needs none.
   if (answer?.given !== "agreed" || proposal.merges || proposal.ends !== undefined) return;
   if (proposal.regulates) {
-    const proposer = await world.registry.person(proposal.by.personId);
-    if (proposer) await world.mailer.send(regulationAgreed({ proposal }, proposer, answer.by.name));
+    const proposer = await deps.registry.findPerson(proposal.by.personId);
+    if (proposer)
+      await deps.mailer.send(regulationAgreedMail({ proposal }, proposer, answer.by.name));
     return;
   }
-  if (!from) return askNewcomer(world)(seat.organisationId, [seat.role], nextOf(proposal));
-  if (corrects) return followCorrection(world)(correctionIn(proposal, corrects));
+  if (!from)
+    return notifyNewHolder(deps)(seat.organisationId, [seat.role], proposedHolder(proposal));
+  if (corrects) return followUpOnCorrection(deps)(toCorrection(proposal, corrects));
   if (proposal.removes === "passkeys") {
-    const lost = (await world.passkeys.of(from.id)).filter(({ addedAt }) => addedAt < answer.at);
+    const lost = (await deps.passkeys.listByPerson(from.id)).filter(
+      ({ addedAt }) => addedAt < answer.at,
+    );
     if (lost.length === 0) return;
-    await world.passkeys.remove(lost);
+    await deps.passkeys.remove(lost);
     const names = lost.map(({ name }) => name).join("; ");
-    return world.mailer.send(passkeysRemoved(from, names, id));
+    return deps.mailer.send(passkeysRemovedMail(from, names, id));
   }
-  const holders = await world.registry.holdersOf(seat, dayOf(world.clock.now()));
+  const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
   const next = holders.find(({ person }) => person.id === to.personId)?.person;
   if (!next) return;
-  await followPassing(world)({ seat, from, next, by: answer.by.personId, occasion: id });
+  await followUpOnHandOver(deps)({ seat, from, next, by: answer.by.personId, occasion: id });
 };

@@ -1,99 +1,119 @@
-import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { RadioGroup } from "../../platform/components/choices.tsx";
-import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
-  askingForPasskey,
-  type AskedProof,
+  passkeyFormAttributes,
+  type PasskeyRequest,
   PasskeyFields,
-  PasskeyRefused,
+  PasskeyRejectedNotice,
 } from "../../platform/components/passkey-fields.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, dayBefore, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { mailboxOf } from "../../platform/pure/same-person.ts";
-import { RegulationFacts, RehearsedResults } from "../rehearsal.page.tsx";
-import type { Rehearsal } from "../rehearsal.rules.ts";
+import {
+  formatDateTime,
+  dayBefore,
+  toLocalDate,
+  formatLongDate,
+} from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { normaliseMailbox } from "../../platform/pure/same-person.ts";
+import { RegulationDetails, SimulationResults } from "../rehearsal.page.tsx";
+import type { RuleSimulation } from "../rehearsal.rules.ts";
 import type { ProposalState } from "../second-word.rules.ts";
-import { registryWords } from "../show/registry.messages.ts";
-import { agreeWords } from "./agree.messages.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import { approvalMessages } from "./agree.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly proposal: SeatProposal;
   readonly organisation: string;
-  /** Who holds the seat, or held it, where it changes hands. */
+  /** Name of the current or former holder, if the seat is being handed over. */
   readonly fromName?: string | undefined;
   readonly state: ProposalState;
   readonly today: LocalDate;
-  /** What a new rule would have changed. */
-  readonly rehearsal?: Rehearsal | undefined;
-  /** What the reader's passkey has to answer, where there is one; and whether it just did not. */
-  readonly proof?: AskedProof;
-  readonly unproven?: boolean;
+  /** How a proposed voting rule would have changed past results. */
+  readonly rehearsal?: RuleSimulation | undefined;
+  /**
+   * The passkey challenge, if the approver has a passkey. `passkeyFailed` is set after a failed
+   * attempt.
+   */
+  readonly proof?: PasskeyRequest;
+  readonly passkeyFailed?: boolean;
   /** The form was submitted with neither answer chosen. */
   readonly unanswered?: boolean;
 };
 
-/** Who shall get a deciding seat, and the two answers of a second person; or what became of it. */
+/**
+ * Renders a registry proposal with the form to approve or reject it, or its outcome once it is no
+ * longer pending.
+ */
 export const ProposalPage = (props: Props) => {
-  const { frame, proposal, state, proof } = props;
-  const { language } = frame;
-  const words = agreeWords[language];
-  const asked = words[changeIn(proposal)];
+  const { pageContext, proposal, state, proof } = props;
+  const { language } = pageContext;
+  const messages = approvalMessages[language];
+  const changeMessages = messages[changeKind(proposal)];
   const { answer, merges, regulates } = proposal;
-  const unseated = regulates
-    ? words.regulation
-    : merges && (merges.undone ? words.unmerger : words.merger);
+  const nonSeatMessages = regulates
+    ? messages.regulation
+    : merges && (merges.undone ? messages.unmerger : messages.merger);
   if (state !== "waiting") {
     const outcomes = {
-      ...(unseated ?? words).states,
-      agreed: asked.agreed,
-      changed: words.changed,
-      lastAdministrator: words.lastAdministrator,
+      ...(nonSeatMessages ?? messages).states,
+      agreed: changeMessages.agreed,
+      changed: messages.changed,
+      lastAdministrator: messages.lastAdministrator,
     };
-    const { title, then } = outcomes[state];
+    const { title, detail } = outcomes[state];
     return (
-      <Layout frame={frame} title={title}>
+      <Layout pageContext={pageContext} title={title}>
         <PageHead
           title={title}
-          over={unseated?.title ?? registryWords[language].roleNames[proposal.seat.role]}
+          caption={
+            nonSeatMessages?.title ?? registryMessages[language].roleNames[proposal.seat.role]
+          }
         />
-        <Notice kind={state === "agreed" ? "done" : "info"} title={then}>
-          {answer && <p>{words.answered(answer.by.name, dateAndTime(answer.at, language))}</p>}
-          <p>{words.done}</p>
+        <Notice kind={state === "agreed" ? "done" : "info"} title={detail}>
+          {answer && (
+            <p>{messages.answered(answer.by.name, formatDateTime(answer.at, language))}</p>
+          )}
+          <p>{messages.done}</p>
         </Notice>
-        <Facts {...props} />
+        <ProposalDetails {...props} />
       </Layout>
     );
   }
-  const errors = props.unanswered === true ? [{ field: "answer", message: words.unanswered }] : [];
+  const errors =
+    props.unanswered === true ? [{ field: "answer", message: messages.unanswered }] : [];
   return (
-    <Layout frame={frame} title={asked.title} {...(proof && { script: "passkey" })}>
+    <Layout
+      pageContext={pageContext}
+      title={changeMessages.title}
+      {...(proof && { script: "passkey" })}
+    >
       <ErrorSummary language={language} errors={errors} />
-      {props.unproven === true && <PasskeyRefused language={language} />}
+      {props.passkeyFailed === true && <PasskeyRejectedNotice language={language} />}
       <PageHead
-        title={asked.title}
-        lead={asked.asks(proposal.by.name, dateAndTime(proposal.expires, language))}
+        title={changeMessages.title}
+        lead={changeMessages.lead(proposal.by.name, formatDateTime(proposal.expires, language))}
       />
-      <Facts {...props} />
+      <ProposalDetails {...props} />
       {usesProposersMailbox(proposal) && (
-        <Notice kind="warning" title={words.proposersMailbox.title}>
-          <p>{words.proposersMailbox.then}</p>
+        <Notice kind="warning" title={messages.proposersMailbox.title}>
+          <p>{messages.proposersMailbox.detail}</p>
         </Notice>
       )}
       {props.rehearsal && (
-        <RehearsedResults
+        <SimulationResults
           language={language}
-          rehearsal={props.rehearsal}
+          simulation={props.rehearsal}
           more={
             <p>
               <a href={`?after=${encodeURIComponent(props.rehearsal.next ?? "")}`}>
-                {words.regulation.more}
+                {messages.regulation.more}
               </a>
             </p>
           }
@@ -102,34 +122,34 @@ export const ProposalPage = (props: Props) => {
       <form
         class="confirm"
         method="post"
-        action={pathOf(frame)}
-        {...(proof && askingForPasskey(language, "agreed"))}
+        action={pagePathname(pageContext)}
+        {...(proof && passkeyFormAttributes(language, "agreed"))}
       >
-        <h2>{words.actTitle}</h2>
-        <p>{unseated?.check ?? words.check}</p>
-        <p>{asked.consequence}</p>
+        <h2>{messages.actTitle}</h2>
+        <p>{nonSeatMessages?.check ?? messages.check}</p>
+        <p>{changeMessages.consequence}</p>
         <RadioGroup
           language={language}
           name="answer"
-          label={words.choose}
+          label={messages.choose}
           required
           errors={errors}
           options={[
-            { value: "agreed", label: asked.agree },
-            { value: "refused", label: words.refuse },
+            { value: "agreed", label: changeMessages.agree },
+            { value: "refused", label: messages.refuse },
           ]}
         />
         {proof && <PasskeyFields language={language} proof={proof} />}
-        <HiddenNonce frame={frame} />
+        <CsrfField pageContext={pageContext} />
         <div class="acts">
-          <Button>{words.send}</Button>
+          <Button>{messages.send}</Button>
         </div>
       </form>
     </Layout>
   );
 };
 
-const changeIn = ({ corrects, merges, regulates, removes, from, ends }: SeatProposal) => {
+const changeKind = ({ corrects, merges, regulates, removes, from, ends }: SeatProposal) => {
   if (ends !== undefined) return "ended";
   if (regulates) return "regulation";
   if (merges) return merges.undone ? "unmerger" : "merger";
@@ -137,42 +157,44 @@ const changeIn = ({ corrects, merges, regulates, removes, from, ends }: SeatProp
 };
 
 const usesProposersMailbox = ({ by, to }: SeatProposal): boolean =>
-  to.personId !== by.personId && mailboxOf(to.email) === mailboxOf(by.email);
+  to.personId !== by.personId && normaliseMailbox(to.email) === normaliseMailbox(by.email);
 
 /** A seat never ends retroactively: the earliest last day is the day before the approval. */
 const effectiveLastDay = (ends: LocalDate, { proposal, state, today }: Props): LocalDate => {
   if (state !== "waiting" && state !== "agreed") return ends;
-  const earliest = dayBefore(proposal.answer ? dayOf(proposal.answer.at) : today);
+  const earliest = dayBefore(proposal.answer ? toLocalDate(proposal.answer.at) : today);
   return ends < earliest ? earliest : ends;
 };
 
-const Facts = (props: Props) => {
-  const { frame, proposal, organisation, fromName } = props;
-  const { language } = frame;
-  const words = agreeWords[language];
-  const { roleNames, signing } = registryWords[language];
+const ProposalDetails = (props: Props) => {
+  const { pageContext, proposal, organisation, fromName } = props;
+  const { language } = pageContext;
+  const messages = approvalMessages[language];
+  const { roleNames, signing } = registryMessages[language];
   const { seat, to, reason, by, corrects } = proposal;
   const before = corrects ? `${corrects.name}, ${corrects.email}` : fromName;
-  const { from: fromLabel, to: toLabel } = corrects ? words.record : words;
-  const signsAs = decisionForms.find((form) => form === proposal.signsAs);
-  const why = [
-    { label: words.reason, value: reason },
-    { label: words.by, value: by.name },
+  const { from: fromLabel, to: toLabel } = corrects ? messages.record : messages;
+  const signsAs = decisionSigningCapacities.find((form) => form === proposal.signsAs);
+  const reasonRows = [
+    { label: messages.reason, value: reason },
+    { label: messages.by, value: by.name },
   ];
   if (proposal.regulates) {
-    const more = [{ label: words.by, value: by.name }];
-    return <RegulationFacts language={language} regulation={proposal.regulates} more={more} />;
+    const extraRows = [{ label: messages.by, value: by.name }];
+    return (
+      <RegulationDetails language={language} regulation={proposal.regulates} more={extraRows} />
+    );
   }
   if (proposal.merges) {
-    const { heir, before: merged } = proposal.merges;
-    const { merger } = words;
+    const { heir: successor, before: merged } = proposal.merges;
+    const { merger } = messages;
     return (
       <SummaryList
         rows={[
           { label: merger.before, value: merged.join("\n") },
-          { label: merger.after, value: `${heir.name}, ${heir.province}` },
-          { label: merger.since, value: longDate(heir.from, language) },
-          ...why,
+          { label: merger.after, value: `${successor.name}, ${successor.province}` },
+          { label: merger.since, value: formatLongDate(successor.from, language) },
+          ...reasonRows,
         ]}
       />
     );
@@ -180,17 +202,19 @@ const Facts = (props: Props) => {
   return (
     <SummaryList
       rows={[
-        { label: words.role, value: roleNames[seat.role] },
-        { label: words.organisation, value: organisation },
+        { label: messages.role, value: roleNames[seat.role] },
+        { label: messages.organisation, value: organisation },
         ...(before === undefined ? [] : [{ label: fromLabel, value: before }]),
         proposal.ends === undefined
           ? { label: toLabel, value: `${to.name}, ${to.email}` }
           : {
-              label: words.ended.until,
-              value: longDate(effectiveLastDay(proposal.ends, props), language),
+              label: messages.ended.until,
+              value: formatLongDate(effectiveLastDay(proposal.ends, props), language),
             },
-        ...(signsAs === undefined ? [] : [{ label: words.signsAs, value: signing[signsAs].label }]),
-        ...why,
+        ...(signsAs === undefined
+          ? []
+          : [{ label: messages.signsAs, value: signing[signsAs].label }]),
+        ...reasonRows,
       ]}
     />
   );

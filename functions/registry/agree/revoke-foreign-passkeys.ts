@@ -1,19 +1,19 @@
 import type { Person } from "../../../schemas/registry.ts";
-import type { World } from "../../ports/deps.ts";
-import { passkeysRemoved } from "../seat-changes.mails.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { passkeysRemovedMail } from "../seat-changes.mails.ts";
 
 /**
  * Removes the passkeys that a seat's recipient had before the last address change that no second person approved.
  * A passkey signs in without email, so the reader of an earlier address could otherwise act in the seat. Idempotent.
  */
 export const revokeForeignPasskeys = async (
-  { mailer, passkeys, seatChanges }: Pick<World, "mailer" | "passkeys" | "seatChanges">,
+  { mailer, passkeys, seatChanges }: Pick<Deps, "mailer" | "passkeys" | "seatChanges">,
   recipient: Person,
   proposalId: string,
 ): Promise<void> => {
-  const registered = await passkeys.of(recipient.id);
+  const registered = await passkeys.listByPerson(recipient.id);
   if (registered.length === 0) return;
-  const change = (await seatChanges.log()).findLast(
+  const change = (await seatChanges.listEvents()).findLast(
     ({ kind, facts }) =>
       kind === "corrected" &&
       facts["person"] === recipient.id &&
@@ -24,5 +24,5 @@ export const revokeForeignPasskeys = async (
   if (foreign.length === 0) return;
   await passkeys.remove(foreign);
   const names = foreign.map(({ name }) => name).join("; ");
-  await mailer.send(passkeysRemoved(recipient, names, proposalId));
+  await mailer.send(passkeysRemovedMail(recipient, names, proposalId));
 };

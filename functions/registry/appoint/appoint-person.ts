@@ -2,23 +2,28 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { actorIn, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { keptOrganisation } from "../kept-provinces.ts";
-import { askNewcomer } from "../ask-newcomer.ts";
-import { giveRoles } from "../give-roles.ts";
-import { knownPerson } from "../known-person.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadManagedOrganisation } from "../kept-provinces.ts";
+import { notifyNewHolder } from "../ask-newcomer.ts";
+import { assignRoles } from "../give-roles.ts";
+import { findOrBuildPerson } from "../known-person.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isGuarded } from "../../../schemas/rules/seat-log.rules.ts";
-import { needsSecondWord } from "../second-word.ts";
-import { type Unfit, unfitFor } from "../unfit.rules.ts";
+import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { needsSecondApproval } from "../second-word.ts";
+import { type RoleIneligibility, findRoleIneligibility } from "../unfit.rules.ts";
 import { AppointPage } from "./appoint.page.tsx";
-import { type AppointError, readAppoint, rolesAt, typedAppoint } from "./appoint.rules.ts";
+import {
+  type AppointError,
+  parseAppointForm,
+  assignableRoles,
+  readAppointForm,
+} from "./appoint.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -33,68 +38,85 @@ const dependencies = [
   providers.sessions,
 ];
 
-type Appointing = DepsFrom<typeof dependencies>;
+type AppointDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Gives somebody roles that nobody has to leave. One that decides or votes takes the word of a second person;
- * only whoever sets up a new system does without.
+ * Assigns roles to a person without replacing a current holder. A decision-making or voting role
+ * needs a second approval, except during the initial setup of the system.
  */
 export const appointPerson =
-  (world: Appointing) =>
-  async ({ frame, viewer, method, params, query, form }: SignedInVisit): Promise<Reply> => {
-    const organisation = await keptOrganisation(world)(viewer, params["organisation"] ?? "");
-    const administrator = seatOf(viewer, ["administrator"]);
-    const roles = rolesAt(organisation, administrator !== undefined);
-    const by = administrator ?? seatOf(viewer, ["desk", "reviewer"]);
-    if (!by || roles.length === 0) throw new Forbidden("administrator");
-    const typed = typedAppoint(method === "GET" ? query : form);
+  (deps: AppointDeps) =>
+  async ({ pageContext, viewer, method, params, query, form }: SignedInRequest): Promise<Reply> => {
+    const organisation = await loadManagedOrganisation(deps)(viewer, params["organisation"] ?? "");
+    const administrator = findViewerSeat(viewer, ["administrator"]);
+    const roles = assignableRoles(organisation, administrator !== undefined);
+    const actingSeat = administrator ?? findViewerSeat(viewer, ["desk", "reviewer"]);
+    if (!actingSeat || roles.length === 0)
+      throw new Forbidden("The viewer may not assign any role at this organisation");
+    const formInput = readAppointForm(method === "GET" ? query : form);
     const fromList =
       administrator !== undefined && (query.has("role") || form.get("to") === "registry");
-    const deciding = roles.find((role) => isGuarded({ role }));
-    const second =
-      deciding !== undefined && (await needsSecondWord(world)({ role: deciding }, viewer.person));
-    const shown = { frame, organisation, roles, form: typed, fromList, second };
-    if (method === "GET") return show(AppointPage(shown));
-    const refuse = (errors: readonly AppointError[], unfit?: Unfit) =>
-      show(AppointPage({ ...shown, errors, unfit }), 422);
-    const read = readAppoint(typed, roles);
-    if (read.outcome === "incomplete") return refuse(read.errors);
-
-    const { reason } = read;
-    const today = dayOf(world.clock.now());
-    const next = await knownPerson(world)(read);
-    const unfit = unfitFor(next, read.name, await world.registry.seatsOf(next.id, today), {
+    const guardedRole = roles.find((role) => isGuardedSeat({ role }));
+    const needsApproval =
+      guardedRole !== undefined &&
+      (await needsSecondApproval(deps)({ role: guardedRole }, viewer.person));
+    const pageProps = {
+      pageContext,
       organisation,
-      roles: read.roles,
-    });
+      roles,
+      form: formInput,
+      fromList,
+      needsApproval,
+    };
+    if (method === "GET") return htmlReply(AppointPage(pageProps));
+    const refuse = (errors: readonly AppointError[], ineligibility?: RoleIneligibility) =>
+      htmlReply(AppointPage({ ...pageProps, errors, ineligibility }), 422);
+    const parsed = parseAppointForm(formInput, roles);
+    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+
+    const { reason } = parsed;
+    const today = toLocalDate(deps.clock.now());
+    const appointee = await findOrBuildPerson(deps)(parsed);
+    const unfit = findRoleIneligibility(
+      appointee,
+      parsed.name,
+      await deps.registry.listSeatsByPerson(appointee.id, today),
+      {
+        organisation,
+        roles: parsed.roles,
+      },
+    );
     if (unfit) return refuse([], unfit);
-    const wanted = await rolesLeft(world, organisation, read.roles, next, today);
-    if (wanted === "held") return refuse([{ field: "role", problem: wanted }]);
-    const toAsk = wanted.filter((role) => second && isGuarded({ role }));
-    if (toAsk.length > 0 && reason === "") return refuse([{ field: "reason", problem: "reason" }]);
-    let proposed: string | undefined;
-    for (const role of toAsk) {
-      const asked = await proposeChange(world)({
-        by: { person: viewer.person, seat: by },
-        next,
+    const newRoles = await findUnheldRoles(deps, organisation, parsed.roles, appointee, today);
+    if (newRoles === "held") return refuse([{ field: "role", problem: newRoles }]);
+    const rolesNeedingApproval = newRoles.filter(
+      (role) => needsApproval && isGuardedSeat({ role }),
+    );
+    if (rolesNeedingApproval.length > 0 && reason === "")
+      return refuse([{ field: "reason", problem: "reason" }]);
+    let proposalId: string | undefined;
+    for (const role of rolesNeedingApproval) {
+      const result = await proposeChange(deps)({
+        by: { person: viewer.person, seat: actingSeat },
+        next: appointee,
         reason,
         signsAs: undefined,
         seat: { role, organisationId: organisation.id },
-        shown: today,
+        formVersion: today,
       });
-      if (asked.outcome === "nobody") return refuse([{ field: "email", problem: "nobody" }]);
-      proposed = asked.proposal.id;
+      if (result.outcome === "nobody") return refuse([{ field: "email", problem: "nobody" }]);
+      proposalId = result.proposal.id;
     }
-    await giveRoles(world)({
+    await assignRoles(deps)({
       organisationId: organisation.id,
-      roles: wanted.filter((role) => !toAsk.includes(role)),
-      next,
-      actor: actorIn(by),
+      roles: newRoles.filter((role) => !rolesNeedingApproval.includes(role)),
+      next: appointee,
+      actor: actorFromSeat(actingSeat),
       givenBy: [viewer.person.id],
       reason,
     });
-    await askNewcomer(world)(organisation.id, read.roles, next);
-    if (proposed !== undefined) return seeOther(`/registry?proposed=${proposed}#proposals`);
+    await notifyNewHolder(deps)(organisation.id, parsed.roles, appointee);
+    if (proposalId !== undefined) return seeOther(`/registry?proposed=${proposalId}#proposals`);
     return seeOther(
       fromList
         ? "/registry?said=appointed"
@@ -102,21 +124,26 @@ export const appointPerson =
     );
   };
 
-/** Those of the roles that the person does not hold yet: of the same form, sent before, there are none. */
-const rolesLeft = async (
-  { registry }: Pick<World, "registry">,
+/**
+ * Returns the requested roles that the person does not hold yet (none if the form is resubmitted),
+ * or `held` if the alliance already has a cluster voter.
+ */
+const findUnheldRoles = async (
+  { registry }: Pick<Deps, "registry">,
   { id: organisationId }: Organisation,
   roles: readonly RoleName[],
   person: Person,
   today: LocalDate,
 ): Promise<readonly RoleName[] | "held"> => {
-  const held = await fewAtOnce(roles, (role) =>
-    registry.holdersOf({ role, organisationId }, today),
+  const holdersByRole = await mapInBatches(roles, (role) =>
+    registry.listSeatHolders({ role, organisationId }, today),
   );
-  const left = roles.filter((_role, at) => !held[at]?.some((one) => one.person.id === person.id));
+  const unheld = roles.filter(
+    (_role, index) => !holdersByRole[index]?.some((holder) => holder.person.id === person.id),
+  );
   // An alliance has one vote in its cluster.
-  const voters = held[roles.indexOf("cluster-voter")] ?? [];
-  return left.includes("cluster-voter") && voters.length > 0 ? "held" : left;
+  const voters = holdersByRole[roles.indexOf("cluster-voter")] ?? [];
+  return unheld.includes("cluster-voter") && voters.length > 0 ? "held" : unheld;
 };
 
 export const handler = page({

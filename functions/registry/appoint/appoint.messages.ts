@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page that gives somebody a role which nobody has to leave for it. */
-export const appointWords = catalogue({
+/** Messages for the page that assigns a role without replacing a current holder. */
+export const appointMessages = defineMessages({
   vi: {
     title: "Ghi thêm người giữ vai trò",
     lead: "Người này đăng nhập và nhận thư bằng địa chỉ được ghi ở đây, kể từ hôm nay.",
@@ -14,8 +14,8 @@ export const appointWords = catalogue({
     reason: "Lý do",
     reasonHint:
       "Ví dụ: theo quyết định phân công ngày 12/10/2026. Bắt buộc với vai trò quyết định hoặc bỏ phiếu, để người thứ hai đọc trước khi đồng ý.",
-    then: "Người đó được báo ngay qua thư, và việc này được ghi vào nhật ký vai trò.",
-    thenAsked: "Vai trò quyết định hoặc bỏ phiếu chỉ có hiệu lực khi người thứ hai đồng ý.",
+    consequence: "Người đó được báo ngay qua thư, và việc này được ghi vào nhật ký vai trò.",
+    approvalNote: "Vai trò quyết định hoặc bỏ phiếu chỉ có hiệu lực khi người thứ hai đồng ý.",
     act: "Ghi vai trò",
     back: "Về trang đơn vị",
     errors: {
@@ -30,30 +30,32 @@ export const appointWords = catalogue({
     },
   },
   en: {
-    title: "Record somebody in a role",
-    lead: "This person signs in and gets mails by the address given here, from today.",
+    title: "Assign a role",
+    lead: "From today, this person signs in and receives emails at the address entered here.",
     role: "Role",
-    roleHint: "One person may hold several: choose all of this person’s.",
+    roleHint: "One person may hold several roles: choose all that apply.",
     name: "Name",
     nameHint: "For example: Nguyễn Thị Lan.",
-    email: "Mail address",
-    emailHint: "One that is read daily, for example lan@lienminhhtx.vn.",
+    email: "Email address",
+    emailHint: "An address that is checked daily, for example lan@lienminhhtx.vn.",
     reason: "Reason",
     reasonHint:
-      "For example: assigned by decision of 12/10/2026. Needed for roles that decide or vote: a second person reads it before agreeing.",
-    then: "The person is told by mail at once, and it goes into the log of roles.",
-    thenAsked: "A role that decides or votes counts only once a second person has agreed.",
-    act: "Record the role",
+      "For example: assigned by decision of 12/10/2026. Required for decision-making and voting roles: a second person reads it before agreeing.",
+    consequence:
+      "The person is notified by email immediately, and the change is recorded in the log of roles.",
+    approvalNote:
+      "A decision-making or voting role takes effect only after a second person agrees.",
+    act: "Assign the role",
     back: "Back to the unit",
     errors: {
-      role: "Choose a role, or several",
-      name: "Give the name, at most 120 characters",
-      email: "Give a mail address, for example lan@lienminhhtx.vn",
+      role: "Choose one or more roles",
+      name: "Enter a name of at most 120 characters",
+      email: "Enter an email address, for example lan@lienminhhtx.vn",
       reason:
-        "Give the reason, at most 500 characters: a second person has to agree to this role, and reads it",
-      held: "An alliance has one vote in its cluster, and somebody holds it. Open “People and roles”, find that person and press “Hand over”",
+        "Enter a reason of at most 500 characters: a second person must agree to this role and will read it",
+      held: "An alliance has one vote in its cluster, and that role is already held. Open “People and roles”, find the holder and press “Hand over”",
       nobody:
-        "There is no second person yet who may agree: not the one who gets the role, and those who are new in theirs only after 30 days. Choose somebody else, or try again later",
+        "No second person can agree yet: the appointee cannot, and new role holders can only after 30 days. Choose someone else, or try again later",
     },
   },
 });

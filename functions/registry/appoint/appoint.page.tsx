@@ -3,92 +3,108 @@ import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { registryWords } from "../show/registry.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { registryMessages } from "../show/registry.messages.ts";
 import type { AppointError, AppointForm } from "./appoint.rules.ts";
-import { appointWords } from "./appoint.messages.ts";
-import type { Unfit } from "../unfit.rules.ts";
-import { unfitWords } from "../unfit.messages.ts";
+import { appointMessages } from "./appoint.messages.ts";
+import type { RoleIneligibility } from "../unfit.rules.ts";
+import { ineligibilityMessages } from "../unfit.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly organisation: Organisation;
   readonly roles: readonly RoleName[];
   readonly form: AppointForm;
-  /** Goes on to the registry afterwards, whose list led here. */
+  /** The viewer came from the registry list and returns there afterwards. */
   readonly fromList: boolean;
-  /** Roles that decide or vote take a second person's word, who reads the reason. */
-  readonly second: boolean;
+  /** Decision-making and voting roles need a second approval, so the form asks for a reason. */
+  readonly needsApproval: boolean;
   readonly errors?: readonly AppointError[];
-  readonly unfit?: Unfit | undefined;
+  readonly ineligibility?: RoleIneligibility | undefined;
 };
 
-/** Gives somebody a role at an organisation from today on. */
+/** Renders the form that assigns a person roles at an organisation, effective today. */
 export const AppointPage = (props: Props) => {
-  const { frame, organisation, roles, form, fromList, second, errors = [], unfit } = props;
-  const { language } = frame;
-  const words = appointWords[language];
-  const mistakes = [
-    ...errors.map(({ field, problem }) => ({ field, message: words.errors[problem] })),
-    ...(unfit ? [{ field: "email", message: unfitWords[language][unfit.why](unfit.name) }] : []),
+  const {
+    pageContext,
+    organisation,
+    roles,
+    form,
+    fromList,
+    needsApproval,
+    errors = [],
+    ineligibility,
+  } = props;
+  const { language } = pageContext;
+  const messages = appointMessages[language];
+  const fieldErrors = [
+    ...errors.map(({ field, problem }) => ({ field, message: messages.errors[problem] })),
+    ...(ineligibility
+      ? [
+          {
+            field: "email",
+            message: ineligibilityMessages[language][ineligibility.reason](ineligibility.name),
+          },
+        ]
+      : []),
   ];
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.title} over={organisation.name} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.title} caption={organisation.name} lead={messages.lead} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.act}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
         values={fromList ? { to: "registry" } : {}}
-        back={{ href: `/registry/organisations/${organisation.id}`, label: words.back }}
+        back={{ href: `/registry/organisations/${organisation.id}`, label: messages.back }}
       >
         <CheckboxGroup
           language={language}
           name="role"
-          label={words.role}
-          {...(roles.length > 1 && { hint: words.roleHint })}
+          label={messages.role}
+          {...(roles.length > 1 && { hint: messages.roleHint })}
           values={roles.length === 1 ? roles : form.roles}
-          errors={mistakes}
+          errors={fieldErrors}
           options={roles.map((role) => ({
             value: role,
-            label: registryWords[language].roleNames[role],
+            label: registryMessages[language].roleNames[role],
           }))}
         />
         <TextField
           language={language}
           name="name"
-          label={words.name}
-          hint={words.nameHint}
+          label={messages.name}
+          hint={messages.nameHint}
           value={form.name}
-          errors={mistakes}
+          errors={fieldErrors}
           maxlength={120}
           autocomplete="off"
         />
         <TextField
           language={language}
           name="email"
-          label={words.email}
-          hint={words.emailHint}
+          label={messages.email}
+          hint={messages.emailHint}
           type="email"
           value={form.email}
-          errors={mistakes}
+          errors={fieldErrors}
           autocomplete="off"
         />
-        {second && (
+        {needsApproval && (
           <TextField
             language={language}
             name="reason"
-            label={words.reason}
-            hint={words.reasonHint}
+            label={messages.reason}
+            hint={messages.reasonHint}
             value={form.reason}
-            errors={mistakes}
+            errors={fieldErrors}
             maxlength={500}
             autocomplete="off"
           />
         )}
         <p>
-          {words.then} {second && words.thenAsked}
+          {messages.consequence} {needsApproval && messages.approvalNote}
         </p>
       </ConfirmStep>
     </Layout>

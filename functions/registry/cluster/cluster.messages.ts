@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page that sets up a cluster for a year. */
-export const clusterWords = catalogue({
+/** Messages for the page that sets up a cluster for a year. */
+export const clusterMessages = defineMessages({
   vi: {
     title: (year: number) => `Cụm thi đua năm ${year}`,
     lead: "Các liên minh tỉnh cùng cụm bình xét và bỏ phiếu với nhau trong năm. Phiên đã mở giữ nguyên thành viên của mình.",
@@ -36,14 +36,14 @@ export const clusterWords = catalogue({
     act: "Save the cluster",
     back: "Back to the registry",
     errors: {
-      name: () => "Name the cluster, at most 200 characters",
-      taken: () => "There is a cluster of this name in the year",
+      name: () => "Enter a cluster name of at most 200 characters",
+      taken: () => "A cluster with this name already exists in that year",
       members: () => "Choose at least two members",
       voted: () =>
-        "The cluster has opened a vote this year, so its members, leader and deputy stay until the year is over. Its name can be corrected",
-      elsewhere: (names: string) => `In another cluster of the year: ${names}`,
+        "The cluster has opened a vote this year, so its members, leader and deputy cannot change until the year is over. Its name can still be corrected",
+      elsewhere: (names: string) => `Already in another cluster that year: ${names}`,
       leader: () => "Choose one of the members as the leader",
-      deputy: () => "The deputy has to be a member, and not the leader",
+      deputy: () => "The deputy must be a member other than the leader",
     },
   },
 });

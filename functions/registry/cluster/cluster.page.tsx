@@ -3,67 +3,67 @@ import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { ClusterError, ClusterForm } from "./cluster.rules.ts";
-import { clusterWords } from "./cluster.messages.ts";
+import { clusterMessages } from "./cluster.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly year: number;
   readonly alliances: readonly Organisation[];
   readonly form: ClusterForm;
   readonly errors?: readonly ClusterError[];
 };
 
-/** Who votes together in a year, and who leads them. */
-export const ClusterPage = ({ frame, year, alliances, form, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = clusterWords[language];
-  const title = words.title(year);
-  const mistakes = errors.map(({ field, problem, names = [] }) => ({
+/** Renders the form that sets a cluster's members, leader and deputy for a year. */
+export const ClusterPage = ({ pageContext, year, alliances, form, errors = [] }: Props) => {
+  const { language } = pageContext;
+  const messages = clusterMessages[language];
+  const title = messages.title(year);
+  const fieldErrors = errors.map(({ field, problem, names = [] }) => ({
     field,
-    message: words.errors[problem](names.join("; ")),
+    message: messages.errors[problem](names.join("; ")),
   }));
-  const shared = { language, errors: mistakes };
+  const shared = { language, errors: fieldErrors };
   const options = alliances.map(({ id, name }) => ({ value: id, label: name }));
-  const orNobody = [{ value: "", label: words.choose }, ...options];
+  const optionsWithBlank = [{ value: "", label: messages.choose }, ...options];
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <ErrorSummary {...shared} />
-      <PageHead title={title} lead={words.lead} />
+      <PageHead title={title} lead={messages.lead} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.act}
-        back={{ href: `/registry?year=${year}#clusters`, label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
+        back={{ href: `/registry?year=${year}#clusters`, label: messages.back }}
       >
         <TextField
           {...shared}
           name="name"
-          label={words.name}
-          hint={words.nameHint}
+          label={messages.name}
+          hint={messages.nameHint}
           value={form.name}
           maxlength={200}
         />
         <SelectField
           {...shared}
           name="leader"
-          label={words.leader}
+          label={messages.leader}
           value={form.leader}
-          options={orNobody}
+          options={optionsWithBlank}
         />
         <SelectField
           {...shared}
           name="deputy"
-          label={words.deputy}
+          label={messages.deputy}
           value={form.deputy}
-          options={orNobody}
+          options={optionsWithBlank}
           optional
         />
         <CheckboxGroup
           {...shared}
           name="members"
-          label={words.members}
+          label={messages.members}
           values={form.members}
           options={options}
         />

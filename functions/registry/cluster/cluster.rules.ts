@@ -1,17 +1,17 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry.ts";
-import { slugOf } from "../../../schemas/values/plain-text.ts";
+import { slugify } from "../../../schemas/values/plain-text.ts";
 
 type Field = "deputy" | "leader" | "members" | "name";
 
-/** The form as it was filled in; leader and deputy are ids, the latter may be empty. */
+/** Raw input of the cluster form. `leader` and `deputy` are alliance ids; `deputy` may be empty. */
 export type ClusterForm = Readonly<Record<Exclude<Field, "members">, string>> & {
   readonly members: readonly string[];
 };
 
 /**
- * What is wrong with a field; `elsewhere` names members of another cluster of the year, `voted`: it has begun
- * to vote.
+ * Validation error of the cluster form. `elsewhere`: the alliances in `names` belong to another
+ * cluster that year. `voted`: the cluster has already opened a session.
  */
 export type ClusterError = {
   readonly field: Field;
@@ -19,56 +19,67 @@ export type ClusterError = {
   readonly names?: readonly string[];
 };
 
-type ReadCluster =
+type ClusterParseResult =
   | { readonly outcome: "complete"; readonly cluster: Cluster }
   | { readonly outcome: "incomplete"; readonly errors: readonly ClusterError[] };
 
-/** What a cluster is read against: its year, the alliances of the day, the other clusters. */
-type Around = {
+/**
+ * What the cluster form is validated against: the year, the selectable alliances and the year's
+ * other clusters.
+ */
+type ClusterContext = {
   readonly year: number;
-  /** The id of one that is known; a new one gets it from its name. */
+  /** Id of an existing cluster. A new cluster's id is derived from its name. */
   readonly id: string | undefined;
   readonly alliances: readonly Organisation[];
   readonly others: readonly Cluster[];
 };
 
-/** Takes the form's fields out of what was posted. */
-export const typedCluster = (form: URLSearchParams): ClusterForm => ({
+/** Reads the cluster fields from a posted form, without validating them. */
+export const readClusterForm = (form: URLSearchParams): ClusterForm => ({
   name: form.get("name") ?? "",
   leader: form.get("leader") ?? "",
   deputy: form.get("deputy") ?? "",
   members: form.getAll("members"),
 });
 
-/** A form filled in as the cluster is, or was the year before. */
-export const clusterFormOf = (known: Cluster | undefined): ClusterForm => ({
-  name: known?.name ?? "",
-  leader: known?.leader ?? "",
-  deputy: known?.deputy ?? "",
-  members: known?.members ?? [],
+/** Returns the cluster form prefilled from a cluster, or empty if there is none. */
+export const toClusterForm = (cluster: Cluster | undefined): ClusterForm => ({
+  name: cluster?.name ?? "",
+  leader: cluster?.leader ?? "",
+  deputy: cluster?.deputy ?? "",
+  members: cluster?.members ?? [],
 });
 
-/** Reads a form: at least two members, one of them the leader, none in two clusters of one year. */
-export const readCluster = (typed: ClusterForm, around: Around): ReadCluster => {
-  const { year, alliances, others } = around;
-  const name = Line.parse(typed.name);
-  const id = around.id ?? slugOf(name);
-  const chosen = alliances.filter((alliance) => typed.members.includes(alliance.id));
-  const members = chosen.map((one) => one.id);
-  const { leader, deputy } = typed;
-  const taken = chosen.filter((one) => others.some((other) => other.members.includes(one.id)));
+/**
+ * Validates the cluster form: at least two members, a leader among them, and no alliance in two
+ * clusters in one year.
+ */
+export const parseClusterForm = (
+  formInput: ClusterForm,
+  context: ClusterContext,
+): ClusterParseResult => {
+  const { year, alliances, others } = context;
+  const name = Line.parse(formInput.name);
+  const id = context.id ?? slugify(name);
+  const chosen = alliances.filter((alliance) => formInput.members.includes(alliance.id));
+  const members = chosen.map((member) => member.id);
+  const { leader, deputy } = formInput;
+  const inOtherCluster = chosen.filter((member) =>
+    others.some((other) => other.members.includes(member.id)),
+  );
   const errors: ClusterError[] = [
     ...(id === "" || name.length > 200 ? [{ field: "name", problem: "name" } as const] : []),
     ...(others.some((other) => other.id === id)
       ? [{ field: "name", problem: "taken" } as const]
       : []),
     ...(members.length < 2 ? [{ field: "members", problem: "members" } as const] : []),
-    ...(taken.length > 0
+    ...(inOtherCluster.length > 0
       ? [
           {
             field: "members" as const,
             problem: "elsewhere" as const,
-            names: taken.map((one) => one.name),
+            names: inOtherCluster.map((member) => member.name),
           },
         ]
       : []),

@@ -1,22 +1,22 @@
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { actorIn, deskSeat, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
-import { followCorrection, writeCorrection } from "../correct-record.ts";
-import { keptOrganisation } from "../kept-provinces.ts";
+import { followUpOnCorrection, saveCorrection } from "../correct-record.ts";
+import { loadManagedOrganisation } from "../kept-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { decides, isGuarded } from "../../../schemas/rules/seat-log.rules.ts";
-import { needsSecondWord, secondVoices } from "../second-word.ts";
-import { CorrectPage } from "./correct.page.tsx";
-import { type CorrectError, readCorrection, typedCorrection } from "./correct.rules.ts";
-import { correctWords } from "./correct.messages.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { needsSecondApproval, findSecondApprovers } from "../second-word.ts";
+import { CorrectPersonPage } from "./correct.page.tsx";
+import { type CorrectionError, parseCorrectionForm, readCorrectionForm } from "./correct.rules.ts";
+import { correctPersonMessages } from "./correct.messages.ts";
 
 const dependencies = [
   providers.clock,
@@ -31,60 +31,61 @@ const dependencies = [
   providers.sessions,
 ];
 
-type Correcting = DepsFrom<typeof dependencies>;
+type CorrectPersonDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Corrects somebody's name or mail address. Whoever reads the mailbox of a person who decides or votes can do
- * both, so there a second person has to agree, as soon as there is one.
+ * Corrects a person's name or email address. Access to the mailbox is enough to sign or vote, so
+ * for holders of such roles the change needs a second approval, once an approver exists.
  */
 export const correctPerson =
-  (world: Correcting) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const { registry } = world;
+  (deps: CorrectPersonDeps) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const { registry } = deps;
     const id = params["person"] ?? "";
     const [person, seats, { version }] = await Promise.all([
-      registry.person(id),
-      registry.seatsFrom(id, dayOf(world.clock.now())),
-      world.seatChanges.end(),
+      registry.findPerson(id),
+      registry.listCurrentAndFutureSeats(id, toLocalDate(deps.clock.now())),
+      deps.seatChanges.getLogHead(),
     ]);
-    if (!person) throw new NotFound("person");
-    const [by, guarded] = await Promise.all([
-      keeperOf(world, viewer, seats),
-      guardedSeat(world, viewer, person, seats),
+    if (!person) throw new NotFound("Person was not found");
+    const [actingSeat, guarded] = await Promise.all([
+      requireManagerSeat(deps, viewer, seats),
+      findGuardedSeat(deps, viewer, person, seats),
     ]);
-    const shown = {
-      frame,
+    const pageProps = {
+      pageContext,
       seats,
       name: person.name,
-      voices: guarded?.voices ?? [],
+      approvers: guarded?.approvers ?? [],
       values: { was: form.get("was") ?? person.email, shown: form.get("shown") ?? String(version) },
     };
-    // The first administrator is called by the address until there is a name.
+    // The first administrator's name is their email address until they enter one.
     const unnamed = person.name === person.email;
-    const blank = unnamed
-      ? { ...person, name: "", reason: correctWords[frame.language].firstName }
+    const initialForm = unnamed
+      ? { ...person, name: "", reason: correctPersonMessages[pageContext.language].firstName }
       : { ...person, reason: "" };
-    if (method === "GET") return show(CorrectPage({ ...shown, form: blank }));
-    const typed = typedCorrection(form);
-    const refuse = (errors: readonly CorrectError[]) =>
-      show(CorrectPage({ ...shown, form: typed, errors }), 422);
-    const read = readCorrection(typed);
-    if (read.outcome === "incomplete") return refuse(read.errors);
-    const now = { id: person.id, ...read.now };
-    const taken = await registry.personByEmail(now.email);
-    if (taken && taken.id !== person.id) return refuse([{ field: "email", problem: "taken" }]);
+    if (method === "GET") return htmlReply(CorrectPersonPage({ ...pageProps, form: initialForm }));
+    const formInput = readCorrectionForm(form);
+    const refuse = (errors: readonly CorrectionError[]) =>
+      htmlReply(CorrectPersonPage({ ...pageProps, form: formInput, errors }), 422);
+    const parsed = parseCorrectionForm(formInput);
+    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+    const corrected = { id: person.id, ...parsed.now };
+    const emailOwner = await registry.findPersonByEmail(corrected.email);
+    if (emailOwner && emailOwner.id !== person.id)
+      return refuse([{ field: "email", problem: "taken" }]);
 
-    const { reason } = read;
-    const isSame = now.name === person.name && now.email === person.email;
-    if (guarded && !isSame) {
-      const proposed = await proposeChange(world)({
-        by: { person: viewer.person, seat: by },
+    const { reason } = parsed;
+    const isUnchanged = corrected.name === person.name && corrected.email === person.email;
+    if (guarded && !isUnchanged) {
+      const proposed = await proposeChange(deps)({
+        by: { person: viewer.person, seat: actingSeat },
         seat: guarded.seat,
         leaving: person,
-        next: now,
+        next: corrected,
         signsAs: undefined,
         reason,
-        shown: shown.values.shown,
+        formVersion: pageProps.values.shown,
         corrects: { name: person.name, email: person.email },
       });
       return proposed.outcome === "proposed"
@@ -92,72 +93,83 @@ export const correctPerson =
         : refuse([{ field: "email", problem: "nobody" }]);
     }
     const isOwn = person.id === viewer.person.id;
-    if (isOwn && now.email !== person.email) return refuse([{ field: "email", problem: "own" }]);
-    const named = [now, shown.values.was, reason, shown.values.shown];
+    if (isOwn && corrected.email !== person.email)
+      return refuse([{ field: "email", problem: "own" }]);
+    const idempotencyParts = [corrected, pageProps.values.was, reason, pageProps.values.shown];
     const correction = {
-      was: isSame ? { ...person, email: shown.values.was } : person,
-      now,
+      was: isUnchanged ? { ...person, email: pageProps.values.was } : person,
+      now: corrected,
       reason,
       by: viewer.person.name,
-      occasion: world.digester(JSON.stringify(named)).slice(0, 16),
+      occasion: deps.digester(JSON.stringify(idempotencyParts)).slice(0, 16),
     };
-    // The same form, sent before, only has the rest done.
-    if (!isSame) {
-      const precondition = () => assertUnguarded(world, viewer, person);
-      await writeCorrection(world)(correction, { actor: actorIn(by), precondition });
+    // A resubmitted form skips the write and only repeats the follow-up.
+    if (!isUnchanged) {
+      const precondition = () => assertUnguarded(deps, viewer, person);
+      await saveCorrection(deps)(correction, { actor: actorFromSeat(actingSeat), precondition });
     }
-    await followCorrection(world)(correction);
+    await followUpOnCorrection(deps)(correction);
     return seeOther(
-      deskSeat(viewer)
+      findDeskSeat(viewer)
         ? "/registry?said=corrected"
         : `/registry/organisations/${seats[0]?.organisationId ?? ""}?said=kept`,
     );
   };
 
-/** By which seat somebody corrects a person: an administrator anybody, others the officers whom they keep. */
-const keeperOf = async (
-  world: Pick<World, "clock" | "registry">,
+/**
+ * Returns the seat that authorises the viewer to correct a person, or throws. An administrator may
+ * correct anyone; the desk and reviewers only officers of the units they manage.
+ */
+const requireManagerSeat = async (
+  deps: Pick<Deps, "clock" | "registry">,
   viewer: Viewer,
   seats: readonly PersonRole[],
 ): Promise<PersonRole> => {
-  const administrator = seatOf(viewer, ["administrator"]);
+  const administrator = findViewerSeat(viewer, ["administrator"]);
   if (administrator) return administrator;
-  const by = seatOf(viewer, ["desk", "reviewer"]);
-  if (!by || seats.length === 0 || seats.some(({ role }) => role !== "officer"))
-    throw new Forbidden("administrator");
-  for (const { organisationId } of seats) await keptOrganisation(world)(viewer, organisationId);
-  return by;
+  const managerSeat = findViewerSeat(viewer, ["desk", "reviewer"]);
+  if (!managerSeat || seats.length === 0 || seats.some(({ role }) => role !== "officer"))
+    throw new Forbidden("Only an administrator may correct this person");
+  for (const { organisationId } of seats)
+    await loadManagedOrganisation(deps)(viewer, organisationId);
+  return managerSeat;
 };
 
 /** Stops a correction without approval when the person has gained a guarded seat during the request. */
 const assertUnguarded = async (
-  world: Pick<World, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "registry">,
   viewer: Viewer,
   person: Person,
 ): Promise<void> => {
-  const seats = await world.registry.seatsFrom(person.id, dayOf(world.clock.now()));
-  if (await guardedSeat(world, viewer, person, seats))
+  const seats = await deps.registry.listCurrentAndFutureSeats(
+    person.id,
+    toLocalDate(deps.clock.now()),
+  );
+  if (await findGuardedSeat(deps, viewer, person, seats))
     throw new StaleWrite(`The seats of ${person.id} changed during the correction`);
 };
 
-/** The first seat of a person for which somebody else has to agree, and who may. */
-const guardedSeat = async (
-  world: Pick<World, "clock" | "registry">,
+/**
+ * Finds the person's first seat whose changes need a second approval, and the names of the possible
+ * approvers.
+ */
+const findGuardedSeat = async (
+  deps: Pick<Deps, "clock" | "registry">,
   { person: { id: personId, name, email } }: Viewer,
   corrects: Person,
   seats: readonly PersonRole[],
-): Promise<{ readonly seat: PersonRole; readonly voices: readonly string[] } | undefined> => {
-  const seat = seats.find(({ role }) => decides(role)) ?? seats.find(isGuarded);
+): Promise<{ readonly seat: PersonRole; readonly approvers: readonly string[] } | undefined> => {
+  const seat = seats.find(({ role }) => isDecidingRole(role)) ?? seats.find(isGuardedSeat);
   if (!seat) return undefined;
   const by = { personId, name, email };
-  const [needed, voices] = await Promise.all([
-    needsSecondWord(world)(seat, { id: personId }),
-    secondVoices(world)({ seat, by, from: corrects.id, corrects }),
+  const [needsApproval, approvers] = await Promise.all([
+    needsSecondApproval(deps)(seat, { id: personId }),
+    findSecondApprovers(deps)({ seat, by, from: corrects.id, corrects }),
   ]);
-  return needed ? { seat, voices: voices.map(nameOf) } : undefined;
+  return needsApproval ? { seat, approvers: approvers.map(holderName) } : undefined;
 };
 
-const nameOf = ({ person }: SeatHolder): string => person.name;
+const holderName = ({ person }: SeatHolder): string => person.name;
 
 export const handler = page({
   name: "correct-person",

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page that corrects somebody's name or mail address. */
-export const correctWords = catalogue({
+/** Messages for the page that corrects a person's name or email address. */
+export const correctPersonMessages = defineMessages({
   vi: {
     title: "Sửa tên, địa chỉ thư",
     lead: "Chỉ để sửa thông tin của cùng một người. Người khác nhận vai trò thì dùng “Bàn giao”.",
@@ -13,9 +13,10 @@ export const correctWords = catalogue({
     reason: "Lý do",
     firstName: "Ghi họ tên lần đầu",
     reasonHint: "Ví dụ: ghi sai tên miền; đổi hộp thư cơ quan. Lý do được ghi vào nhật ký.",
-    then: "Có hiệu lực ngay. Cả địa chỉ cũ và địa chỉ mới được báo. Đường dẫn đã gửi đến địa chỉ cũ hết dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
-    thenProposed: (voices: string) =>
-      `Người này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${voices}.`,
+    consequence:
+      "Có hiệu lực ngay. Cả địa chỉ cũ và địa chỉ mới được báo. Đường dẫn đã gửi đến địa chỉ cũ hết dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
+    proposalConsequence: (approvers: string) =>
+      `Người này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
     act: "Lưu thay đổi",
     propose: "Gửi đề nghị",
     back: "Về trang đơn vị",
@@ -31,31 +32,33 @@ export const correctWords = catalogue({
     },
   },
   en: {
-    title: "Correct a name or mail address",
-    lead: "Only for the record of one and the same person. When somebody else takes over, use “Hand over”.",
+    title: "Correct a name or email address",
+    lead: "Use this only to correct the same person’s record. If someone else takes over, use “Hand over”.",
     roles: "Holds",
     name: "Name",
     nameHint: "For example: Nguyễn Thị Lan.",
-    email: "Mail address",
-    emailHint: "Mails, codes to sign in and links go there. Please read it once more.",
+    email: "Email address",
+    emailHint: "Emails, sign-in codes and links are sent here. Please double-check it.",
     reason: "Reason",
-    firstName: "First time that the name is given",
-    reasonHint: "For example: wrong domain; the office has a new mailbox. It goes into the log.",
-    then: "It counts at once. Both the old address and the new one are told. Links sent to the old address stop working; new ones are sent for all that waits.",
-    thenProposed: (voices: string) =>
-      `This person decides or votes, so a second person has to agree. Sending the proposal changes nothing yet, until one of these agrees by the link in a mail: ${voices}.`,
+    firstName: "Name entered for the first time",
+    reasonHint:
+      "For example: wrong domain; the office has a new mailbox. This is recorded in the log.",
+    consequence:
+      "The change takes effect immediately. Both the old and the new address are notified. Links sent to the old address stop working; new ones are sent for all pending work.",
+    proposalConsequence: (approvers: string) =>
+      `This person decides or votes, so a second person must agree. Nothing changes until one of the following agrees using an emailed link: ${approvers}.`,
     act: "Save the changes",
     propose: "Send the proposal",
     back: "Back to the unit",
     errors: {
-      name: "Give the name, at most 120 characters",
-      email: "Give a mail address, for example lan@lienminhhtx.vn",
-      reason: "Give the reason, 5 to 500 characters",
+      name: "Enter a name of at most 120 characters",
+      email: "Enter an email address, for example lan@lienminhhtx.vn",
+      reason: "Enter a reason of 5 to 500 characters",
       taken:
-        "This address is somebody else’s in the registry. If that person takes over, use “Hand over”",
+        "This address belongs to another person in the registry. If that person is taking over, use “Hand over”",
       nobody:
-        "There is no second person yet who may agree: the others got their roles less than 30 days ago. Try again later, or ask whoever runs the system to load a registry file",
-      own: "You cannot change your own address alone: with one slip nobody could come in any more. Record a second administrator, and have it changed there",
+        "No second person can agree yet: the others received their roles less than 30 days ago. Try again later, or ask the system operator to load a registry file",
+      own: "You cannot change your own address alone: a single typo would lock everyone out. Add a second administrator and ask them to change it",
     },
   },
 });

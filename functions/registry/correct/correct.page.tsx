@@ -2,59 +2,76 @@ import type { PersonRole } from "../../../schemas/registry.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { registryWords } from "../show/registry.messages.ts";
-import type { CorrectError, CorrectForm } from "./correct.rules.ts";
-import { correctWords } from "./correct.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import type { CorrectionError, CorrectionForm } from "./correct.rules.ts";
+import { correctPersonMessages } from "./correct.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** As the registry has it. */
+  readonly pageContext: PageContext;
+  /** The name currently in the registry. */
   readonly name: string;
   readonly seats: readonly PersonRole[];
-  readonly form: CorrectForm;
-  /** What the form carries along: the record that it was shown for, and which showing it is. */
+  readonly form: CorrectionForm;
+  /**
+   * Hidden fields: the email address and the seat log version at the time the form was rendered.
+   */
   readonly values: Readonly<Record<string, string>>;
-  /** Who may agree, where a second word is needed. */
-  readonly voices: readonly string[];
-  readonly errors?: readonly CorrectError[];
+  /** Names of the possible second approvers; empty if no approval is needed. */
+  readonly approvers: readonly string[];
+  readonly errors?: readonly CorrectionError[];
 };
 
-/** Corrects what the registry says of somebody; the roles stay. */
-export const CorrectPage = ({ frame, name, seats, form, values, voices, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = correctWords[language];
-  const mistakes = errors.map(({ field, problem }) => ({ field, message: words.errors[problem] }));
-  const roles = seats.map(({ role }) => registryWords[language].roleNames[role]);
-  const field = (of: "email" | "name" | "reason") => ({
+/** Renders the form that corrects a person's name or email address. Their roles are unaffected. */
+export const CorrectPersonPage = ({
+  pageContext,
+  name,
+  seats,
+  form,
+  values,
+  approvers,
+  errors = [],
+}: Props) => {
+  const { language } = pageContext;
+  const messages = correctPersonMessages[language];
+  const fieldErrors = errors.map(({ field, problem }) => ({
+    field,
+    message: messages.errors[problem],
+  }));
+  const roles = seats.map(({ role }) => registryMessages[language].roleNames[role]);
+  const field = (key: "email" | "name" | "reason") => ({
     language,
-    name: of,
-    label: words[of],
-    hint: words[`${of}Hint`],
-    value: form[of],
-    errors: mistakes,
+    name: key,
+    label: messages[key],
+    hint: messages[`${key}Hint`],
+    value: form[key],
+    errors: fieldErrors,
   });
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.title} over={name} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.title} caption={name} lead={messages.lead} />
       <p>
-        {words.roles}: {[...new Set(roles)].join("; ")}
+        {messages.roles}: {[...new Set(roles)].join("; ")}
       </p>
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={voices.length > 0 ? words.propose : words.act}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={approvers.length > 0 ? messages.propose : messages.act}
         values={values}
         back={{
           href: `/registry/organisations/${seats[0]?.organisationId ?? ""}`,
-          label: words.back,
+          label: messages.back,
         }}
       >
         <TextField {...field("name")} maxlength={120} autocomplete="off" />
         <TextField {...field("email")} type="email" autocomplete="off" />
         <TextField {...field("reason")} maxlength={500} />
-        <p>{voices.length > 0 ? words.thenProposed(voices.join("; ")) : words.then}</p>
+        <p>
+          {approvers.length > 0
+            ? messages.proposalConsequence(approvers.join("; "))
+            : messages.consequence}
+        </p>
       </ConfirmStep>
     </Layout>
   );

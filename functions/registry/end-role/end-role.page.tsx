@@ -4,68 +4,68 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { votes } from "../../../schemas/rules/voting-seats.rules.ts";
-import { registryWords } from "../show/registry.messages.ts";
-import type { EndForm, lackingAfter } from "./end-role.rules.ts";
-import { endRoleWords } from "./end-role.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { isVotingRole } from "../../../schemas/rules/voting-seats.rules.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import type { EndRoleInput, vacancyAfterLeaving } from "./end-role.rules.ts";
+import { endRoleMessages } from "./end-role.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly seat: Seat;
   readonly organisation: string;
   readonly holders: readonly { readonly id: string; readonly name: string }[];
-  readonly form: EndForm;
-  /** What the body lacks afterwards. */
-  readonly lacking: ReturnType<typeof lackingAfter>;
-  /** Where it takes a second person: who may agree. */
-  readonly voices?: readonly string[] | undefined;
-  /** Names this showing of the form. */
-  readonly shown: string;
-  /** Where the reader comes from. */
+  readonly form: EndRoleInput;
+  /** The role that the organisation would be left without. */
+  readonly vacancy: ReturnType<typeof vacancyAfterLeaving>;
+  /** Names of the possible second approvers, if approval is needed. */
+  readonly approvers?: readonly string[] | undefined;
+  /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
+  readonly formVersion: string;
+  /** URL of the page to return to. */
   readonly back: string;
-  readonly mayHandOver: boolean;
-  readonly errors?: readonly (keyof EndForm)[];
+  readonly canHandOver: boolean;
+  readonly errors?: readonly (keyof EndRoleInput)[];
 };
 
-/** Ends a role of somebody whom nobody follows, with a warning of what will be missing. */
+/** Renders the form that ends a role without a successor, warning about any vacancy it leaves. */
 export const EndRolePage = (props: Props) => {
-  const { frame, seat, organisation, holders, errors = [], lacking, voices } = props;
-  const { language } = frame;
-  const words = endRoleWords[language];
-  const mistakes = errors.map((field) => ({ field, message: words.errors[field] }));
-  const stopped =
+  const { pageContext, seat, organisation, holders, errors = [], vacancy, approvers } = props;
+  const { language } = pageContext;
+  const messages = endRoleMessages[language];
+  const fieldErrors = errors.map((field) => ({ field, message: messages.errors[field] }));
+  const blocker =
     (holders.length === 0 && ("nobody" as const)) ||
-    (lacking === "administrator" && ("last" as const)) ||
-    (voices?.length === 0 && ("alone" as const));
+    (vacancy === "administrator" && ("last" as const)) ||
+    (approvers?.length === 0 && ("alone" as const));
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
       <PageHead
-        title={words.title}
-        over={`${registryWords[language].roleNames[seat.role]}, ${organisation}`}
-        lead={words.lead}
+        title={messages.title}
+        caption={`${registryMessages[language].roleNames[seat.role]}, ${organisation}`}
+        lead={messages.lead}
       />
-      {props.mayHandOver && (
+      {props.canHandOver && (
         <p>
-          <a href={`/registry/roles/${seat.organisationId}/${seat.role}`}>{words.handOver}</a>
+          <a href={`/registry/roles/${seat.organisationId}/${seat.role}`}>{messages.handOver}</a>
         </p>
       )}
-      {stopped ? (
-        <Notice kind="info" title={words[stopped]}>
-          <p>{words[`${stopped}Next`]}</p>
+      {blocker ? (
+        <Notice kind="info" title={messages[blocker]}>
+          <p>{messages[`${blocker}Next`]}</p>
           <p>
-            <a href={props.back}>{words.back}</a>
+            <a href={props.back}>{messages.back}</a>
           </p>
         </Notice>
       ) : (
         <>
-          {lacking && (
-            <Notice kind="warning" title={words.lackingTitle}>
-              <p>{words.lacking[lacking]}</p>
+          {vacancy && (
+            <Notice kind="warning" title={messages.vacancyTitle}>
+              <p>{messages.vacancy[vacancy]}</p>
             </Notice>
           )}
-          <EndRoleForm {...props} mistakes={mistakes} />
+          <EndRoleForm {...props} fieldErrors={fieldErrors} />
         </>
       )}
     </Layout>
@@ -73,35 +73,44 @@ export const EndRolePage = (props: Props) => {
 };
 
 type FormProps = Props & {
-  readonly mistakes: readonly { readonly field: string; readonly message: string }[];
+  readonly fieldErrors: readonly { readonly field: string; readonly message: string }[];
 };
 
-const EndRoleForm = ({ frame, seat, holders, form, voices, shown, back, mistakes }: FormProps) => {
-  const { language } = frame;
-  const words = endRoleWords[language];
-  const shared = { language, errors: mistakes };
-  const only = holders.length === 1 ? holders[0]?.id : undefined;
+const EndRoleForm = ({
+  pageContext,
+  seat,
+  holders,
+  form,
+  approvers,
+  formVersion,
+  back,
+  fieldErrors,
+}: FormProps) => {
+  const { language } = pageContext;
+  const messages = endRoleMessages[language];
+  const shared = { language, errors: fieldErrors };
+  const onlyHolderId = holders.length === 1 ? holders[0]?.id : undefined;
   return (
     <ConfirmStep
-      frame={frame}
-      action={pathOf(frame)}
-      act={voices ? words.propose : words.act}
+      pageContext={pageContext}
+      action={pagePathname(pageContext)}
+      submitLabel={approvers ? messages.propose : messages.act}
       kind="danger"
-      values={{ shown }}
-      back={{ href: back, label: words.back }}
+      values={{ shown: formVersion }}
+      back={{ href: back, label: messages.back }}
     >
       <RadioGroup
         {...shared}
         name="from"
-        label={words.from}
-        value={form.from === "" ? only : form.from}
+        label={messages.from}
+        value={form.from === "" ? onlyHolderId : form.from}
         options={holders.map(({ id, name }) => ({ value: id, label: name }))}
       />
       <TextField
         {...shared}
         name="until"
-        label={words.until}
-        hint={words.untilHint}
+        label={messages.until}
+        hint={messages.untilHint}
         type="date"
         width="medium"
         value={form.until}
@@ -109,13 +118,13 @@ const EndRoleForm = ({ frame, seat, holders, form, voices, shown, back, mistakes
       <TextField
         {...shared}
         name="reason"
-        label={words.reason}
-        hint={words.reasonHint}
+        label={messages.reason}
+        hint={messages.reasonHint}
         value={form.reason}
         maxlength={500}
       />
-      <p>{voices ? words.proposed(voices.join("; ")) : words.then}</p>
-      {votes(seat.role) && <p>{words.voting}</p>}
+      <p>{approvers ? messages.proposed(approvers.join("; ")) : messages.consequence}</p>
+      {isVotingRole(seat.role) && <p>{messages.voting}</p>}
     </ConfirmStep>
   );
 };

@@ -5,40 +5,47 @@ import { dayBefore } from "../../../schemas/values/dates.ts";
 
 type Holder = { readonly person: Person; readonly role: PersonRole };
 
-/** The fields of the form, as they were filled in. */
-export type EndForm = Readonly<Record<"from" | "reason" | "until", string>>;
+/** Raw input of the form that ends a role. */
+export type EndRoleInput = Readonly<Record<"from" | "reason" | "until", string>>;
 
-/** Who leaves, after which day and why, or which fields do not fit. */
-type ReadEnd =
+/** The departing holder, their last day and the reason, or the invalid fields. */
+type EndRoleParseResult =
   | {
       readonly outcome: "complete";
       readonly from: Holder;
       readonly until: LocalDate;
       readonly reason: string;
     }
-  | { readonly outcome: "incomplete"; readonly errors: readonly (keyof EndForm)[] };
+  | { readonly outcome: "incomplete"; readonly errors: readonly (keyof EndRoleInput)[] };
 
-/** Takes the form's fields out of what was posted. */
-export const typedEnd = (form: URLSearchParams): EndForm => ({
+/** Reads the end-role fields from a posted form, without validating them. */
+export const readEndRoleForm = (form: URLSearchParams): EndRoleInput => ({
   from: form.get("from") ?? "",
   until: form.get("until") ?? "",
   reason: form.get("reason") ?? "",
 });
 
-const longestAhead = 366 * 86_400_000;
+const maxNoticeMs = 366 * 86_400_000;
 
-/** Reads a form against those who hold the role now. Whoever leaves at once has held it until yesterday. */
-export const readEnd = (typed: EndForm, holders: readonly Holder[], today: LocalDate): ReadEnd => {
-  const from = holders.find(({ person }) => person.id === typed.from);
-  const { data: until } = LocalDate.safeParse(typed.until);
-  const reason = Line.parse(typed.reason);
-  const fits =
+/**
+ * Validates the end-role form against the role's current holders. For an immediate departure, the
+ * last day is yesterday.
+ */
+export const parseEndRoleForm = (
+  formInput: EndRoleInput,
+  holders: readonly Holder[],
+  today: LocalDate,
+): EndRoleParseResult => {
+  const from = holders.find(({ person }) => person.id === formInput.from);
+  const { data: until } = LocalDate.safeParse(formInput.until);
+  const reason = Line.parse(formInput.reason);
+  const isValidDate =
     until !== undefined &&
     until >= dayBefore(today) &&
-    Date.parse(until) - Date.parse(today) <= longestAhead;
-  const errors: (keyof EndForm)[] = [
+    Date.parse(until) - Date.parse(today) <= maxNoticeMs;
+  const errors: (keyof EndRoleInput)[] = [
     ...(from ? [] : (["from"] as const)),
-    ...(fits ? [] : (["until"] as const)),
+    ...(isValidDate ? [] : (["until"] as const)),
     ...(reason.length >= 5 && reason.length <= 500 ? [] : (["reason"] as const)),
   ];
   return from && until !== undefined && errors.length === 0
@@ -46,15 +53,18 @@ export const readEnd = (typed: EndForm, holders: readonly Holder[], today: Local
     : { outcome: "incomplete", errors };
 };
 
-/** What a body lacks once one of those who hold a role there has left and nobody follows. */
-export const lackingAfter = (
+/**
+ * Returns the vacancy left when one holder of `role` leaves without a successor: the role itself if
+ * they were its only holder, or `council` if the council becomes too small for a secret ballot.
+ */
+export const vacancyAfterLeaving = (
   role: RoleName,
-  atBody: readonly { readonly role: Pick<PersonRole, "role"> }[],
+  organisationHolders: readonly { readonly role: Pick<PersonRole, "role"> }[],
 ): RoleName | "council" | undefined => {
-  const held = (...roles: readonly RoleName[]) =>
-    atBody.filter((one) => roles.includes(one.role.role)).length;
-  if (held(role) <= 1) return role;
+  const countHolders = (...roles: readonly RoleName[]) =>
+    organisationHolders.filter((entry) => roles.includes(entry.role.role)).length;
+  if (countHolders(role) <= 1) return role;
   const council = ["council-chair", "council-member"] as const;
-  const few = held(...council) <= sessionRules.leastSecret;
-  return few && council.some((one) => one === role) ? "council" : undefined;
+  const isCouncilTooSmall = countHolders(...council) <= sessionRules.minVotersForSecrecy;
+  return isCouncilTooSmall && council.some((entry) => entry === role) ? "council" : undefined;
 };

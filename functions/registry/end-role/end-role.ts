@@ -1,19 +1,19 @@
 import { Seat } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { actorIn, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { endSeat } from "../end-seat.ts";
-import { keptOrganisation } from "../kept-provinces.ts";
+import { loadManagedOrganisation } from "../kept-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isGuarded } from "../../../schemas/rules/seat-log.rules.ts";
-import { needsSecondWord, secondVoices } from "../second-word.ts";
+import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { needsSecondApproval, findSecondApprovers } from "../second-word.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
-import { lackingAfter, readEnd, typedEnd } from "./end-role.rules.ts";
+import { vacancyAfterLeaving, parseEndRoleForm, readEndRoleForm } from "./end-role.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -25,89 +25,100 @@ const dependencies = [
 ];
 
 /**
- * Ends the role of somebody whom nobody follows: an administrator anybody's, whoever keeps a cooperative its
- * officers'. Where the role decides or votes, a second person has to agree.
+ * Ends a role without a successor. An administrator may end any role, a cooperative's manager only
+ * its officers'. A decision-making or voting role needs a second approval.
  */
 export const endRole =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const { registry, clock } = world;
-    const asked = { role: params["role"], organisationId: params["organisation"] };
-    const { data: seat } = Seat.safeParse(asked);
-    if (!seat) throw new NotFound("role");
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const { registry, clock } = deps;
+    const seatParams = { role: params["role"], organisationId: params["organisation"] };
+    const { data: seat } = Seat.safeParse(seatParams);
+    if (!seat) throw new NotFound("The path does not name a valid seat");
     const { role, organisationId } = seat;
-    const administrator = seatOf(viewer, ["administrator"]);
-    const keeper = role === "officer" ? seatOf(viewer, ["desk", "reviewer"]) : undefined;
-    const by = administrator ?? keeper;
-    if (!by) throw new Forbidden("administrator");
-    const today = dayOf(clock.now());
+    const administrator = findViewerSeat(viewer, ["administrator"]);
+    const managerSeat =
+      role === "officer" ? findViewerSeat(viewer, ["desk", "reviewer"]) : undefined;
+    const actingSeat = administrator ?? managerSeat;
+    if (!actingSeat) throw new Forbidden(`The viewer may not end the role ${role}`);
+    const today = toLocalDate(clock.now());
     const { person } = viewer;
-    const proposing = { seat, by: { ...person, personId: person.id } };
-    const [body, atBody, second, voices, { version }] = await Promise.all([
-      keptOrganisation(world)(viewer, organisationId),
-      registry.holdersAt(organisationId, today),
-      needsSecondWord(world)(seat, person),
-      isGuarded(seat) ? secondVoices(world)(proposing) : [],
-      world.seatChanges.end(),
-    ]);
-    const holders = atBody.filter((one) => one.role.role === role);
-    const typed = typedEnd(form);
+    const draftProposal = { seat, by: { ...person, personId: person.id } };
+    const [organisation, organisationHolders, needsApproval, approvers, { version }] =
+      await Promise.all([
+        loadManagedOrganisation(deps)(viewer, organisationId),
+        registry.listHoldersByOrganisation(organisationId, today),
+        needsSecondApproval(deps)(seat, person),
+        isGuardedSeat(seat) ? findSecondApprovers(deps)(draftProposal) : [],
+        deps.seatChanges.getLogHead(),
+      ]);
+    const holders = organisationHolders.filter((entry) => entry.role.role === role);
+    const formInput = readEndRoleForm(form);
     const back = administrator ? "/registry" : `/registry/organisations/${organisationId}`;
-    const done = seeOther(`${back}?said=ended`);
-    const shown = {
-      frame,
+    const redirect = seeOther(`${back}?said=ended`);
+    const pageProps = {
+      pageContext,
       seat,
-      organisation: body.name,
+      organisation: organisation.name,
       back,
-      mayHandOver: administrator !== undefined,
-      holders: holders.map((one) => one.person),
-      form: { ...typed, until: method === "GET" ? today : typed.until },
-      lacking: lackingAfter(role, atBody),
-      shown: form.get("shown") ?? String(version),
-      voices: second ? voices.map((voice) => voice.person.name) : undefined,
+      canHandOver: administrator !== undefined,
+      holders: holders.map((entry) => entry.person),
+      form: { ...formInput, until: method === "GET" ? today : formInput.until },
+      vacancy: vacancyAfterLeaving(role, organisationHolders),
+      formVersion: form.get("shown") ?? String(version),
+      approvers: needsApproval ? approvers.map((approver) => approver.person.name) : undefined,
     };
-    if (method === "GET") return show(EndRolePage(shown));
-    // The same form, sent before, has ended it.
-    const all = await registry.seatsAt(organisationId);
-    const isOver = all.some(
-      (one) => one.role === role && one.personId === typed.from && one.until !== undefined,
+    if (method === "GET") return htmlReply(EndRolePage(pageProps));
+    // The form was resubmitted and the role has already ended.
+    const allTerms = await registry.listSeatsByOrganisation(organisationId);
+    const hasEnded = allTerms.some(
+      (entry) =>
+        entry.role === role && entry.personId === formInput.from && entry.until !== undefined,
     );
-    if (isOver && !holders.some((one) => one.person.id === typed.from)) return done;
-    const refuseLast = () => show(EndRolePage({ ...shown, lacking: "administrator" }), 409);
-    if (shown.lacking === "administrator") return refuseLast();
-    const read = readEnd(typed, holders, today);
-    if (read.outcome === "incomplete")
-      return show(EndRolePage({ ...shown, errors: read.errors }), 422);
+    if (hasEnded && !holders.some((entry) => entry.person.id === formInput.from)) return redirect;
+    const rejectLastAdministrator = () =>
+      htmlReply(EndRolePage({ ...pageProps, vacancy: "administrator" }), 409);
+    if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
+    const parsed = parseEndRoleForm(formInput, holders, today);
+    if (parsed.outcome === "incomplete")
+      return htmlReply(EndRolePage({ ...pageProps, errors: parsed.errors }), 422);
 
-    const { from, until, reason } = read;
-    const isLast = async () =>
-      role === "administrator" && endsLastAdministrator(world, { personId: from.person.id, until });
-    if (await isLast()) return refuseLast();
-    if (!second) {
+    const { from, until, reason } = parsed;
+    const isLastAdministrator = async () =>
+      role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
+    if (await isLastAdministrator()) return rejectLastAdministrator();
+    if (!needsApproval) {
       const precondition = async () => {
-        if (await isLast()) throw new StaleWrite("Another administrator's seat ended meanwhile");
+        if (await isLastAdministrator())
+          throw new StaleWrite("Another administrator's seat ended meanwhile");
       };
       try {
-        await endSeat(world)({ holding: from, until, reason, actor: actorIn(by), precondition });
+        await endSeat(deps)({
+          holding: from,
+          until,
+          reason,
+          actor: actorFromSeat(actingSeat),
+          precondition,
+        });
       } catch (error) {
-        // It ends by then already.
+        // The seat already ends on or before that day.
         if (!(error instanceof IllegalMove)) throw error;
       }
-      return done;
+      return redirect;
     }
-    const proposed = await proposeChange(world)({
-      by: { person, seat: by },
+    const proposed = await proposeChange(deps)({
+      by: { person, seat: actingSeat },
       seat,
       leaving: from.person,
       next: from.person,
       signsAs: undefined,
       reason,
-      shown: shown.shown,
+      formVersion: pageProps.formVersion,
       ends: until,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-      : show(EndRolePage({ ...shown, voices: [] }), 409);
+      : htmlReply(EndRolePage({ ...pageProps, approvers: [] }), 409);
   };
 
 export const handler = page({

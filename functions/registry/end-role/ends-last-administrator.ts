@@ -1,17 +1,20 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import type { World } from "../../ports/deps.ts";
-import { type Ending, leavesNoAdministrator } from "../last-administrator.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { type AdministratorEnding, leavesNoAdministrator } from "../last-administrator.rules.ts";
 import { filterOpenProposals } from "../proposal-state.ts";
 
-/** Whether ending an administrator's seat leaves a day without one, counting the endings that await approval. */
+/**
+ * Returns whether ending an administrator's seat would leave any day without an administrator,
+ * counting endings that await approval.
+ */
 export const endsLastAdministrator = async (
-  deps: Pick<World, "clock" | "registry" | "seatChanges">,
-  ending: Ending,
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
+  ending: AdministratorEnding,
 ): Promise<boolean> => {
   const [seats, unanswered] = await Promise.all([
-    deps.registry.seatsAt(nationalAllianceId),
-    deps.seatChanges.waiting(),
+    deps.registry.listSeatsByOrganisation(nationalAllianceId),
+    deps.seatChanges.listPending(),
   ]);
   const open = await filterOpenProposals(
     deps,
@@ -20,5 +23,5 @@ export const endsLastAdministrator = async (
   const pending = open.flatMap(({ from, ends }) =>
     from === undefined || ends === undefined ? [] : [{ personId: from, until: ends }],
   );
-  return leavesNoAdministrator(seats, ending, pending, dayOf(deps.clock.now()));
+  return leavesNoAdministrator(seats, ending, pending, toLocalDate(deps.clock.now()));
 };

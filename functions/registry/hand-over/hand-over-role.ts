@@ -1,19 +1,19 @@
 import { Seat, type Person } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { actorIn, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { knownPerson } from "../known-person.ts";
-import { followPassing, passSeat } from "../pass-seat.ts";
-import { isGuarded } from "../../../schemas/rules/seat-log.rules.ts";
-import { needsSecondWord, secondVoices } from "../second-word.ts";
-import { unfitFor } from "../unfit.rules.ts";
+import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { findOrBuildPerson } from "../known-person.ts";
+import { followUpOnHandOver, handOverSeat } from "../pass-seat.ts";
+import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
+import { needsSecondApproval, findSecondApprovers } from "../second-word.ts";
+import { findRoleIneligibility } from "../unfit.rules.ts";
 import { HandOverPage } from "./hand-over.page.tsx";
-import { handOverFields, readHandOver } from "./hand-over.rules.ts";
+import { handOverFields, parseHandOverForm } from "./hand-over.rules.ts";
 import { proposeChange } from "../propose-change.ts";
 
 const dependencies = [
@@ -31,109 +31,146 @@ const dependencies = [
   providers.sessions,
 ];
 
-type HandingOver = DepsFrom<typeof dependencies>;
+type HandOverDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Passes a role to the next person from today on, with all the work that waits for it. One that decides
- * or votes is only proposed to pass: a second person has to agree.
+ * Hands a role and its pending work over to a successor, effective today. For a decision-making or
+ * voting role this only creates a proposal, which needs a second approval.
  */
 export const handOverRole =
-  (world: HandingOver) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const administrator = seatOf(viewer, ["administrator"]);
-    if (!administrator) throw new Forbidden("administrator");
-    const asked = { role: params["role"], organisationId: params["organisation"] };
-    const { data: seat } = Seat.safeParse(asked);
-    if (!seat) throw new NotFound("role");
-    const [body, holders, second, deciding] = await Promise.all([
-      world.registry.organisation(seat.organisationId),
-      world.registry.holdersOf(seat, dayOf(world.clock.now())),
-      needsSecondWord(world)(seat, viewer.person),
-      isGuarded(seat) ? decidingFacts(world, seat, viewer.person) : undefined,
+  (deps: HandOverDeps) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const administrator = findViewerSeat(viewer, ["administrator"]);
+    if (!administrator) throw new Forbidden("Only an administrator may hand over a role");
+    const seatParams = { role: params["role"], organisationId: params["organisation"] };
+    const { data: seat } = Seat.safeParse(seatParams);
+    if (!seat) throw new NotFound("The path does not name a valid seat");
+    const [organisation, holders, needsApproval, approvalProps] = await Promise.all([
+      deps.registry.findOrganisation(seat.organisationId),
+      deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now())),
+      needsSecondApproval(deps)(seat, viewer.person),
+      isGuardedSeat(seat) ? loadApprovalProps(deps, seat, viewer.person) : undefined,
     ]);
-    if (!body) throw new NotFound("role");
+    if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
     const people = holders.map(({ person }) => person);
     const by = { person: viewer.person, seat: administrator };
-    const facts = {
-      frame,
+    const pageProps = {
+      pageContext,
       seat,
-      organisation: body.name,
+      organisation: organisation.name,
       holders: people,
-      ...(second && deciding),
+      ...(needsApproval && approvalProps),
     };
-    if (method === "GET" || people.length === 0) return show(HandOverPage(facts));
+    if (method === "GET" || people.length === 0) return htmlReply(HandOverPage(pageProps));
 
-    const done = second ? undefined : handedOverBefore(form, people);
-    const before = done && (await world.registry.person(form.get("from") ?? ""));
-    if (before) return followed(world, { seat, from: before, next: done, by: viewer.person.id });
-    const read = readHandOver(form, holders, second);
-    if (read.outcome === "incomplete") {
-      const { errors } = read;
-      return show(HandOverPage({ ...facts, typed: typedIn(form), errors }), 422);
+    const existingSuccessor = needsApproval ? undefined : findCompletedHandOver(form, people);
+    const formerHolder =
+      existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
+    if (formerHolder)
+      return finishHandOver(deps, {
+        seat,
+        from: formerHolder,
+        next: existingSuccessor,
+        by: viewer.person.id,
+      });
+    const parsed = parseHandOverForm(form, holders, needsApproval);
+    if (parsed.outcome === "incomplete") {
+      const { errors } = parsed;
+      return htmlReply(
+        HandOverPage({ ...pageProps, formInput: readHandOverForm(form), errors }),
+        422,
+      );
     }
-    const next = await knownPerson(world)(read);
-    const at = { organisation: body, roles: [seat.role] };
-    const holds = await world.registry.seatsOf(next.id, dayOf(world.clock.now()));
-    const unfit = unfitFor(next, read.name, holds, at);
-    if (unfit) return show(HandOverPage({ ...facts, typed: typedIn(form), unfit }), 422);
-    const { from: holding, signsAs, reason } = read;
-    if (second) {
-      const shown = form.get("shown") ?? "";
-      const wanted = { by, seat, leaving: holding.person, next, signsAs, reason, shown };
-      const proposed = await proposeChange(world)(wanted);
+    const next = await findOrBuildPerson(deps)(parsed);
+    const target = { organisation, roles: [seat.role] };
+    const successorSeats = await deps.registry.listSeatsByPerson(
+      next.id,
+      toLocalDate(deps.clock.now()),
+    );
+    const ineligibility = findRoleIneligibility(next, parsed.name, successorSeats, target);
+    if (ineligibility)
+      return htmlReply(
+        HandOverPage({ ...pageProps, formInput: readHandOverForm(form), ineligibility }),
+        422,
+      );
+    const { from: holding, signsAs, reason } = parsed;
+    if (needsApproval) {
+      const formVersion = form.get("shown") ?? "";
+      const proposalInput = {
+        by,
+        seat,
+        leaving: holding.person,
+        next,
+        signsAs,
+        reason,
+        formVersion,
+      };
+      const proposed = await proposeChange(deps)(proposalInput);
       return proposed.outcome === "proposed"
         ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-        : show(HandOverPage({ ...facts, typed: typedIn(form), voices: [] }), 409);
+        : htmlReply(
+            HandOverPage({ ...pageProps, formInput: readHandOverForm(form), approvers: [] }),
+            409,
+          );
     }
     const givenBy = [viewer.person.id];
-    const occasion = occasionOf(world, seat, holding.person, next);
-    const word = { actor: actorIn(administrator), givenBy, occasion };
-    await passSeat(world)({ holding, next, signsAs, ...word });
-    return followed(world, { seat, from: holding.person, next, by: viewer.person.id });
+    const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
+    const audit = { actor: actorFromSeat(administrator), givenBy, occasion };
+    await handOverSeat(deps)({ holding, next, signsAs, ...audit });
+    return finishHandOver(deps, { seat, from: holding.person, next, by: viewer.person.id });
   };
 
-/** Who may give the second word for a seat, and which showing of the form this is. */
-const decidingFacts = async (
-  world: Pick<World, "clock" | "registry" | "seatChanges">,
+/**
+ * Loads the names of a seat's possible second approvers and the seat log version that identifies
+ * this rendering of the form.
+ */
+const loadApprovalProps = async (
+  deps: Pick<Deps, "clock" | "registry" | "seatChanges">,
   seat: Seat,
   { id: personId, name, email }: Person,
 ) => {
-  const [voices, { version }] = await Promise.all([
-    secondVoices(world)({ seat, by: { personId, name, email } }),
-    world.seatChanges.end(),
+  const [approvers, { version }] = await Promise.all([
+    findSecondApprovers(deps)({ seat, by: { personId, name, email } }),
+    deps.seatChanges.getLogHead(),
   ]);
-  return { voices: voices.map(({ person }) => person.name), shown: String(version) };
+  return { approvers: approvers.map(({ person }) => person.name), formVersion: String(version) };
 };
 
-const typedIn = (form: URLSearchParams) => {
+const readHandOverForm = (form: URLSearchParams) => {
   const [from = "", name = "", email = "", signsAs = "", reason = ""] = handOverFields.map(
     (field) => form.get(field) ?? "",
   );
   return { from, name, email, signsAs, reason };
 };
 
-const followed = async (
-  world: HandingOver,
-  passed: Omit<Parameters<ReturnType<typeof followPassing>>[0], "occasion">,
+const finishHandOver = async (
+  deps: HandOverDeps,
+  handOver: Omit<Parameters<ReturnType<typeof followUpOnHandOver>>[0], "occasion">,
 ): Promise<Reply> => {
-  const { seat, from, next } = passed;
-  const occasion = occasionOf(world, seat, from, next);
-  const { asked, left } = await followPassing(world)({ ...passed, occasion });
+  const { seat, from, next } = handOver;
+  const occasion = idempotencyKeyFor(deps, seat, from, next);
+  const { asked, left } = await followUpOnHandOver(deps)({ ...handOver, occasion });
   return seeOther(`/registry?to=${next.id}&asked=${asked}&left=${left}`);
 };
 
-const occasionOf = (
-  { clock, digester }: Pick<World, "clock" | "digester">,
+const idempotencyKeyFor = (
+  { clock, digester }: Pick<Deps, "clock" | "digester">,
   { role, organisationId }: Seat,
   from: Person,
   next: Person,
 ): string => {
-  const named = [role, organisationId, from.id, next.id, dayOf(clock.now())];
-  return digester(JSON.stringify(named)).slice(0, 16);
+  const parts = [role, organisationId, from.id, next.id, toLocalDate(clock.now())];
+  return digester(JSON.stringify(parts)).slice(0, 16);
 };
 
-/** The same form sent again: who hands over holds the role no more, and who takes over holds it. */
-const handedOverBefore = (form: URLSearchParams, people: readonly Person[]): Person | undefined =>
+/**
+ * Detects a resubmitted form: returns the successor if they already hold the role and the outgoing
+ * holder no longer does.
+ */
+const findCompletedHandOver = (
+  form: URLSearchParams,
+  people: readonly Person[],
+): Person | undefined =>
   people.some(({ id }) => id === form.get("from"))
     ? undefined
     : people.find(({ email }) => email.toLowerCase() === form.get("email")?.trim().toLowerCase());

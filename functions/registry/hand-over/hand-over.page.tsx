@@ -1,68 +1,80 @@
-import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { seatWords } from "../../votes/seats.messages.ts";
-import { registryWords } from "../show/registry.messages.ts";
-import type { Unfit } from "../unfit.rules.ts";
-import { unfitWords } from "../unfit.messages.ts";
-import { type HandOverError, longestSeatReason, signs } from "./hand-over.rules.ts";
-import { votes } from "../../../schemas/rules/voting-seats.rules.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { seatMessages } from "../../votes/seats.messages.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import type { RoleIneligibility } from "../unfit.rules.ts";
+import { ineligibilityMessages } from "../unfit.messages.ts";
+import { type HandOverError, maxSeatReasonLength, isSigningRole } from "./hand-over.rules.ts";
+import { isVotingRole } from "../../../schemas/rules/voting-seats.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly seat: Seat;
   readonly organisation: string;
-  /** Who holds the role now. */
+  /** The role's current holders. */
   readonly holders: readonly { readonly id: string; readonly name: string }[];
-  readonly typed?: Readonly<Record<HandOverError["field"], string>>;
-  /** For a role that decides: who may agree to the change. */
-  readonly voices?: readonly string[];
-  /** Names this showing of the form. */
-  readonly shown?: string;
+  readonly formInput?: Readonly<Record<HandOverError["field"], string>>;
+  /** Names of the possible second approvers, if approval is needed. */
+  readonly approvers?: readonly string[];
+  /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
+  readonly formVersion?: string;
   readonly errors?: readonly HandOverError[];
-  readonly unfit?: Unfit;
+  readonly ineligibility?: RoleIneligibility;
 };
 
-/** Passes a role from whoever holds it to the next person, from today on. */
+/** Renders the form that hands a role over from its holder to a successor, effective today. */
 export const HandOverPage = (props: Props) => {
-  const { frame, seat, organisation, holders, errors = [], unfit } = props;
-  const all = registryWords[frame.language];
-  const words = all.handOver;
-  const shown = [
-    ...errors.map(({ field, problem }) => ({ field, message: words.errors[problem] })),
-    ...(unfit
-      ? [{ field: "email", message: unfitWords[frame.language][unfit.why](unfit.name) }]
+  const { pageContext, seat, organisation, holders, errors = [], ineligibility } = props;
+  const registryText = registryMessages[pageContext.language];
+  const messages = registryText.handOver;
+  const fieldErrors = [
+    ...errors.map(({ field, problem }) => ({ field, message: messages.errors[problem] })),
+    ...(ineligibility
+      ? [
+          {
+            field: "email",
+            message: ineligibilityMessages[pageContext.language][ineligibility.reason](
+              ineligibility.name,
+            ),
+          },
+        ]
       : []),
   ];
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={frame.language} errors={shown} />
-      <PageHead title={words.title} lead={words.lead(all.roleNames[seat.role], organisation)} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={pageContext.language} errors={fieldErrors} />
+      <PageHead
+        title={messages.title}
+        lead={messages.lead(registryText.roleNames[seat.role], organisation)}
+      />
       {holders.length > 0 && (
         <p>
-          <a href={`/registry/roles/${seat.organisationId}/${seat.role}/end`}>{words.nobodyNow}</a>
+          <a href={`/registry/roles/${seat.organisationId}/${seat.role}/end`}>
+            {messages.endWithoutSuccessor}
+          </a>
         </p>
       )}
       {holders.length === 0 ? (
-        <Stopped title={words.nobody} next={words.nobodyNext} back={words.back} />
-      ) : props.voices?.length === 0 ? (
-        <Stopped title={words.alone} next={words.aloneNext} back={words.back} />
+        <BlockedNotice title={messages.nobody} next={messages.nobodyNext} back={messages.back} />
+      ) : props.approvers?.length === 0 ? (
+        <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back} />
       ) : (
-        <HandOverForm {...props} mistakes={shown} />
+        <HandOverForm {...props} fieldErrors={fieldErrors} />
       )}
     </Layout>
   );
 };
 
-type StoppedProps = { readonly title: string; readonly next: string; readonly back: string };
+type BlockedNoticeProps = { readonly title: string; readonly next: string; readonly back: string };
 
-/** Why there is no form, and who can help. */
-const Stopped = ({ title, next, back }: StoppedProps) => (
+/** Explains why the form is unavailable and what to do instead. */
+const BlockedNotice = ({ title, next, back }: BlockedNoticeProps) => (
   <Notice kind="info" title={title}>
     <p>{next}</p>
     <p>
@@ -72,72 +84,80 @@ const Stopped = ({ title, next, back }: StoppedProps) => (
 );
 
 type FormProps = Props & {
-  readonly mistakes: readonly { readonly field: string; readonly message: string }[];
+  readonly fieldErrors: readonly { readonly field: string; readonly message: string }[];
 };
 
-const HandOverForm = ({ frame, seat, holders, typed, voices, shown, mistakes }: FormProps) => {
-  const { language } = frame;
-  const { handOver: words, signing } = registryWords[language];
-  const only = holders.length === 1 ? holders[0]?.id : undefined;
+const HandOverForm = ({
+  pageContext,
+  seat,
+  holders,
+  formInput,
+  approvers,
+  formVersion,
+  fieldErrors,
+}: FormProps) => {
+  const { language } = pageContext;
+  const { handOver: messages, signing } = registryMessages[language];
+  const onlyHolderId = holders.length === 1 ? holders[0]?.id : undefined;
   return (
     <ConfirmStep
-      frame={frame}
-      action={pathOf(frame)}
-      act={voices ? words.propose : words.act}
-      {...(shown !== undefined && { values: { shown } })}
-      back={{ href: "/registry", label: words.back }}
+      pageContext={pageContext}
+      action={pagePathname(pageContext)}
+      submitLabel={approvers ? messages.propose : messages.act}
+      {...(formVersion !== undefined && { values: { shown: formVersion } })}
+      back={{ href: "/registry", label: messages.back }}
     >
       <RadioGroup
         language={language}
         name="from"
-        label={words.from}
-        value={typed?.from ?? only}
-        errors={mistakes}
+        label={messages.from}
+        value={formInput?.from ?? onlyHolderId}
+        errors={fieldErrors}
         options={holders.map(({ id, name }) => ({ value: id, label: name }))}
       />
       <TextField
         language={language}
         name="name"
-        label={words.name}
-        hint={words.nameHint}
-        value={typed?.name}
-        errors={mistakes}
+        label={messages.name}
+        hint={messages.nameHint}
+        value={formInput?.name}
+        errors={fieldErrors}
         maxlength={120}
         autocomplete="off"
       />
       <TextField
         language={language}
         name="email"
-        label={words.email}
-        hint={words.emailHint}
+        label={messages.email}
+        hint={messages.emailHint}
         type="email"
-        value={typed?.email}
-        errors={mistakes}
+        value={formInput?.email}
+        errors={fieldErrors}
         autocomplete="off"
       />
-      {signs(seat.role) && (
+      {isSigningRole(seat.role) && (
         <RadioGroup
           language={language}
           name="signsAs"
-          label={words.signsAs}
-          value={typed?.signsAs}
-          errors={mistakes}
-          options={decisionForms.map((form) => ({ value: form, ...signing[form] }))}
+          label={messages.signsAs}
+          value={formInput?.signsAs}
+          errors={fieldErrors}
+          options={decisionSigningCapacities.map((form) => ({ value: form, ...signing[form] }))}
         />
       )}
-      {voices && (
+      {approvers && (
         <TextField
           language={language}
           name="reason"
-          label={words.reason}
-          hint={words.reasonHint}
-          value={typed?.reason}
-          errors={mistakes}
-          maxlength={longestSeatReason}
+          label={messages.reason}
+          hint={messages.reasonHint}
+          value={formInput?.reason}
+          errors={fieldErrors}
+          maxlength={maxSeatReasonLength}
         />
       )}
-      <p>{voices ? words.thenProposed(voices.join("; ")) : words.then}</p>
-      {votes(seat.role) && <p>{seatWords[language].handOver.before}</p>}
+      <p>{approvers ? messages.proposalConsequence(approvers.join("; ")) : messages.consequence}</p>
+      {isVotingRole(seat.role) && <p>{seatMessages[language].handOver.before}</p>}
     </ConfirmStep>
   );
 };

@@ -1,70 +1,76 @@
-import { decisionForms, type SigningForm } from "../../../schemas/catalogue/signing-forms.ts";
+import {
+  decisionSigningCapacities,
+  type SigningCapacity,
+} from "../../../schemas/catalogue/signing-forms.ts";
 import { Line, type LocalDate } from "../../../schemas/primitives.ts";
 import { Person, type PersonRole, type RoleName } from "../../../schemas/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
-import { reasonNotAsked } from "../../platform/pure/reason-not-asked.ts";
+import { legacyFormReason } from "../../platform/pure/reason-not-asked.ts";
 
-/** The fields of the form; the last two are asked for some seats only. */
+/** Field names of the hand-over form. `signsAs` and `reason` apply to some seats only. */
 export const handOverFields = ["from", "name", "email", "signsAs", "reason"] as const;
 type HandOverField = (typeof handOverFields)[number];
 
-/** A field of the form that does not fit; `same` when whoever holds the role shall get it. */
+/** Validation error of the hand-over form. `same`: the successor already holds the role. */
 export type HandOverError = {
   readonly field: HandOverField;
   readonly problem: HandOverField | "same";
 };
 
-/** Who hands over to whom, or what is wrong with the form. */
-type ReadHandOver =
+/** The outgoing holder and the successor, or the form's errors. */
+type HandOverParseResult =
   | {
       readonly outcome: "complete";
       readonly from: Holder;
       readonly name: string;
       readonly email: string;
-      /** By what right the next person signs; asked for the seat that signs only. */
-      readonly signsAs: SigningForm | undefined;
-      /** Why the seat shall change hands; asked where a second person has to agree. */
+      /** The capacity in which the successor signs. Only for the seat that signs decisions. */
+      readonly signsAs: SigningCapacity | undefined;
+      /** Reason for the hand-over. Required when a second approval is needed. */
       readonly reason: string;
     }
   | { readonly outcome: "incomplete"; readonly errors: readonly HandOverError[] };
 
-const longestName = 120;
+const maxNameLength = 120;
 
-/** Longest reason for a change of a deciding seat, in characters. */
-export const longestSeatReason = 500;
+/** Maximum length, in characters, of the reason for changing a decision-making seat. */
+export const maxSeatReasonLength = 500;
 
 type Holder = { readonly person: Person; readonly role: PersonRole };
 
-/** Whether whoever holds a role signs decisions, in the own name or for another. */
-export const signs = (role: RoleName): boolean => role === "chairman";
+/** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
+export const isSigningRole = (role: RoleName): boolean => role === "chairman";
 
-/** Reads a posted form against those who hold the role now. */
-export const readHandOver = (
+/** Validates the posted hand-over form against the role's current holders. */
+export const parseHandOverForm = (
   form: URLSearchParams,
   holders: readonly Holder[],
   needsReason: boolean,
-): ReadHandOver => {
-  const asked = form.getAll("from");
-  const from = holders.find(({ person }) => asked.length === 1 && person.id === asked[0]);
+): HandOverParseResult => {
+  const fromValues = form.getAll("from");
+  const from = holders.find(({ person }) => fromValues.length === 1 && person.id === fromValues[0]);
   const name = Line.parse(form.get("name") ?? "");
   const { data: email } = Person.shape.email.safeParse(
     (form.get("email") ?? "").trim().toLowerCase(),
   );
-  const formsAsked = form.getAll("signsAs");
-  const signsAs = decisionForms.find((one) => formsAsked.length === 1 && one === formsAsked[0]);
-  const unsaid = holders.some(({ role }) => signs(role.role)) && signsAs === undefined;
-  const reason = Line.parse(form.get("reason") ?? reasonNotAsked);
-  const unexplained = needsReason && (reason.length < 5 || reason.length > longestSeatReason);
-  const same = holders.some(({ person }) => person.email.toLowerCase() === email);
+  const signsAsValues = form.getAll("signsAs");
+  const signsAs = decisionSigningCapacities.find(
+    (candidate) => signsAsValues.length === 1 && candidate === signsAsValues[0],
+  );
+  const lacksSignsAs =
+    holders.some(({ role }) => isSigningRole(role.role)) && signsAs === undefined;
+  const reason = Line.parse(form.get("reason") ?? legacyFormReason);
+  const lacksReason = needsReason && (reason.length < 5 || reason.length > maxSeatReasonLength);
+  const alreadyHolds = holders.some(({ person }) => person.email.toLowerCase() === email);
   const errors: HandOverError[] = [
     ...(from ? [] : [{ field: "from", problem: "from" } as const]),
-    ...(name === "" || name.length > longestName
+    ...(name === "" || name.length > maxNameLength
       ? [{ field: "name", problem: "name" } as const]
       : []),
     ...(email === undefined ? [{ field: "email", problem: "email" } as const] : []),
-    ...(same ? [{ field: "email", problem: "same" } as const] : []),
-    ...(unsaid ? [{ field: "signsAs", problem: "signsAs" } as const] : []),
-    ...(unexplained ? [{ field: "reason", problem: "reason" } as const] : []),
+    ...(alreadyHolds ? [{ field: "email", problem: "same" } as const] : []),
+    ...(lacksSignsAs ? [{ field: "signsAs", problem: "signsAs" } as const] : []),
+    ...(lacksReason ? [{ field: "reason", problem: "reason" } as const] : []),
   ];
   return from && email !== undefined && errors.length === 0
     ? {
@@ -73,13 +79,16 @@ export const readHandOver = (
         name,
         email,
         reason,
-        signsAs: signs(from.role.role) ? signsAs : undefined,
+        signsAs: isSigningRole(from.role.role) ? signsAs : undefined,
       }
     : { outcome: "incomplete", errors };
 };
 
-/** The same seat held by the next person from a day on, by the right that was said, and by whose word. */
-export const heldNext = (
+/**
+ * Returns the successor's term in a seat, starting on `from`, with their signing capacity and who
+ * appointed them.
+ */
+export const successorTerm = (
   { role, organisationId }: PersonRole,
   next: Pick<PersonRole, "personId" | "signsAs" | "givenBy">,
   from: LocalDate,
@@ -92,8 +101,8 @@ export const heldNext = (
   ...(next.givenBy !== undefined && { givenBy: next.givenBy }),
 });
 
-/** A holding that ends on the day before. */
-export const endedBefore = (holding: PersonRole, day: LocalDate): PersonRole => ({
+/** Returns a copy of a term in a seat that ends on the day before `day`. */
+export const termEndingBefore = (holding: PersonRole, day: LocalDate): PersonRole => ({
   ...holding,
   until: dayBefore(day),
 });

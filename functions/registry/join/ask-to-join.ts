@@ -1,18 +1,18 @@
 import type { Organisation } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
-import { toKnownBrowser } from "../../platform/browser.ts";
+import { withBrowserCookie } from "../../platform/browser.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { isListed } from "../../platform/pure/listed.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { ProofPage } from "../../auth/proof.page.tsx";
-import { askForProof } from "../../auth/proof.ts";
-import { joinCode } from "./join.mails.ts";
+import { isListedOrganisation } from "../../platform/pure/listed.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { VerifyEmailPage } from "../../auth/proof.page.tsx";
+import { sendVerificationCode } from "../../auth/proof.ts";
+import { joinCodeMail } from "./join.mails.ts";
 import { JoinPage } from "./join.page.tsx";
-import { type JoinForm, joinPlaces, readJoin, typedJoin } from "./join.rules.ts";
+import { type JoinForm, joinPaths, parseJoinForm, readJoinForm } from "./join.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -25,67 +25,81 @@ const dependencies = [
 ];
 
 /**
- * Takes what somebody says of a cooperative that is not on record, and mails a code to the address: whoever
- * enters it has sent the request. The answer is the same whether address or cooperative are known.
+ * Handles the form by which an unregistered cooperative asks to join, and emails a verification
+ * code; entering the code submits the request. The response does not reveal whether the address or
+ * the cooperative is already known.
  */
-export const askToJoin =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: Visit): Promise<Reply> => {
-    const { frame, method, form } = visit;
-    const provinces = await joinedProvinces(world);
+export const requestToJoin =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, form } = request;
+    const provinces = await listJoinableProvinces(deps);
     if (method === "GET") {
-      const typed = await askedBefore(world, frame.viewer);
-      const reply = await show(JoinPage({ frame, provinces, typed }));
-      return toKnownBrowser(visit, world.random, reply);
+      const formInput = await loadPrefilledForm(deps, pageContext.viewer);
+      const reply = await htmlReply(JoinPage({ pageContext, provinces, formInput }));
+      return withBrowserCookie(request, deps.random, reply);
     }
-    const typed = typedJoin(form);
-    if (form.has("change")) return show(JoinPage({ frame, provinces, typed }));
-    const read = readJoin(typed, provinces);
-    if (read.outcome === "incomplete") {
-      return show(JoinPage({ frame, provinces, typed, errors: read.errors }), 422);
+    const formInput = readJoinForm(form);
+    if (form.has("change")) return htmlReply(JoinPage({ pageContext, provinces, formInput }));
+    const parsed = parseJoinForm(formInput, provinces);
+    if (parsed.outcome === "incomplete") {
+      return htmlReply(JoinPage({ pageContext, provinces, formInput, errors: parsed.errors }), 422);
     }
-    const { email, joining } = read;
-    const way = { email, returnTo: "/nominations", joining };
-    const asked = await askForProof(world)("join", visit, way, (id, expires) =>
-      joinCode(id, email, { publicUrl: world.publicUrl, expires }),
+    const { email, joining } = parsed;
+    const verification = { email, returnTo: "/nominations", joining };
+    const codeRequest = await sendVerificationCode(deps)(
+      "join",
+      request,
+      verification,
+      (id, expires) => joinCodeMail(id, email, { publicUrl: deps.publicUrl, expires }),
     );
-    if (asked.outcome !== "sent") {
-      const status = asked.outcome === "tooOften" ? 429 : 503;
-      return show(JoinPage({ frame, provinces, typed, errors: [asked.outcome] }), status);
+    if (codeRequest.outcome !== "sent") {
+      const status = codeRequest.outcome === "tooOften" ? 429 : 503;
+      return htmlReply(
+        JoinPage({ pageContext, provinces, formInput, errors: [codeRequest.outcome] }),
+        status,
+      );
     }
-    const next = { ...frame, path: joinPlaces.code };
-    const reply = await show(ProofPage({ frame: next, at: joinPlaces, typed }));
-    return { ...reply, cookies: asked.cookies };
+    const codePageContext = { ...pageContext, path: joinPaths.code };
+    const reply = await htmlReply(
+      VerifyEmailPage({ pageContext: codePageContext, paths: joinPaths, formInput }),
+    );
+    return { ...reply, cookies: codeRequest.cookies };
   };
 
-/** The provinces with an alliance that can confirm. */
-export const joinedProvinces = async ({
+/** Lists the provinces that currently have an alliance, which can confirm join requests. */
+export const listJoinableProvinces = async ({
   registry,
   clock,
-}: Pick<World, "clock" | "registry">): Promise<readonly string[]> => {
-  const today = dayOf(clock.now());
-  return (await registry.alliances())
-    .filter((alliance) => inForce(alliance, today))
+}: Pick<Deps, "clock" | "registry">): Promise<readonly string[]> => {
+  const today = toLocalDate(clock.now());
+  return (await registry.listAlliances())
+    .filter((alliance) => isInForce(alliance, today))
     .map(({ province }) => province)
-    .toSorted((one, two) => one.localeCompare(two, "vi"));
+    .toSorted((a, b) => a.localeCompare(b, "vi"));
 };
 
-/** What a signed-in person asked for before, to be corrected and sent again. */
-const askedBefore = async (
-  { registry }: Pick<World, "registry">,
+/**
+ * Prefills the form from a signed-in person's earlier request, so that they can correct and resend
+ * it.
+ */
+const loadPrefilledForm = async (
+  { registry }: Pick<Deps, "registry">,
   viewer: Viewer | undefined,
 ): Promise<JoinForm> => {
-  const nothing = typedJoin(new URLSearchParams());
-  if (!viewer) return nothing;
+  const emptyForm = readJoinForm(new URLSearchParams());
+  if (!viewer) return emptyForm;
   const { name, email } = viewer.person;
   const ids = viewer.seats
     .filter(({ role }) => role === "officer")
     .map(({ organisationId }) => organisationId);
-  const unit = (await registry.organisations(ids)).find((one) => !isListed(one));
-  return { ...nothing, name, email, ...(unit && formOf(unit)) };
+  const unit = (await registry.findOrganisations(ids)).find(
+    (entry) => !isListedOrganisation(entry),
+  );
+  return { ...emptyForm, name, email, ...(unit && toJoinForm(unit)) };
 };
 
-const formOf = ({ name, registrationNumber, province, place, joining }: Organisation) => ({
+const toJoinForm = ({ name, registrationNumber, province, place, joining }: Organisation) => ({
   unit: name,
   registrationNumber: registrationNumber ?? "",
   province,
@@ -97,5 +111,5 @@ const formOf = ({ name, registrationNumber, province, place, joining }: Organisa
 export const handler = page({
   name: "ask-to-join",
   for: "everyone",
-  run: inject(dependencies, askToJoin),
+  run: inject(dependencies, requestToJoin),
 });

@@ -1,22 +1,26 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { proofMail } from "../../auth/proof.mails.ts";
+import { verificationCodeMail } from "../../auth/proof.mails.ts";
 
-const words = {
+const messages = {
   subject: "Mã xác nhận địa chỉ thư, Suy Tôn",
-  tell: "Có người, có lẽ chính là ông/bà, đang đăng ký hợp tác xã vào Suy Tôn bằng địa chỉ thư này. Để gửi đơn, xin nhập mã sau vào trang đang mở:",
-  wrong: "Nếu không phải ông/bà, xin bỏ qua thư này: không có mã thì không có đơn nào được gửi.",
+  intro:
+    "Có người, có lẽ chính là ông/bà, đang đăng ký hợp tác xã vào Suy Tôn bằng địa chỉ thư này. Để gửi đơn, xin nhập mã sau vào trang đang mở:",
+  ifUnexpected:
+    "Nếu không phải ông/bà, xin bỏ qua thư này: không có mã thì không có đơn nào được gửi.",
 };
 
-/** The mail with the code that proves the address of whoever registers a cooperative. */
-export const joinCode = (
+/**
+ * Builds the email with the code that verifies the address of a person registering a cooperative.
+ */
+export const joinCodeMail = (
   id: string,
   email: string,
   { publicUrl, expires }: { readonly publicUrl: string; readonly expires: Instant },
 ): Mail =>
-  proofMail(`join-${id}`, email, {
+  verificationCodeMail(`join-${id}`, email, {
     kind: "join-code",
-    ...words,
+    ...messages,
     expires,
     url: `${publicUrl}/join/code`,
   });

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages by which a cooperative comes on record by itself. */
-export const joinWords = catalogue({
+/** Messages for the pages on which a cooperative asks to join the registry. */
+export const joinMessages = defineMessages({
   vi: {
     title: "Hợp tác xã của tôi chưa có trong danh sách",
     lead: "Điền trang này một lần. Liên minh hợp tác xã tỉnh xác nhận, thường trong ba ngày làm việc. Trong lúc chờ, ông/bà soạn hồ sơ khen thưởng được ngay.",
@@ -43,34 +43,34 @@ export const joinWords = catalogue({
     aboutUnit: "The cooperative",
     unit: "Name of the cooperative",
     unitHint:
-      "As on its certificate of registration, for example Hợp tác xã Nông nghiệp Nam Yang. It is printed on decisions.",
+      "As shown on its registration certificate, for example Hợp tác xã Nông nghiệp Nam Yang. This name is printed on decisions.",
     registrationNumber: "Registration number",
     registrationNumberHint:
-      "At the head of the certificate, for example 5900 123 456. Leave it empty if you have no certificate at hand.",
+      "At the top of the certificate, for example 5900 123 456. Leave it empty if you do not have the certificate at hand.",
     province: "Province or city",
     choose: "Choose a province or city",
-    place: "Address of its office",
+    place: "Office address",
     placeHint: "Village, commune or ward.",
     aboutYou: "You",
     name: "Your name",
     position: "Your position in the cooperative",
     positionHint: "For example: director, accountant.",
-    email: "Mail address",
-    emailHint: "A code is sent to it. Later you sign in by the same address.",
+    email: "Email address",
+    emailHint: "A code is sent to this address. You will also use it to sign in.",
     phone: "Phone number",
     phoneHint: "So that the alliance can call you.",
     next: "Send me a code",
     errors: {
-      unit: "Give the name as registered, 3 to 200 characters, without a web address",
+      unit: "Enter the registered name, in 3 to 200 characters, without a web address",
       registrationNumber:
-        "Give the number as registered, for example 5900 123 456, or leave it empty",
+        "Enter the number as registered, for example 5900 123 456, or leave it empty",
       province: "Choose the province or city",
-      place: "Give the address, 3 to 200 characters, or leave it empty",
-      name: "Give your name, 3 to 120 characters",
-      position: "Give your position, for example: director",
-      email: "Give the whole mail address, for example lan.htxnamyang@gmail.com",
-      phone: "Give a phone number, for example 0912 345 678, or leave it empty",
-      busy: "This province has just had very many requests, so yours was not sent. What you filled in is below; try again in an hour, or phone the provincial alliance",
+      place: "Enter an address of 3 to 200 characters, or leave it empty",
+      name: "Enter your name, in 3 to 120 characters",
+      position: "Enter your position, for example: director",
+      email: "Enter a full email address, for example lan.htxnamyang@gmail.com",
+      phone: "Enter a phone number, for example 0912 345 678, or leave it empty",
+      busy: "This province has received too many requests recently, so yours was not sent. What you entered is shown below; try again in an hour, or phone the provincial alliance",
     },
   },
 });

@@ -1,46 +1,49 @@
 import { Button } from "../../platform/components/button.tsx";
 import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { proofWords } from "../../auth/proof.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { verifyEmailMessages } from "../../auth/proof.messages.ts";
 import type { JoinForm } from "./join.rules.ts";
-import { joinWords } from "./join.messages.ts";
+import { joinMessages } from "./join.messages.ts";
 
-type Error = keyof (typeof joinWords)["vi"]["errors"] | "notSent" | "tooOften";
+type JoinError = keyof (typeof joinMessages)["vi"]["errors"] | "notSent" | "tooOften";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly provinces: readonly string[];
-  readonly typed: JoinForm;
-  readonly errors?: readonly Error[];
+  readonly formInput: JoinForm;
+  readonly errors?: readonly JoinError[];
 };
 
-const placeOf = (error: Error) =>
+const fieldForError = (error: JoinError) =>
   error === "tooOften" || error === "notSent" ? "email" : error === "busy" ? "province" : error;
 
-/** Asks who the cooperative is, and who asks. */
-export const JoinPage = ({ frame, provinces, typed, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = joinWords[language];
-  const said = { ...proofWords[language].errors, ...words.errors };
-  const mistakes = errors.map((error) => ({ field: placeOf(error), message: said[error] }));
+/** Renders the join request form, which asks for the cooperative's and the applicant's details. */
+export const JoinPage = ({ pageContext, provinces, formInput, errors = [] }: Props) => {
+  const { language } = pageContext;
+  const messages = joinMessages[language];
+  const errorMessages = { ...verifyEmailMessages[language].errors, ...messages.errors };
+  const fieldErrors = errors.map((error) => ({
+    field: fieldForError(error),
+    message: errorMessages[error],
+  }));
   const field = (name: keyof JoinForm) => ({
     language,
     name,
-    label: words[name],
-    value: typed[name],
-    errors: mistakes,
+    label: messages[name],
+    value: formInput[name],
+    errors: fieldErrors,
   });
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <form method="post" action="/join">
-        <h2>{words.aboutUnit}</h2>
-        <TextField {...field("unit")} hint={words.unitHint} maxlength={200} />
+        <h2>{messages.aboutUnit}</h2>
+        <TextField {...field("unit")} hint={messages.unitHint} maxlength={200} />
         <TextField
           {...field("registrationNumber")}
-          hint={words.registrationNumberHint}
+          hint={messages.registrationNumberHint}
           maxlength={30}
           width="medium"
           optional
@@ -48,24 +51,29 @@ export const JoinPage = ({ frame, provinces, typed, errors = [] }: Props) => {
         <SelectField
           {...field("province")}
           options={[
-            { value: "", label: words.choose },
-            ...provinces.map((one) => ({ value: one, label: one })),
+            { value: "", label: messages.choose },
+            ...provinces.map((province) => ({ value: province, label: province })),
           ]}
         />
-        <TextField {...field("place")} hint={words.placeHint} maxlength={200} optional />
-        <h2>{words.aboutYou}</h2>
+        <TextField {...field("place")} hint={messages.placeHint} maxlength={200} optional />
+        <h2>{messages.aboutYou}</h2>
         <TextField {...field("name")} autocomplete="name" maxlength={120} />
-        <TextField {...field("position")} hint={words.positionHint} maxlength={120} />
-        <TextField {...field("email")} hint={words.emailHint} type="email" autocomplete="email" />
+        <TextField {...field("position")} hint={messages.positionHint} maxlength={120} />
+        <TextField
+          {...field("email")}
+          hint={messages.emailHint}
+          type="email"
+          autocomplete="email"
+        />
         <TextField
           {...field("phone")}
-          hint={words.phoneHint}
+          hint={messages.phoneHint}
           type="tel"
           autocomplete="tel"
           width="medium"
           optional
         />
-        <Button>{words.next}</Button>
+        <Button>{messages.next}</Button>
       </form>
     </Layout>
   );

@@ -3,11 +3,11 @@ import { Line } from "../../../schemas/primitives.ts";
 import { type Organisation, Person } from "../../../schemas/registry.ts";
 import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 
-/** Where the request is filled in, and where its code. */
-export const joinPlaces = { form: "/join", code: "/join/code" } as const;
+/** Paths of the join request form and of the page for entering its verification code. */
+export const joinPaths = { form: "/join", code: "/join/code" } as const;
 
-/** How many requests one province gets within an hour. Real ones come a few a day. */
-export const mostRequests = 30;
+/** Hourly limit on join requests per province. Genuine requests arrive a few per day. */
+export const maxJoinRequestsPerHour = 30;
 
 const fields = [
   "unit",
@@ -21,11 +21,11 @@ const fields = [
 ] as const;
 type Field = (typeof fields)[number];
 
-/** The form as it was filled in. */
+/** Input of the form by which a cooperative asks to join. */
 export type JoinForm = Readonly<Record<Field, string>>;
 
-/** Takes the form's fields out of what was posted. */
-export const typedJoin = (form: URLSearchParams): JoinForm => {
+/** Reads the join request fields from a posted form, without validating them. */
+export const readJoinForm = (form: URLSearchParams): JoinForm => {
   const text = (field: Field) => Line.parse(form.get(field) ?? "");
   return {
     unit: text("unit"),
@@ -39,37 +39,46 @@ export const typedJoin = (form: URLSearchParams): JoinForm => {
   };
 };
 
-type ReadJoin =
+type JoinParseResult =
   | { readonly outcome: "complete"; readonly email: string; readonly joining: JoinRequest }
   | { readonly outcome: "incomplete"; readonly errors: readonly Field[] };
 
-/** Reads the form against the provinces that there are. */
-export const readJoin = (typed: JoinForm, provinces: readonly string[]): ReadJoin => {
-  const { email: address, ...joining } = typed;
+/** Validates a join request against the available provinces. */
+export const parseJoinForm = (
+  formInput: JoinForm,
+  provinces: readonly string[],
+): JoinParseResult => {
+  const { email: address, ...joining } = formInput;
   const { data: email } = Person.shape.email.safeParse(address.toLowerCase());
   const { unit, registrationNumber, province, place, name, position, phone } = joining;
-  const wrong: readonly (Field | false)[] = [
-    !isName(unit, 200) && "unit",
+  const invalidFields: readonly (Field | false)[] = [
+    !isPlainName(unit, 200) && "unit",
     registrationNumber !== "" && !isRegistrationNumber(registrationNumber) && "registrationNumber",
     !provinces.includes(province) && "province",
-    place !== "" && !isName(place, 200) && "place",
-    !isName(name, 120) && "name",
-    !isName(position, 120) && "position",
+    place !== "" && !isPlainName(place, 200) && "place",
+    !isPlainName(name, 120) && "name",
+    !isPlainName(position, 120) && "position",
     email === undefined && "email",
     phone !== "" && !/^\+?[\d ().-]{8,20}$/.test(phone) && "phone",
   ];
-  const errors = wrong.filter((field) => field !== false);
+  const errors = invalidFields.filter((field) => field !== false);
   return email === undefined || errors.length > 0
     ? { outcome: "incomplete", errors }
     : { outcome: "complete", email, joining };
 };
 
-/** Strangers write this, and officials get it by mail: it leads nowhere. */
-const isName = (text: string, most: number) =>
-  text.length >= 3 && text.length <= most && !/:\/\/|www\.|@/iu.test(text);
+/**
+ * Rejects URLs and email addresses, because this text comes from unauthenticated users and is
+ * emailed to officials.
+ */
+const isPlainName = (text: string, maxLength: number) =>
+  text.length >= 3 && text.length <= maxLength && !/:\/\/|www\.|@/iu.test(text);
 
-/** What kind of unit a name says that it is. */
-export const kindOf = (name: string): Organisation["kind"] => {
+/**
+ * Infers an organisation's kind (credit fund, union or cooperative) from the start of its
+ * Vietnamese name.
+ */
+export const inferOrganisationKind = (name: string): Organisation["kind"] => {
   if (/^quỹ tín dụng/iu.test(name)) return "credit-fund";
   return /^liên hiệp/iu.test(name) ? "cooperative-union" : "cooperative";
 };

@@ -2,22 +2,27 @@ import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import type { JoinRequest } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
-import { askKeepers } from "../../desk/ask-keepers.ts";
+import { buildJoinApprovalEmails } from "../../desk/ask-keepers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { isListed } from "../../platform/pure/listed.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { comeIn } from "../../auth/come-in.ts";
-import { knownPerson } from "../known-person.ts";
-import { ProofPage } from "../../auth/proof.page.tsx";
-import { proven } from "../../auth/proof.ts";
-import { codeInLink } from "../../auth/sign-in/sign-in.rules.ts";
-import { joinedProvinces } from "./ask-to-join.ts";
+import { isListedOrganisation } from "../../platform/pure/listed.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { startWebSession } from "../../auth/come-in.ts";
+import { findOrBuildPerson } from "../known-person.ts";
+import { VerifyEmailPage } from "../../auth/proof.page.tsx";
+import { redeemVerificationCode } from "../../auth/proof.ts";
+import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
+import { listJoinableProvinces } from "./ask-to-join.ts";
 import { JoinPage } from "./join.page.tsx";
-import { joinPlaces, kindOf, mostRequests, typedJoin } from "./join.rules.ts";
+import {
+  joinPaths,
+  inferOrganisationKind,
+  maxJoinRequestsPerHour,
+  readJoinForm,
+} from "./join.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -28,98 +33,134 @@ const dependencies = [
   providers.webSessions,
 ];
 
-type Joining = DepsFrom<typeof dependencies>;
+type VerifyJoinCodeDeps = DepsFrom<typeof dependencies>;
 
-/** Takes the mailed code; with it the request goes to whoever keeps the province, and its sender comes in. */
-export const proveAddress =
-  (world: Joining) =>
-  async (visit: Visit): Promise<Reply> => {
-    const { frame, method, query, form } = visit;
-    const shown = { frame, at: joinPlaces, typed: typedJoin(form) };
+/**
+ * Verifies the emailed code of a join request, submits the request to the province's managers and
+ * signs the applicant in.
+ */
+export const verifyJoinCode =
+  (deps: VerifyJoinCodeDeps) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, query, form } = request;
+    const pageProps = { pageContext, paths: joinPaths, formInput: readJoinForm(form) };
     if (method === "GET") {
-      return show(ProofPage({ ...shown, code: codeInLink(query.get("code")) }));
+      return htmlReply(
+        VerifyEmailPage({ ...pageProps, code: sanitiseLinkCode(query.get("code")) }),
+      );
     }
-    const way = await proven(world)("join", visit);
-    const refused = typeof way === "string" ? way : "code";
-    if (typeof way === "string" || !way.joining) {
+    const verification = await redeemVerificationCode(deps)("join", request);
+    const failure = typeof verification === "string" ? verification : "code";
+    if (typeof verification === "string" || !verification.joining) {
       const code = form.get("code") ?? "";
-      return show(ProofPage({ ...shown, code, refused }), refused === "code" ? 422 : 429);
+      return htmlReply(
+        VerifyEmailPage({ ...pageProps, code, refused: failure }),
+        failure === "code" ? 422 : 429,
+      );
     }
-    const { email, joining } = way;
-    const person = await knownPerson(world)({ name: joining.name, email });
-    if (!(await request(world, person, joining))) {
-      const provinces = await joinedProvinces(world);
-      const kept = { ...joining, email };
-      return show(JoinPage({ frame, provinces, typed: kept, errors: ["busy"] }), 429);
+    const { email, joining } = verification;
+    const person = await findOrBuildPerson(deps)({ name: joining.name, email });
+    if (!(await submitJoinRequest(deps, person, joining))) {
+      const provinces = await listJoinableProvinces(deps);
+      const restoredInput = { ...joining, email };
+      return htmlReply(
+        JoinPage({ pageContext, provinces, formInput: restoredInput, errors: ["busy"] }),
+        429,
+      );
     }
-    return comeIn(world)(visit, person, way.returnTo);
+    return startWebSession(deps)(request, person, verification.returnTo);
   };
 
 /**
- * Writes the request, or corrects the one that this person has open, and asks who keeps the province. Whoever
- * nominates for the cooperative already just comes in. Answers no where a province gets too many.
+ * Stores a join request, or updates the applicant's open one, and notifies the province's managers.
+ * Does nothing if the applicant is already an officer of that cooperative. Returns false if the
+ * province's rate limit is exceeded.
  */
-const request = async (world: Joining, person: Person, asked: JoinRequest): Promise<boolean> => {
-  const { registry, clock, digester } = world;
+const submitJoinRequest = async (
+  deps: VerifyJoinCodeDeps,
+  person: Person,
+  joinRequest: JoinRequest,
+): Promise<boolean> => {
+  const { registry, clock, digester } = deps;
   const at = clock.now();
-  const today = dayOf(at);
-  const seats = (await registry.seatsOf(person.id, today)).filter(({ role }) => role === "officer");
-  const own = await registry.organisations(seats.map(({ organisationId }) => organisationId));
-  const facts = factsOf(asked);
-  const twin = await registry.twinOf(facts, today);
-  if (twin && own.some(({ id }) => id === twin.id)) return true;
-  const before = own.find((unit) => !isListed(unit));
+  const today = toLocalDate(at);
+  const seats = (await registry.listSeatsByPerson(person.id, today)).filter(
+    ({ role }) => role === "officer",
+  );
+  const ownUnits = await registry.findOrganisations(
+    seats.map(({ organisationId }) => organisationId),
+  );
+  const details = toUnitDetails(joinRequest);
+  const duplicate = await registry.findDuplicateUnit(details, today);
+  if (duplicate && ownUnits.some(({ id }) => id === duplicate.id)) return true;
+  const existing = ownUnits.find((unit) => !isListedOrganisation(unit));
   const unit: Organisation = {
-    id: before?.id ?? `o-${digester(JSON.stringify([person.id, at])).slice(0, 16)}`,
-    ...facts,
-    from: before?.from ?? today,
+    id: existing?.id ?? `o-${digester(JSON.stringify([person.id, at])).slice(0, 16)}`,
+    ...details,
+    from: existing?.from ?? today,
     predecessors: [],
     sample: false,
     joining: {
       personId: person.id,
-      position: asked.position,
-      unit: asked.unit,
+      position: joinRequest.position,
+      unit: joinRequest.unit,
       at,
-      ...(asked.phone !== "" && { phone: asked.phone }),
-      ...(twin && { twin: twin.id }),
-      due: dueAfter(at, seatRules.workingDaysToConfirm),
-      version: (before?.joining?.version ?? 0) + 1,
+      ...(joinRequest.phone !== "" && { phone: joinRequest.phone }),
+      ...(duplicate && { twin: duplicate.id }),
+      due: dueAfterWorkingDays(at, seatRules.workingDaysToConfirm),
+      version: (existing?.joining?.version ?? 0) + 1,
     },
   };
-  // The same form, sent before.
-  if (before && !before.joining?.answer && says(before) === says(unit)) return true;
-  if (!(await world.webSessions.allows(`requests of ${asked.province}`, mostRequests)))
+  // The same form was resubmitted.
+  if (
+    existing &&
+    !existing.joining?.answer &&
+    requestFingerprint(existing) === requestFingerprint(unit)
+  )
+    return true;
+  if (
+    !(await deps.webSessions.tryConsumeRateLimit(
+      `requests of ${joinRequest.province}`,
+      maxJoinRequestsPerHour,
+    ))
+  )
     return false;
   const seat = { role: "officer", organisationId: unit.id, personId: person.id } as const;
-  const mails = await askKeepers(world)(unit, person, "1");
+  const mails = await buildJoinApprovalEmails(deps)(unit, person, "1");
   try {
-    await registry.join(unit, {
+    await registry.saveJoinRequest(unit, {
       people: [person],
       mails,
-      roles: before ? [] : [{ ...seat, from: today }],
+      roles: existing ? [] : [{ ...seat, from: today }],
     });
   } catch (error) {
-    // It was answered at this very moment: the next page says so.
+    // The request was answered concurrently; the next page shows the answer.
     if (error instanceof StaleWrite) return true;
     throw error;
   }
-  await world.mailer.sendWritten(...mails);
+  await deps.mailer.sendQueued(...mails);
   return true;
 };
 
-const factsOf = ({ unit, registrationNumber, province, place }: JoinRequest) => ({
-  kind: kindOf(unit),
+const toUnitDetails = ({ unit, registrationNumber, province, place }: JoinRequest) => ({
+  kind: inferOrganisationKind(unit),
   name: unit,
   province,
   ...(place !== "" && { place }),
   ...(registrationNumber !== "" && { registrationNumber }),
 });
 
-const says = ({ name, province, place, registrationNumber, joining }: Organisation): string =>
+const requestFingerprint = ({
+  name,
+  province,
+  place,
+  registrationNumber,
+  joining,
+}: Organisation): string =>
   JSON.stringify([name, province, place, registrationNumber, joining?.position, joining?.phone]);
 
 export const handler = page({
   name: "prove-address",
   for: "everyone",
-  run: inject(dependencies, proveAddress),
+  run: inject(dependencies, verifyJoinCode),
 });

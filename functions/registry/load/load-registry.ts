@@ -2,18 +2,23 @@ import * as z from "zod";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import { RegistryLoaded } from "../../../schemas/steps.ts";
+import { LoadedRegistryCounts } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { deploymentStep } from "../../platform/deployment-step.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { after, dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { step } from "../../platform/step.ts";
-import { hasComeIn } from "../../auth/come-in.ts";
-import { knownPerson } from "../known-person.ts";
-import { firstAdministrator } from "./first-administrator.mails.ts";
+import { hasSignedIn } from "../../auth/come-in.ts";
+import { findOrBuildPerson } from "../known-person.ts";
+import { firstAdministratorMail } from "./first-administrator.mails.ts";
 
-/** A data file, and who shall be administrator where there has never been one. */
-const Loading = RegistryFile.extend({ firstAdministrator: z.email().toLowerCase().optional() });
+/**
+ * A registry data file, plus the email address of the first administrator if there has never been
+ * one.
+ */
+const LoadRegistryInput = RegistryFile.extend({
+  firstAdministrator: z.email().toLowerCase().optional(),
+});
 
 const dependencies = [
   providers.clock,
@@ -25,17 +30,17 @@ const dependencies = [
   providers.webSessions,
 ];
 
-type Needed = DepsFrom<typeof dependencies>;
+type LoadRegistryDeps = DepsFrom<typeof dependencies>;
 
-/** Loads a data file into the registry. Loading the same file again changes nothing. */
+/** Loads a data file into the registry. Idempotent. */
 export const loadRegistry =
-  (world: Needed) =>
+  (deps: LoadRegistryDeps) =>
   async ({
     firstAdministrator: email,
     ...file
-  }: z.output<typeof Loading>): Promise<RegistryLoaded> => {
-    await world.registry.load(file);
-    if (email !== undefined) await appoint(world, email);
+  }: z.output<typeof LoadRegistryInput>): Promise<LoadedRegistryCounts> => {
+    await deps.registry.importFile(file);
+    if (email !== undefined) await appointFirstAdministrator(deps, email);
     return {
       organisations: file.organisations.length,
       people: file.people.length,
@@ -43,39 +48,47 @@ export const loadRegistry =
     };
   };
 
-const secondsToComeIn = 7 * 86_400;
+const signInLinkTtlSeconds = 7 * 86_400;
 
 /**
- * Fills the first administrator's seat as any file would, and mails a way in: again whenever the same address
- * is named, until its owner has come in, for a mail can be lost or lie unread until its link has expired.
+ * Appoints the first administrator through an ordinary registry load and emails a sign-in link.
+ * Naming the same address again resends the link until its owner has signed in, since an email can
+ * be lost or its link can expire.
  */
-const appoint = async (world: Needed, email: string): Promise<void> => {
-  const { clock, registry } = world;
-  const day = dayOf(clock.now());
-  const seats = await registry.seatsAt(nationalAllianceId);
-  const held = seats.filter(({ role }) => role === "administrator");
-  const person = await knownPerson(world)({ name: email, email });
-  if (held.length > 0) {
-    const holds = held.some((seat) => seat.personId === person.id && inForce(seat, day));
-    if (holds && !(await hasComeIn(world, person))) await mailWayIn(world, person);
+const appointFirstAdministrator = async (deps: LoadRegistryDeps, email: string): Promise<void> => {
+  const { clock, registry } = deps;
+  const day = toLocalDate(clock.now());
+  const seats = await registry.listSeatsByOrganisation(nationalAllianceId);
+  const administratorTerms = seats.filter(({ role }) => role === "administrator");
+  const person = await findOrBuildPerson(deps)({ name: email, email });
+  if (administratorTerms.length > 0) {
+    const isAdministrator = administratorTerms.some(
+      (seat) => seat.personId === person.id && isInForce(seat, day),
+    );
+    if (isAdministrator && !(await hasSignedIn(deps, person))) await sendSignInLink(deps, person);
     return;
   }
   const seat = { role: "administrator", organisationId: nationalAllianceId, from: day };
-  // The mail first: should this end half-way, the next time does both, and nobody is left without.
-  await mailWayIn(world, person);
-  await registry.load(
+  // Send the email first: if this fails halfway, the next run repeats both steps, so the
+  // administrator is never left without a link.
+  await sendSignInLink(deps, person);
+  await registry.importFile(
     RegistryFile.parse({ people: [person], roles: [{ ...seat, personId: person.id }] }),
   );
 };
 
-const mailWayIn = async (world: Needed, person: Person): Promise<void> => {
-  const now = world.clock.now();
-  const secret = world.random.token();
-  const occasion = world.digester(secret).slice(0, 16);
-  const expires = after(now, secondsToComeIn);
-  await world.webSessions.keepWay(secret, { email: person.email, returnTo: "/registry", expires });
-  await world.mailer.sendSecret(
-    firstAdministrator(person, { publicUrl: world.publicUrl, expires, occasion }),
+const sendSignInLink = async (deps: LoadRegistryDeps, person: Person): Promise<void> => {
+  const now = deps.clock.now();
+  const secret = deps.random.token();
+  const occasion = deps.digester(secret).slice(0, 16);
+  const expires = addSeconds(now, signInLinkTtlSeconds);
+  await deps.webSessions.savePendingSignIn(secret, {
+    email: person.email,
+    returnTo: "/registry",
+    expires,
+  });
+  await deps.mailer.sendSecret(
+    firstAdministratorMail(person, { publicUrl: deps.publicUrl, expires, occasion }),
     secret,
   );
 };
@@ -83,8 +96,8 @@ const mailWayIn = async (world: Needed, person: Person): Promise<void> => {
 export const handler = deploymentStep(
   step({
     name: "load-registry",
-    input: Loading,
-    output: RegistryLoaded,
+    input: LoadRegistryInput,
+    output: LoadedRegistryCounts,
     run: inject(dependencies, loadRegistry),
   }),
 );

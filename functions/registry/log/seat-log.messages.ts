@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the log of roles. */
-export const seatLogWords = catalogue({
+/** Messages for the log of role changes. */
+export const seatLogMessages = defineMessages({
   vi: {
     title: "Nhật ký vai trò",
     lead: "Mọi lần thay người giữ vai trò, mọi đề nghị và mọi lần nạp tệp danh bạ. Mỗi dòng gắn với dòng trước bằng mã băm, nên không ai sửa hay xóa được mà không bị phát hiện.",
@@ -66,54 +66,54 @@ export const seatLogWords = catalogue({
   },
   en: {
     title: "Log of roles",
-    lead: "Every change of who holds a role, every proposal, and every registry file that was loaded. Each line is bound to the one before by its hash, so nobody can change or remove one unnoticed.",
+    lead: "Every change of role holder, every proposal and every registry file loaded. Each entry is linked to the previous one by a hash, so no entry can be changed or removed unnoticed.",
     latest: (shown: number, all: number) => `The last ${shown} of ${all} entries.`,
     end: "Last hash",
     none: "Nothing has been recorded yet.",
     back: "Back to the registry",
     kinds: {
       begun: "The log begins",
-      loaded: "Whoever runs the system loaded a registry file",
-      proposed: "Proposal: another holder for a role that decides",
+      loaded: "The system operator loaded a registry file",
+      proposed: "Proposal: new holder for a decision-making role",
       refused: "Not agreed",
-      passed: "The role has passed",
+      passed: "The role was handed over",
       "passkeys-removed": "Lost passkeys were removed",
-      ended: "Somebody left a role, and nobody follows",
-      appointed: "Somebody got a role",
+      ended: "A role ended without a successor",
+      appointed: "A role was assigned",
       added: "Added to the registry",
       corrected: "Corrected in the registry",
-      listed: "A list of cooperatives came as a spreadsheet",
+      listed: "A list of cooperatives was imported from a spreadsheet",
       merged: "Alliances merge",
-      unmerged: "A merger of alliances was taken back before its day",
-      regulated: "Agreed: a new rule of votes",
-      withdrawn: "A rule of votes was withdrawn before it was in force",
+      unmerged: "A merger of alliances was cancelled before it took effect",
+      regulated: "Agreed: a new voting rule",
+      withdrawn: "A voting rule was withdrawn before it took effect",
     },
     regulationKinds: {
-      proposed: "Proposal: a new rule of votes",
-      refused: "Not agreed to a new rule of votes",
+      proposed: "Proposal: a new voting rule",
+      refused: "Not agreed: a new voting rule",
     },
     endingKinds: {
-      proposed: "Proposal: somebody leaves a role",
-      refused: "Not agreed that somebody leaves a role",
+      proposed: "Proposal: end a role",
+      refused: "Not agreed: end a role",
     },
     unmergerKinds: {
-      proposed: "Proposal: take a merger back",
-      refused: "Not agreed to take the merger back",
+      proposed: "Proposal: cancel a merger",
+      refused: "Not agreed: cancel a merger",
     },
     mergerKinds: {
       proposed: "Proposal: merge alliances",
-      refused: "Not agreed to merge alliances",
+      refused: "Not agreed: merge alliances",
     },
     recordKinds: {
-      proposed: "Proposal: correct a name or mail address",
-      refused: "Not agreed to correct a name or mail address",
+      proposed: "Proposal: correct a name or email address",
+      refused: "Not agreed: correct a name or email address",
     },
     passkeyKinds: {
-      proposed: "Asked: remove lost passkeys",
-      refused: "Not agreed to remove passkeys",
+      proposed: "Request: remove lost passkeys",
+      refused: "Not agreed: remove lost passkeys",
     },
     passkeys: (role: string, organisation: string, name: string) =>
-      `${role}, ${organisation}: ${name}. The holder of the role stays.`,
+      `${role}, ${organisation}: ${name}. The role holder does not change.`,
     ended: (role: string, organisation: string, name: string, until: string) =>
       `${role}, ${organisation}: ${name}, until ${until}.`,
     change: (role: string, organisation: string, from: string | undefined, to: string) =>
@@ -123,7 +123,7 @@ export const seatLogWords = catalogue({
     reason: (reason: string) => `Reason: ${reason}`,
     proposedBy: (name: string) => `Proposed by: ${name}`,
     loaded: (roles: string, people: string) => `${roles} roles, ${people} people.`,
-    deciding: "Roles that decide, as the file has them:",
+    deciding: "Decision-making roles in the file:",
     held: (role: string, person: string) => `${role}: ${person}`,
   },
 });

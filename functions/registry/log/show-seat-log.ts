@@ -1,40 +1,45 @@
 import type { SeatEvent } from "../../../schemas/seat-change.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { reportSeat } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import { findReportSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
 import { SeatLogPage } from "./seat-log.page.tsx";
 
-/** So many are shown; the chain keeps them all. */
-const most = 200;
+/** Limits only the page; the log itself retains every event. */
+const maxEventsShown = 200;
 
 const dependencies = [providers.registry, providers.seatChanges];
 
-/** The log of roles, for everybody who holds one that decides. */
+/** Shows the log of role changes to holders of decision-making roles. */
 export const showSeatLog =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer }: SignedInVisit): Promise<Reply> => {
-    if (!reportSeat(viewer)) throw new Forbidden("seat log");
-    const [all, end] = await Promise.all([world.seatChanges.log(most), world.seatChanges.end()]);
-    const events = all.toReversed();
-    return show(SeatLogPage({ frame, events, end, names: await namesIn(world, events) }));
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer }: SignedInRequest): Promise<Reply> => {
+    if (!findReportSeat(viewer)) throw new Forbidden("The viewer may not read the seat log");
+    const [recent, end] = await Promise.all([
+      deps.seatChanges.listEvents(maxEventsShown),
+      deps.seatChanges.getLogHead(),
+    ]);
+    const events = recent.toReversed();
+    return htmlReply(
+      SeatLogPage({ pageContext, events, end, names: await loadNames(deps, events) }),
+    );
   };
 
-const namesIn = async (
-  { registry }: Pick<World, "registry">,
+const loadNames = async (
+  { registry }: Pick<Deps, "registry">,
   events: readonly SeatEvent[],
 ): Promise<ReadonlyMap<string, string>> => {
   const actors = events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : []));
   const holders = seatsInLog(events).map(({ personId }) => personId);
-  const [people, bodies] = await Promise.all([
-    registry.people([...actors, ...holders]),
-    registry.organisations(events.flatMap(({ facts }) => facts["organisation"] ?? [])),
+  const [people, organisations] = await Promise.all([
+    registry.findPeople([...actors, ...holders]),
+    registry.findOrganisations(events.flatMap(({ facts }) => facts["organisation"] ?? [])),
   ]);
-  return new Map([...people, ...bodies].map(({ id, name }) => [id, name]));
+  return new Map([...people, ...organisations].map(({ id, name }) => [id, name]));
 };
 
 export const handler = page({

@@ -1,18 +1,24 @@
 import type { Organisation } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove } from "../../platform/pure/errors.ts";
-import { actorIn, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { isToCome, mergerFacts } from "../../../schemas/rules/merger.rules.ts";
+import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/merger.rules.ts";
 import { proposeChange } from "../propose-change.ts";
-import { lastRecordOf, mergeEffects } from "./merge-effects.ts";
+import { findLastActivityDay, previewMergeEffects } from "./merge-effects.ts";
 import { MergePage } from "./merge.page.tsx";
 import { PreviewMergePage } from "./preview-merge.page.tsx";
-import { type MergeError, type MergeForm, mayMerge, readMerge, typedMerge } from "./merge.rules.ts";
+import {
+  type MergeError,
+  type MergeForm,
+  mergeableAlliances,
+  parseMergeForm,
+  readMergeForm,
+} from "./merge.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -25,90 +31,100 @@ const dependencies = [
   providers.sessions,
 ];
 
-type Merging = DepsFrom<typeof dependencies>;
+type MergeDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Makes one alliance of several from a day on: the form, a last look at what follows, then the act. Where one
- * of them votes in a cluster, a second person has to agree.
+ * Merges several alliances into one from a given day, in three steps: form, preview and
+ * confirmation. If any of them has a cluster voter, a second approval is needed.
  */
 export const mergeAlliances =
-  (world: Merging) =>
-  async ({ frame, viewer, method, form }: SignedInVisit): Promise<Reply> => {
-    const { registry, clock } = world;
-    const administrator = seatOf(viewer, ["administrator"]);
-    if (!administrator) throw new Forbidden("administrator");
-    const today = dayOf(clock.now());
-    const alliances = await registry.alliances();
-    const typed = typedMerge(form);
-    const fill = (errors: readonly MergeError[], status?: number) =>
-      show(
+  (deps: MergeDeps) =>
+  async ({ pageContext, viewer, method, form }: SignedInRequest): Promise<Reply> => {
+    const { registry, clock } = deps;
+    const administrator = findViewerSeat(viewer, ["administrator"]);
+    if (!administrator) throw new Forbidden("Only an administrator may merge alliances");
+    const today = toLocalDate(clock.now());
+    const alliances = await registry.listAlliances();
+    const formInput = readMergeForm(form);
+    const showForm = (errors: readonly MergeError[], status?: number) =>
+      htmlReply(
         MergePage({
-          frame,
-          alliances: mayMerge(alliances, today),
-          form: typed,
+          pageContext,
+          alliances: mergeableAlliances(alliances, today),
+          form: formInput,
           errors,
-          planned: alliances.filter((one) => isToCome(one, today)),
+          planned: alliances.filter((alliance) => isPendingMerger(alliance, today)),
         }),
         status,
       );
     const step = form.getAll("step").join();
-    if (method === "GET" || step === "edit") return fill([]);
+    if (method === "GET" || step === "edit") return showForm([]);
 
-    const read = readMerge(typed, {
+    const parsed = parseMergeForm(formInput, {
       alliances,
       today,
-      lastRecord: await recordBefore(world, typed, today),
+      lastActivityDay: await lastActivityIfBackdated(deps, formInput, today),
     });
-    if (read.outcome === "incomplete") return fill(read.errors, 422);
-    const { heir, reason } = read;
-    const before = heir.predecessors.flatMap((id) => alliances.find((one) => one.id === id) ?? []);
+    if (parsed.outcome === "incomplete") return showForm(parsed.errors, 422);
+    const { heir: successor, reason } = parsed;
+    const predecessors = successor.predecessors.flatMap(
+      (id) => alliances.find((alliance) => alliance.id === id) ?? [],
+    );
     const [effects, { version }] = await Promise.all([
-      mergeEffects(world)(heir, before),
-      world.seatChanges.end(),
+      previewMergeEffects(deps)(successor, predecessors),
+      deps.seatChanges.getLogHead(),
     ]);
-    const shown = { frame, heir, before, effects, form: typed, shown: String(version) };
-    if (step !== "merge") return show(PreviewMergePage(shown));
+    const previewProps = {
+      pageContext,
+      successor,
+      predecessors,
+      effects,
+      form: formInput,
+      formVersion: String(version),
+    };
+    if (step !== "merge") return htmlReply(PreviewMergePage(previewProps));
 
-    const merges = { heir, before: before.map(({ name }) => name) };
+    const merges = { heir: successor, before: predecessors.map(({ name }) => name) };
     if (!effects.seats.some(({ role }) => role === "cluster-voter")) {
-      await merged(world, heir, {
-        actor: actorIn(administrator),
-        facts: mergerFacts(merges, reason),
+      await saveMerger(deps, successor, {
+        actor: actorFromSeat(administrator),
+        facts: mergerLogFacts(merges, reason),
       });
       return seeOther("/registry/log");
     }
     const { person } = viewer;
-    const proposed = await proposeChange(world)({
+    const proposed = await proposeChange(deps)({
       by: { person, seat: administrator },
       seat: administrator,
       leaving: person,
       next: person,
       signsAs: undefined,
       reason,
-      shown: form.get("shown") ?? "",
+      formVersion: form.get("shown") ?? "",
       merges,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-      : show(PreviewMergePage({ ...shown, alone: true }), 409);
+      : htmlReply(PreviewMergePage({ ...previewProps, noApprover: true }), 409);
   };
 
-const recordBefore = async (
-  world: Pick<World, "registry" | "sessions">,
+const lastActivityIfBackdated = async (
+  deps: Pick<Deps, "registry" | "sessions">,
   { members, from }: MergeForm,
   today: string,
-) => (from < today ? lastRecordOf(world)(members, from) : undefined);
+) => (from < today ? findLastActivityDay(deps)(members, from) : undefined);
 
-/** The same form, sent before, has merged them. */
-const merged = async (
-  { registry }: Pick<World, "registry">,
-  heir: Organisation,
-  word: Parameters<World["registry"]["merge"]>[1],
+/** Stores a merger, treating a resubmitted form as success. */
+const saveMerger = async (
+  { registry }: Pick<Deps, "registry">,
+  successor: Organisation,
+  audit: Parameters<Deps["registry"]["mergeAlliances"]>[1],
 ): Promise<void> => {
   try {
-    await registry.merge(heir, word);
+    await registry.mergeAlliances(successor, audit);
   } catch (error) {
-    if (!(error instanceof IllegalMove) || !(await registry.organisation(heir.id))) throw error;
+    if (!(error instanceof IllegalMove) || !(await registry.findOrganisation(successor.id)))
+      throw error;
   }
 };
 

@@ -1,18 +1,21 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Cluster, PersonRole } from "../../../schemas/registry.ts";
 
-/** What a merger will move, and what stays until a vote has ended. */
+/**
+ * Preview of a merger of alliances: what moves to the successor, and which open sessions must
+ * finish first.
+ */
 export type MergeEffects = {
   readonly cooperatives: number;
-  /** Nominations under way. */
+  /** Number of nominations in progress. */
   readonly nominations: number;
-  /** Who holds a seat at one of the alliances, and who holds it afterwards. */
+  /** Each seat at the merging alliances, with its holder before and after the merger. */
   readonly seats: readonly {
     readonly role: PersonRole["role"];
     readonly organisation: string;
     readonly holder: string;
     readonly next: string;
-    readonly goesOn: boolean;
+    readonly holderContinues: boolean;
   }[];
   readonly clusters: readonly (Pick<Cluster, "name" | "year"> & {
     readonly members: readonly string[];

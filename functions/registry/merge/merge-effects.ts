@@ -1,106 +1,117 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import type { Session, SessionHead } from "../../../schemas/session.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { movedSeats } from "../../desk/sweep/mergers.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Session, SessionSummary } from "../../../schemas/session.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { planSeatMoves } from "../../desk/sweep/mergers.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 
-type Reading = Pick<World, "clock" | "registry" | "reportSums" | "sessions">;
+type MergeEffectsDeps = Pick<Deps, "clock" | "registry" | "reportSums" | "sessions">;
 
-/** Sessions that are read at once. */
-const partOfSeason = 25;
+const sessionPageSize = 25;
 
-/** Counts what follows when the alliances of before become one. Changes nothing. */
-export const mergeEffects =
-  (world: Reading) =>
-  async (heir: Organisation, before: readonly Organisation[]): Promise<MergeEffects> => {
-    const { registry, clock } = world;
-    const today = dayOf(clock.now());
-    const nameOf = (id: string) => before.find((one) => one.id === id)?.name ?? id;
-    const isOld = (id: string) => heir.predecessors.includes(id);
+/** Computes what merging the predecessor alliances into the successor would affect. Read-only. */
+export const previewMergeEffects =
+  (deps: MergeEffectsDeps) =>
+  async (successor: Organisation, predecessors: readonly Organisation[]): Promise<MergeEffects> => {
+    const { registry, clock } = deps;
+    const today = toLocalDate(clock.now());
+    const nameOf = (id: string) => predecessors.find((alliance) => alliance.id === id)?.name ?? id;
+    const isPredecessor = (id: string) => successor.predecessors.includes(id);
 
     const [units, holders, clusters, open, nominations] = await Promise.all([
-      fewAtOnce(before, ({ province }) => registry.unitsIn(province, today)),
-      fewAtOnce(before, ({ id }) => registry.holdersAt(id, today)),
-      registry.clusters(Number(heir.from.slice(0, 4))),
-      openVotes(world),
-      underWay(world, isOld),
+      mapInBatches(predecessors, ({ province }) => registry.countUnits(province, today)),
+      mapInBatches(predecessors, ({ id }) => registry.listHoldersByOrganisation(id, today)),
+      registry.listClusters(Number(successor.from.slice(0, 4))),
+      loadOpenClusterSessions(deps),
+      countNominationsInProgress(deps, isPredecessor),
     ]);
-    const held = holders.flat().map(({ role }) => role);
+    const seats = holders.flat().map(({ role }) => role);
     const people = new Map(holders.flat().map(({ person: { id, name } }) => [id, name]));
-    const personOf = (id: string) => people.get(id) ?? id;
-    const voting = open.filter(({ electorate }) =>
-      electorate.some(({ organisationId }) => isOld(organisationId)),
+    const personName = (id: string) => people.get(id) ?? id;
+    const affectedSessions = open.filter(({ electorate }) =>
+      electorate.some(({ organisationId }) => isPredecessor(organisationId)),
     );
     return {
-      // Each province counts its alliance, too.
+      // Each province's count includes the alliance itself.
       cooperatives: units.reduce((sum, count) => sum + count - 1, 0),
       nominations,
-      seats: movedSeats(held, [], heir.id, heir.from).map(({ from, to }) => ({
+      seats: planSeatMoves(seats, [], successor.id, successor.from).map(({ from, to }) => ({
         role: from.role,
         organisation: nameOf(from.organisationId),
-        holder: personOf(from.personId),
-        next: personOf(to.personId),
-        goesOn: from.personId === to.personId,
+        holder: personName(from.personId),
+        next: personName(to.personId),
+        holderContinues: from.personId === to.personId,
       })),
       clusters: clusters
-        .filter(({ members }) => members.some(isOld))
+        .filter(({ members }) => members.some(isPredecessor))
         .map(({ name, year, members, leader, deputy = "" }) => ({
           name,
           year,
-          members: members.filter(isOld).map(nameOf),
-          leads: isOld(leader) || isOld(deputy),
+          members: members.filter(isPredecessor).map(nameOf),
+          leads: isPredecessor(leader) || isPredecessor(deputy),
         })),
-      sessions: voting.map(({ title, closesAt }) => ({ title, closesAt })),
+      sessions: affectedSessions.map(({ title, closesAt }) => ({ title, closesAt })),
     };
   };
 
-const openVotes = async ({ sessions }: Pick<World, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.unfinished()).filter(({ body }) => body === "cluster");
-  const found = await fewAtOnce(heads, ({ id }) => sessions.find(id));
+const loadOpenClusterSessions = async ({
+  sessions,
+}: Pick<Deps, "sessions">): Promise<Session[]> => {
+  const heads = (await sessions.listUnfinished()).filter(({ body }) => body === "cluster");
+  const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
 };
 
-const underWay = async (
-  { reportSums }: Pick<World, "reportSums">,
-  isOld: (id: string) => boolean,
+const countNominationsInProgress = async (
+  { reportSums }: Pick<Deps, "reportSums">,
+  isPredecessor: (id: string) => boolean,
 ): Promise<number> =>
-  (await reportSums.nominations())
-    .filter(({ allianceId }) => isOld(allianceId))
+  (await reportSums.listNominationSums())
+    .filter(({ allianceId }) => isPredecessor(allianceId))
     .reduce((sum, { nominated, ended }) => sum + nominated - ended, 0);
 
-/** The last day on which somebody got a seat at one of these alliances, or voted for it. */
-export const lastRecordOf =
-  ({ registry, sessions }: Pick<World, "registry" | "sessions">) =>
+/**
+ * Returns the latest day on which a seat began at one of the alliances, or a session with one of
+ * them in its electorate opened. Sessions before `since` are ignored.
+ */
+export const findLastActivityDay =
+  ({ registry, sessions }: Pick<Deps, "registry" | "sessions">) =>
   async (ids: readonly string[], since: LocalDate): Promise<LocalDate | undefined> => {
-    const seats = (await fewAtOnce(ids, registry.seatsAt)).flat().map(({ from }) => from);
-    const late = (
-      await fewAtOnce(await registry.seasons(), ({ id }) => openedSince(sessions, id, since))
+    const seats = (await mapInBatches(ids, registry.listSeatsByOrganisation))
+      .flat()
+      .map(({ from }) => from);
+    const recent = (
+      await mapInBatches(await registry.listSeasons(), ({ id }) =>
+        listSessionsOpenedSince(sessions, id, since),
+      )
     ).flat();
-    const found = await fewAtOnce(late, ({ id }) => sessions.find(id));
+    const found = await mapInBatches(recent, ({ id }) => sessions.find(id));
     const votes = found.flatMap((session) =>
       session?.electorate.some(({ organisationId }) => ids.includes(organisationId))
-        ? [dayOf(session.opensAt)]
+        ? [toLocalDate(session.opensAt)]
         : [],
     );
     return [...seats, ...votes].toSorted().at(-1);
   };
 
-/** The sessions of a season that opened on a day or later; the list has the newest first. */
-const openedSince = async (
-  sessions: World["sessions"],
+/**
+ * Lists a season's sessions that opened on or after a day. Pages are newest first, so paging stops
+ * at the first older session.
+ */
+const listSessionsOpenedSince = async (
+  sessions: Deps["sessions"],
   seasonId: string,
   day: LocalDate,
-): Promise<SessionHead[]> => {
-  const late: SessionHead[] = [];
+): Promise<SessionSummary[]> => {
+  const recent: SessionSummary[] = [];
   let cursor: string | undefined;
   do {
-    const { items, next } = await sessions.ofSeasonFrom(seasonId, partOfSeason, cursor);
-    const found = items.filter(({ opensAt }) => dayOf(opensAt) >= day);
-    late.push(...found);
+    const { items, next } = await sessions.listPageBySeason(seasonId, sessionPageSize, cursor);
+    const found = items.filter(({ opensAt }) => toLocalDate(opensAt) >= day);
+    recent.push(...found);
     cursor = found.length === items.length ? next : undefined;
   } while (cursor !== undefined);
-  return late;
+  return recent;
 };

@@ -1,8 +1,8 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages on which provincial alliances become one. */
-export const mergeWords = catalogue({
+/** Messages for the pages that merge provincial alliances. */
+export const mergeMessages = defineMessages({
   vi: {
     title: "Sáp nhập liên minh",
     hint: "Hai hay nhiều liên minh tỉnh thành một, từ một ngày: hợp tác xã, hồ sơ, vai trò và cụm đi theo.",
@@ -21,7 +21,7 @@ export const mergeWords = catalogue({
     fromHint: "Ví dụ: 01/07/2025. Các liên minh cũ hoạt động đến hết ngày hôm trước.",
     reason: "Lý do",
     reasonHint: "Ví dụ: Nghị quyết 202/2025/QH15. Người được hỏi ý kiến đọc lý do này.",
-    look: "Xem trước",
+    previewButton: "Xem trước",
     back: "Về danh bạ",
     planned: "Đã định, chưa đến ngày",
     undo: {
@@ -30,7 +30,7 @@ export const mergeWords = catalogue({
       reasonHint: "Ví dụ: hoãn theo công văn 15/LMHTXVN. Lý do được ghi vào nhật ký.",
       act: "Hủy sáp nhập",
       propose: "Gửi đề nghị hủy",
-      reasonWrong: "Ghi lý do, từ 5 đến 500 ký tự",
+      reasonError: "Ghi lý do, từ 5 đến 500 ký tự",
     },
     preview: {
       title: "Xem lại trước khi sáp nhập",
@@ -44,8 +44,8 @@ export const mergeWords = catalogue({
       noSeats: "Chưa có ai giữ vai trò tại các liên minh này.",
       role: "Vai trò",
       person: "Người đang giữ",
-      then: "Từ ngày sáp nhập",
-      goesOn: "Tiếp tục tại liên minh mới",
+      afterMerger: "Từ ngày sáp nhập",
+      continues: "Tiếp tục tại liên minh mới",
       ends: (next: string) => `Thôi giữ; ${next} bỏ phiếu`,
       clusters: "Cụm thi đua",
       cluster: (name: string, members: string) => `${name}: liên minh mới thay ${members}.`,
@@ -56,15 +56,15 @@ export const mergeWords = catalogue({
       session: (title: string, closes: string) => `${title}, đóng lúc ${closes}.`,
       sessionsStay:
         "Phiên đã bắt đầu kết thúc với đúng những người đã được mời. Ghế bỏ phiếu và cụm chuyển sau khi phiên xong.",
-      then1:
+      consequence:
         "Ngay sau 0 giờ ngày sáp nhập, mọi việc tự chuyển trong vòng một giờ. Ai giữ vai trò được báo qua thư.",
-      second:
+      approvalNote:
         "Vì việc này thay đổi ghế bỏ phiếu, cần một người thứ hai đồng ý qua đường dẫn trong thư. Trước đó không có gì thay đổi.",
       propose: "Gửi đề nghị sáp nhập",
       merge: "Sáp nhập",
       edit: "Sửa lại",
       alone: "Không còn ai có thể đồng ý",
-      aloneNext: `Cần một quản trị khác, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.daysOfBeingNew} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
+      aloneNext: `Cần một quản trị khác, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
     },
     errors: {
       members: () => "Chọn ít nhất hai liên minh",
@@ -86,83 +86,81 @@ export const mergeWords = catalogue({
   },
   en: {
     title: "Merge alliances",
-    hint: "Two or more provincial alliances become one from a day on: cooperatives, nominations, roles and clusters follow.",
-    lead: "From that day the new alliance takes the place of the old ones. Cooperatives, nominations under way, roles and places in clusters go there; earlier awards keep the old name. You see all of it before anything changes.",
-    members: "Alliances that merge",
+    hint: "Merge two or more provincial alliances from a given day: their cooperatives, nominations, roles and clusters move to the new alliance.",
+    lead: "From that day, the new alliance replaces the old ones. It takes over their cooperatives, nominations in progress, roles and cluster memberships; earlier awards keep the old name. You can preview everything before it changes.",
+    members: "Alliances to merge",
     leader: "Who votes in the cluster for the new alliance",
     leaderHint:
-      "It has one vote. The voter of the alliance chosen here goes on, those of the others do not. All reviewers go on.",
+      "The new alliance has one vote. The voter of the alliance chosen here keeps the role; the other voters lose it. All reviewers keep their roles.",
     choose: "",
     name: "Name of the new alliance",
     nameHint:
-      "For example: Liên minh HTX tỉnh Gia Lai. The name of one that merges may be used again.",
+      "For example: Liên minh HTX tỉnh Gia Lai. You may reuse the name of one of the merging alliances.",
     province: "Province",
     provinceHint: "The new province, for example: Gia Lai.",
     from: "First day of the new alliance",
     fromHint: "For example: 01/07/2025. The old ones end on the day before.",
     reason: "Reason",
-    reasonHint: "For example: Nghị quyết 202/2025/QH15. Whoever is asked to agree reads it.",
-    look: "See what follows",
+    reasonHint: "For example: Nghị quyết 202/2025/QH15. The people asked to agree will read it.",
+    previewButton: "Preview the merger",
     back: "Back to the registry",
-    planned: "Agreed, and still to come",
+    planned: "Agreed but not yet in effect",
     undo: {
-      title: "Take a merger back",
-      lead: "This merger was agreed to, and its day has not come. It can be taken back until the day before; then the old alliances go on as if there had been none.",
-      reasonHint: "For example: postponed by letter 15/LMHTXVN. It goes into the log.",
-      act: "Take the merger back",
-      propose: "Propose to take it back",
-      reasonWrong: "Give the reason, 5 to 500 characters",
+      title: "Cancel a merger",
+      lead: "This merger has been agreed but has not taken effect. It can be cancelled until the day before it does; the old alliances then continue unchanged.",
+      reasonHint: "For example: postponed by letter 15/LMHTXVN. This is recorded in the log.",
+      act: "Cancel the merger",
+      propose: "Propose cancelling it",
+      reasonError: "Enter a reason of 5 to 500 characters",
     },
     preview: {
       title: "Before the alliances merge",
-      lead: "Nothing has changed yet. This is what follows, as the registry stands now.",
+      lead: "Nothing has changed yet. This is what will happen, based on the current registry.",
       before: "Old alliances",
       after: "New alliance",
       from: "From",
-      cooperatives: "Cooperatives and units that follow",
-      nominations: "Nominations under way",
+      cooperatives: "Cooperatives and units that move",
+      nominations: "Nominations in progress",
       seats: "Who holds which role afterwards",
-      noSeats: "Nobody holds a role at these alliances yet.",
+      noSeats: "No one holds a role at these alliances yet.",
       role: "Role",
       person: "Held by",
-      then: "From the day of the merger",
-      goesOn: "Goes on at the new alliance",
+      afterMerger: "From the day of the merger",
+      continues: "Continues at the new alliance",
       ends: (next: string) => `Ends; ${next} votes`,
       clusters: "Clusters",
-      cluster: (name: string, members: string) =>
-        `${name}: the new alliance takes the place of ${members}.`,
+      cluster: (name: string, members: string) => `${name}: the new alliance replaces ${members}.`,
       leads: "The new alliance leads the cluster, or is its deputy.",
       twoClusters:
-        "These alliances are in several clusters. The new one is in all of them until you divide the clusters anew.",
+        "These alliances are in several clusters. The new alliance belongs to all of them until you reorganise the clusters.",
       sessions: "Open sessions",
       session: (title: string, closes: string) => `${title}, closes at ${closes}.`,
       sessionsStay:
-        "A vote that has begun ends with those who were invited. Voting seats and clusters follow when it is over.",
-      then1:
-        "Everything moves by itself within an hour after midnight of that day. Whoever holds a role is told by mail.",
-      second:
-        "Because voting seats change, a second person has to agree by a mailed link. Nothing changes before.",
+        "A vote that has begun finishes with the voters who were invited. Voting seats and clusters move once it is over.",
+      consequence:
+        "Everything moves automatically within an hour after midnight on that day. Role holders are notified by email.",
+      approvalNote:
+        "Because voting seats change, a second person must agree using an emailed link. Nothing changes until then.",
       propose: "Propose the merger",
       merge: "Merge the alliances",
       edit: "Change something",
-      alone: "Nobody is left who could agree",
-      aloneNext: `It takes another administrator, the chairman or the chair of the council. Whom you brought into a role may answer after ${seatRules.daysOfBeingNew} days; send it again then. Nothing has changed.`,
+      alone: "No one is available to agree",
+      aloneNext: `Another administrator, the chairman or the chair of the council must agree. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. Nothing has changed.`,
     },
     errors: {
       members: () => "Choose at least two alliances",
-      circle: (names: string) =>
-        `An alliance cannot merge with the one that took its place: ${names}`,
-      merged: (names: string) => `Merged or ended already: ${names}`,
-      lead: () => "Choose one of the alliances that merge",
-      name: () => "Name the new alliance, 2 to 200 characters",
+      circle: (names: string) => `An alliance cannot merge with its own successor: ${names}`,
+      merged: (names: string) => `Already merged or ended: ${names}`,
+      lead: () => "Choose one of the merging alliances",
+      name: () => "Enter a name of 2 to 200 characters for the new alliance",
       taken: () => "Another alliance has this name",
-      province: () => "Name the province, 2 to 40 characters",
+      province: () => "Enter a province of 2 to 40 characters",
       provinceTaken: () =>
-        "This province has another alliance; if that merges too, choose it as well",
-      from: () => "Give a day after the old alliances began, at most a year ahead",
+        "This province has another alliance; if it is also merging, select it too",
+      from: () => "Enter a date after the old alliances began and at most a year from now",
       contradicted: (_names: string, day: string) =>
-        `Until ${day} somebody got a role at the old alliances, or they voted; choose a later day`,
-      reason: () => "Give the reason, 5 to 500 characters",
+        `The old alliances assigned roles or voted as late as ${day}; choose a later date`,
+      reason: () => "Enter a reason of 5 to 500 characters",
     },
   },
 });

@@ -3,76 +3,79 @@ import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { MergeError, MergeForm } from "./merge.rules.ts";
-import { mergeWords } from "./merge.messages.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly alliances: readonly Organisation[];
   readonly form: MergeForm;
   readonly errors: readonly MergeError[];
-  /** Alliances that take the place of others on a later day. */
+  /** Successor alliances of mergers that have not taken effect yet. */
   readonly planned: readonly Organisation[];
 };
 
-/** Which alliances become one, what it is called, and from which day. */
-export const MergePage = ({ frame, alliances, form, errors, planned }: Props) => {
-  const { language } = frame;
-  const words = mergeWords[language];
-  const mistakes = errors.map(({ field, problem, names = [], day }) => ({
+/** Renders the merger form: the alliances to merge, the successor's name and the effective date. */
+export const MergePage = ({ pageContext, alliances, form, errors, planned }: Props) => {
+  const { language } = pageContext;
+  const messages = mergeMessages[language];
+  const fieldErrors = errors.map(({ field, problem, names = [], day }) => ({
     field,
-    message: words.errors[problem](names.join("; "), day === undefined ? "" : shortDate(day)),
+    message: messages.errors[problem](
+      names.join("; "),
+      day === undefined ? "" : formatShortDate(day),
+    ),
   }));
-  const shared = { language, errors: mistakes };
+  const shared = { language, errors: fieldErrors };
   const options = alliances.map(({ id, name }) => ({ value: id, label: name }));
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary {...shared} />
-      <PageHead title={words.title} lead={words.lead} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.look}
-        back={{ href: "/registry", label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.previewButton}
+        back={{ href: "/registry", label: messages.back }}
       >
         <CheckboxGroup
           {...shared}
           name="members"
-          label={words.members}
+          label={messages.members}
           values={form.members}
           options={options}
         />
         <SelectField
           {...shared}
           name="lead"
-          label={words.leader}
-          hint={words.leaderHint}
+          label={messages.leader}
+          hint={messages.leaderHint}
           value={form.lead}
-          options={[{ value: "", label: words.choose }, ...options]}
+          options={[{ value: "", label: messages.choose }, ...options]}
         />
         <TextField
           {...shared}
           name="name"
-          label={words.name}
-          hint={words.nameHint}
+          label={messages.name}
+          hint={messages.nameHint}
           value={form.name}
           maxlength={200}
         />
         <TextField
           {...shared}
           name="province"
-          label={words.province}
-          hint={words.provinceHint}
+          label={messages.province}
+          hint={messages.provinceHint}
           value={form.province}
           maxlength={40}
         />
         <TextField
           {...shared}
           name="from"
-          label={words.from}
-          hint={words.fromHint}
+          label={messages.from}
+          hint={messages.fromHint}
           type="date"
           width="medium"
           value={form.from}
@@ -80,19 +83,19 @@ export const MergePage = ({ frame, alliances, form, errors, planned }: Props) =>
         <TextField
           {...shared}
           name="reason"
-          label={words.reason}
-          hint={words.reasonHint}
+          label={messages.reason}
+          hint={messages.reasonHint}
           value={form.reason}
           maxlength={500}
         />
       </ConfirmStep>
       {planned.length > 0 && (
         <section aria-labelledby="planned">
-          <h2 id="planned">{words.planned}</h2>
+          <h2 id="planned">{messages.planned}</h2>
           <ul>
             {planned.map(({ id, name, from }) => (
               <li>
-                <a href={`/registry/mergers/${id}`}>{`${name}, ${shortDate(from)}`}</a>
+                <a href={`/registry/mergers/${id}`}>{`${name}, ${formatShortDate(from)}`}</a>
               </li>
             ))}
           </ul>

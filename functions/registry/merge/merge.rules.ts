@@ -1,18 +1,22 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
-import { plainText, slugOf } from "../../../schemas/values/plain-text.ts";
-import { lineOf } from "../../../schemas/rules/award-history.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
+import { normaliseForSearch, slugify } from "../../../schemas/values/plain-text.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 
-const lines = ["lead", "name", "province", "from", "reason"] as const;
-type Field = (typeof lines)[number] | "members";
+const textFields = ["lead", "name", "province", "from", "reason"] as const;
+type Field = (typeof textFields)[number] | "members";
 
-/** The form as it was filled in; `members` and `lead` are ids of alliances. */
-export type MergeForm = Readonly<Record<(typeof lines)[number], string>> & {
+/** Raw input of the merger form. `members` and `lead` are alliance ids. */
+export type MergeForm = Readonly<Record<(typeof textFields)[number], string>> & {
   readonly members: readonly string[];
 };
 
-/** What is wrong with a field; `names` and `day` say of what. */
+/**
+ * Validation error of the merger form. `names` and `day` fill in its message. `circle`: an alliance
+ * was chosen together with its own successor. `contradicted`: a backdated merger conflicts with
+ * later activity.
+ */
 export type MergeError = {
   readonly field: Field;
   readonly problem: Field | "circle" | "contradicted" | "merged" | "provinceTaken" | "taken";
@@ -20,106 +24,128 @@ export type MergeError = {
   readonly day?: LocalDate;
 };
 
-type ReadMerge =
+type MergeParseResult =
   | { readonly outcome: "complete"; readonly heir: Organisation; readonly reason: string }
   | { readonly outcome: "incomplete"; readonly errors: readonly MergeError[] };
 
-/** What a merger is read against. */
-type Around = {
-  /** Every alliance there ever was or will be. */
+/** What the merger form is validated against. */
+type MergeContext = {
+  /** All alliances: past, current and future. */
   readonly alliances: readonly Organisation[];
   readonly today: LocalDate;
-  /** The last day on which somebody got a seat or began to vote at one of those chosen. */
-  readonly lastRecord: LocalDate | undefined;
+  /** The latest day on which a seat began or a vote opened at one of the chosen alliances. */
+  readonly lastActivityDay: LocalDate | undefined;
 };
 
-/** Takes the form's fields out of what was posted. */
-export const typedMerge = (form: URLSearchParams): MergeForm => {
-  const [lead = "", name = "", province = "", from = "", reason = ""] = lines.map(
+/** Reads the merger fields from a posted form, without validating them. */
+export const readMergeForm = (form: URLSearchParams): MergeForm => {
+  const [lead = "", name = "", province = "", from = "", reason = ""] = textFields.map(
     (field) => form.get(field) ?? "",
   );
   return { lead, name, province, from, reason, members: form.getAll("members") };
 };
 
-/** The alliances that may merge: those that stand on a day, with no end in sight. */
-export const mayMerge = (alliances: readonly Organisation[], day: LocalDate): Organisation[] =>
+/**
+ * Returns the alliances that can be merged, sorted by name: those in force on `day` with no end
+ * date.
+ */
+export const mergeableAlliances = (
+  alliances: readonly Organisation[],
+  day: LocalDate,
+): Organisation[] =>
   alliances
-    .filter((one) => inForce(one, day) && one.until === undefined)
-    .toSorted((one, two) => one.name.localeCompare(two.name, "vi"));
+    .filter((alliance) => isInForce(alliance, day) && alliance.until === undefined)
+    .toSorted((a, b) => a.name.localeCompare(b.name, "vi"));
 
-/** Reads a form: at least two alliances that stand, become a new one whose name and province are free. */
-export const readMerge = (typed: MergeForm, around: Around): ReadMerge => {
-  const { alliances, today, lastRecord } = around;
-  const chosen = alliances.filter(({ id }) => typed.members.includes(id));
-  const [name = "", province = "", reason = ""] = [typed.name, typed.province, typed.reason].map(
-    (text) => Line.parse(text),
-  );
-  const { data: from } = LocalDate.safeParse(typed.from);
+/**
+ * Validates the merger form and builds the successor alliance. It needs at least two alliances with
+ * no end date, and a name and province that no other alliance has.
+ */
+export const parseMergeForm = (formInput: MergeForm, context: MergeContext): MergeParseResult => {
+  const { alliances, today, lastActivityDay } = context;
+  const chosen = alliances.filter(({ id }) => formInput.members.includes(id));
+  const [name = "", province = "", reason = ""] = [
+    formInput.name,
+    formInput.province,
+    formInput.reason,
+  ].map((text) => Line.parse(text));
+  const { data: from } = LocalDate.safeParse(formInput.from);
   const errors: MergeError[] = [
-    ...memberErrors(chosen, alliances),
-    ...(chosen.some(({ id }) => id === typed.lead) ? [] : [wrong("lead")]),
-    ...(within(name, 200) ? [] : [wrong("name")]),
-    ...(within(province, 40) ? [] : [wrong("province")]),
-    ...(from === undefined ? [wrong("from")] : dayErrors(from, chosen, today, lastRecord)),
-    ...(within(reason, 500, 5) ? [] : [wrong("reason")]),
+    ...validateMembers(chosen, alliances),
+    ...(chosen.some(({ id }) => id === formInput.lead) ? [] : [fieldError("lead")]),
+    ...(hasValidLength(name, 200) ? [] : [fieldError("name")]),
+    ...(hasValidLength(province, 40) ? [] : [fieldError("province")]),
+    ...(from === undefined
+      ? [fieldError("from")]
+      : validateMergeDate(from, chosen, today, lastActivityDay)),
+    ...(hasValidLength(reason, 500, 5) ? [] : [fieldError("reason")]),
   ];
-  const others = alliances.filter((one) => !chosen.includes(one) && inForce(one, from ?? today));
-  if (others.some((one) => plainText(one.name) === plainText(name)))
+  const others = alliances.filter(
+    (alliance) => !chosen.includes(alliance) && isInForce(alliance, from ?? today),
+  );
+  if (others.some((alliance) => normaliseForSearch(alliance.name) === normaliseForSearch(name)))
     errors.push({ field: "name", problem: "taken" });
-  if (others.some((one) => plainText(one.province) === plainText(province)))
+  if (
+    others.some(
+      (alliance) => normaliseForSearch(alliance.province) === normaliseForSearch(province),
+    )
+  )
     errors.push({ field: "province", problem: "provinceTaken" });
   if (from === undefined || errors.length > 0) return { outcome: "incomplete", errors };
-  const ids = chosen.map(({ id }) => id).filter((id) => id !== typed.lead);
+  const otherIds = chosen.map(({ id }) => id).filter((id) => id !== formInput.lead);
   return {
     outcome: "complete",
     reason,
     heir: {
-      id: slugOf(`lien minh htx ${province} ${from}`),
+      id: slugify(`lien minh htx ${province} ${from}`),
       kind: "provincial-alliance",
       name,
       province,
       from,
       sample: false,
-      // The first one's voter votes for all of them.
-      predecessors: [typed.lead, ...ids],
+      // The first predecessor's cluster voter becomes the successor's voter.
+      predecessors: [formInput.lead, ...otherIds],
     },
   };
 };
 
-const wrong = (field: Field): MergeError => ({ field, problem: field });
+const fieldError = (field: Field): MergeError => ({ field, problem: field });
 
-const within = (text: string, most: number, least = 2) =>
-  text.length >= least && text.length <= most;
+const hasValidLength = (text: string, max: number, min = 2) =>
+  text.length >= min && text.length <= max;
 
-const memberErrors = (
+const validateMembers = (
   chosen: readonly Organisation[],
   alliances: readonly Organisation[],
 ): MergeError[] => {
-  if (chosen.length < 2) return [wrong("members")];
-  const known = new Map(alliances.map((one) => [one.id, one]));
-  const earlier = chosen.filter((one) =>
-    chosen.some((other) => other !== one && lineOf(other.id, known).includes(one)),
+  if (chosen.length < 2) return [fieldError("members")];
+  const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
+  const ancestors = chosen.filter((alliance) =>
+    chosen.some(
+      (other) =>
+        other !== alliance && organisationLineage(other.id, alliancesById).includes(alliance),
+    ),
   );
-  if (earlier.length > 0)
-    return [{ ...wrong("members"), problem: "circle", names: named(earlier) }];
-  const merged = chosen.filter(({ until }) => until !== undefined);
-  return merged.length > 0
-    ? [{ ...wrong("members"), problem: "merged", names: named(merged) }]
+  if (ancestors.length > 0)
+    return [{ ...fieldError("members"), problem: "circle", names: namesOf(ancestors) }];
+  const alreadyEnded = chosen.filter(({ until }) => until !== undefined);
+  return alreadyEnded.length > 0
+    ? [{ ...fieldError("members"), problem: "merged", names: namesOf(alreadyEnded) }]
     : [];
 };
 
-const named = (alliances: readonly Organisation[]) => alliances.map(({ name }) => name);
+const namesOf = (alliances: readonly Organisation[]) => alliances.map(({ name }) => name);
 
-const longestAhead = 366 * 86_400_000;
+const maxNoticeMs = 366 * 86_400_000;
 
-const dayErrors = (
+const validateMergeDate = (
   from: LocalDate,
   chosen: readonly Organisation[],
   today: LocalDate,
   lastRecord: LocalDate | undefined,
 ): MergeError[] => {
-  const tooFar = Date.parse(from) - Date.parse(today) > longestAhead;
-  if (tooFar || chosen.some((one) => from <= one.from)) return [wrong("from")];
+  const tooFar = Date.parse(from) - Date.parse(today) > maxNoticeMs;
+  if (tooFar || chosen.some((alliance) => from <= alliance.from)) return [fieldError("from")];
   return from < today && lastRecord !== undefined && from <= lastRecord
     ? [{ field: "from", problem: "contradicted", day: lastRecord }]
     : [];

@@ -4,128 +4,128 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { registryWords } from "../show/registry.messages.ts";
+import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { registryMessages } from "../show/registry.messages.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 import type { MergeForm } from "./merge.rules.ts";
-import { mergeWords } from "./merge.messages.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly heir: Organisation;
-  readonly before: readonly Organisation[];
+  readonly pageContext: PageContext;
+  readonly successor: Organisation;
+  readonly predecessors: readonly Organisation[];
   readonly effects: MergeEffects;
   readonly form: MergeForm;
-  /** Names this showing of the form. */
-  readonly shown: string;
-  /** There is no second person who could agree. */
-  readonly alone?: boolean;
+  /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
+  readonly formVersion: string;
+  /** True if no second approver is available. */
+  readonly noApprover?: boolean;
 };
 
-/** Everything that a merger will move, before any of it is done. */
+/** Renders a preview of everything that a merger will move, with the form that confirms it. */
 export const PreviewMergePage = (props: Props) => {
-  const { frame, heir, before, effects, alone = false } = props;
-  const { language } = frame;
-  const words = mergeWords[language].preview;
+  const { pageContext, successor, predecessors, effects, noApprover = false } = props;
+  const { language } = pageContext;
+  const messages = mergeMessages[language].preview;
   return (
-    <Layout frame={frame} title={words.title}>
-      {alone && (
-        <Notice kind="problem" title={words.alone}>
-          <p>{words.aloneNext}</p>
+    <Layout pageContext={pageContext} title={messages.title}>
+      {noApprover && (
+        <Notice kind="problem" title={messages.alone}>
+          <p>{messages.aloneNext}</p>
         </Notice>
       )}
-      <PageHead title={words.title} lead={words.lead} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <SummaryList
         rows={[
-          { label: words.before, value: before.map(({ name }) => name).join("\n") },
-          { label: words.after, value: `${heir.name}, ${heir.province}` },
-          { label: words.from, value: longDate(heir.from, language) },
-          { label: words.cooperatives, value: String(effects.cooperatives) },
-          { label: words.nominations, value: String(effects.nominations) },
+          { label: messages.before, value: predecessors.map(({ name }) => name).join("\n") },
+          { label: messages.after, value: `${successor.name}, ${successor.province}` },
+          { label: messages.from, value: formatLongDate(successor.from, language) },
+          { label: messages.cooperatives, value: String(effects.cooperatives) },
+          { label: messages.nominations, value: String(effects.nominations) },
         ]}
       />
-      <Seats {...props} />
-      <Votes {...props} />
-      <Confirm {...props} />
+      <SeatsSection {...props} />
+      <VotingSections {...props} />
+      <ConfirmMergeForm {...props} />
     </Layout>
   );
 };
 
-const Seats = ({ frame: { language }, effects }: Props) => {
-  const words = mergeWords[language].preview;
+const SeatsSection = ({ pageContext: { language }, effects }: Props) => {
+  const messages = mergeMessages[language].preview;
   return (
     <section aria-labelledby="seats">
-      <h2 id="seats">{words.seats}</h2>
+      <h2 id="seats">{messages.seats}</h2>
       <DataTable
-        caption={words.seats}
+        caption={messages.seats}
         captionHidden
         columns={[
-          { key: "person", title: words.person },
-          { key: "role", title: words.role },
-          { key: "next", title: words.then },
+          { key: "person", title: messages.person },
+          { key: "role", title: messages.role },
+          { key: "next", title: messages.afterMerger },
         ]}
-        rows={effects.seats.map(({ role, organisation, holder, next, goesOn }) => ({
+        rows={effects.seats.map(({ role, organisation, holder, next, holderContinues }) => ({
           person: (
             <div>
               {holder}
               <span class="facts">{organisation}</span>
             </div>
           ),
-          role: registryWords[language].roleNames[role],
-          next: goesOn ? words.goesOn : words.ends(next),
+          role: registryMessages[language].roleNames[role],
+          next: holderContinues ? messages.continues : messages.ends(next),
         }))}
-        empty={words.noSeats}
+        empty={messages.noSeats}
       />
     </section>
   );
 };
 
-const Votes = ({ frame: { language }, effects: { clusters, sessions } }: Props) => {
-  const words = mergeWords[language].preview;
+const VotingSections = ({ pageContext: { language }, effects: { clusters, sessions } }: Props) => {
+  const messages = mergeMessages[language].preview;
   return (
     <>
       {clusters.length > 0 && (
         <section aria-labelledby="clusters">
-          <h2 id="clusters">{words.clusters}</h2>
+          <h2 id="clusters">{messages.clusters}</h2>
           <ul>
             {clusters.map(({ name, members, leads }) => (
               <li>
-                {words.cluster(name, members.join("; "))} {leads && words.leads}
+                {messages.cluster(name, members.join("; "))} {leads && messages.leads}
               </li>
             ))}
           </ul>
-          {clusters.length > 1 && <p>{words.twoClusters}</p>}
+          {clusters.length > 1 && <p>{messages.twoClusters}</p>}
         </section>
       )}
       {sessions.length > 0 && (
         <section aria-labelledby="sessions">
-          <h2 id="sessions">{words.sessions}</h2>
+          <h2 id="sessions">{messages.sessions}</h2>
           <ul>
             {sessions.map(({ title, closesAt }) => (
-              <li>{words.session(title, dateAndTime(closesAt, language))}</li>
+              <li>{messages.session(title, formatDateTime(closesAt, language))}</li>
             ))}
           </ul>
-          <p>{words.sessionsStay}</p>
+          <p>{messages.sessionsStay}</p>
         </section>
       )}
     </>
   );
 };
 
-const Confirm = ({ frame, effects, form, shown }: Props) => {
-  const words = mergeWords[frame.language].preview;
-  const second = effects.seats.some(({ role }) => role === "cluster-voter");
+const ConfirmMergeForm = ({ pageContext, effects, form, formVersion }: Props) => {
+  const messages = mergeMessages[pageContext.language].preview;
+  const needsApproval = effects.seats.some(({ role }) => role === "cluster-voter");
   return (
     <ConfirmStep
-      frame={frame}
-      action={pathOf(frame)}
-      act={second ? words.propose : words.merge}
-      preview={{ step: "merge", edit: words.edit }}
-      values={{ ...form, shown }}
+      pageContext={pageContext}
+      action={pagePathname(pageContext)}
+      submitLabel={needsApproval ? messages.propose : messages.merge}
+      preview={{ step: "merge", edit: messages.edit }}
+      values={{ ...form, shown: formVersion }}
     >
-      <p>{words.then1}</p>
-      {second && <p>{words.second}</p>}
+      <p>{messages.consequence}</p>
+      {needsApproval && <p>{messages.approvalNote}</p>}
     </ConfirmStep>
   );
 };

@@ -3,31 +3,38 @@ import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { longDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { Merger } from "../../../schemas/rules/merger.rules.ts";
-import { mergeWords } from "./merge.messages.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly merges: Merger;
-  /** One of the alliances votes, so that a second person has to agree. */
-  readonly votes: boolean;
+  /** True if one of the alliances has a cluster voter, so that a second approval is needed. */
+  readonly needsApproval: boolean;
   readonly reason: string;
-  /** Tells one showing of the form from the next. */
-  readonly shown: string;
+  /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
+  readonly formVersion: string;
   readonly problem?: "alone" | "reason";
 };
 
-/** A merger that is still to come, and the way to take it back. */
-export const UndoMergerPage = ({ frame, merges, votes, reason, shown, problem }: Props) => {
-  const { language } = frame;
-  const words = mergeWords[language];
-  const { preview, undo } = words;
-  const errors = problem === "reason" ? [{ field: "reason", message: undo.reasonWrong }] : [];
-  const { heir, before } = merges;
+/** Renders a merger that has not taken effect yet, with the form that cancels it. */
+export const UndoMergerPage = ({
+  pageContext,
+  merges,
+  needsApproval,
+  reason,
+  formVersion,
+  problem,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = mergeMessages[language];
+  const { preview, undo } = messages;
+  const errors = problem === "reason" ? [{ field: "reason", message: undo.reasonError }] : [];
+  const { heir: successor, before: predecessorNames } = merges;
   return (
-    <Layout frame={frame} title={undo.title}>
+    <Layout pageContext={pageContext} title={undo.title}>
       <ErrorSummary language={language} errors={errors} />
       {problem === "alone" && (
         <Notice kind="problem" title={preview.alone}>
@@ -37,29 +44,29 @@ export const UndoMergerPage = ({ frame, merges, votes, reason, shown, problem }:
       <PageHead title={undo.title} lead={undo.lead} />
       <SummaryList
         rows={[
-          { label: preview.before, value: before.join("\n") },
-          { label: preview.after, value: `${heir.name}, ${heir.province}` },
-          { label: preview.from, value: longDate(heir.from, language) },
+          { label: preview.before, value: predecessorNames.join("\n") },
+          { label: preview.after, value: `${successor.name}, ${successor.province}` },
+          { label: preview.from, value: formatLongDate(successor.from, language) },
         ]}
       />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={votes ? undo.propose : undo.act}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={needsApproval ? undo.propose : undo.act}
         kind="danger"
-        back={{ href: "/registry/mergers/new", label: words.title }}
+        back={{ href: "/registry/mergers/new", label: messages.title }}
       >
-        <input type="hidden" name="shown" value={shown} />
+        <input type="hidden" name="shown" value={formVersion} />
         <TextField
           language={language}
           name="reason"
-          label={words.reason}
+          label={messages.reason}
           hint={undo.reasonHint}
           value={reason}
           errors={errors}
           maxlength={500}
         />
-        {votes && <p>{preview.second}</p>}
+        {needsApproval && <p>{preview.approvalNote}</p>}
       </ConfirmStep>
     </Layout>
   );

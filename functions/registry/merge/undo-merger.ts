@@ -1,13 +1,13 @@
 import { Line } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { actorIn, seatOf } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { isToCome, mergerFacts } from "../../../schemas/rules/merger.rules.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/merger.rules.ts";
 import { proposeChange } from "../propose-change.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
 
@@ -21,58 +21,69 @@ const dependencies = [
 ];
 
 /**
- * Takes a merger back whose day has not come. Where one of the alliances votes in a cluster, a second person has
- * to agree, as to the merger itself.
+ * Cancels a merger that has not taken effect yet. As for the merger itself, a second approval is
+ * needed if one of the alliances has a cluster voter.
  */
 export const undoMerger =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const administrator = seatOf(viewer, ["administrator"]);
-    if (!administrator) throw new Forbidden("administrator");
-    const { registry, clock } = world;
-    const today = dayOf(clock.now());
-    const heir = await registry.organisation(params["alliance"] ?? "");
-    // The same form, sent before, has taken it back.
-    if (method === "POST" && heir?.until !== undefined && heir.until < heir.from)
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const administrator = findViewerSeat(viewer, ["administrator"]);
+    if (!administrator) throw new Forbidden("Only an administrator may cancel a merger");
+    const { registry, clock } = deps;
+    const today = toLocalDate(clock.now());
+    const successor = await registry.findOrganisation(params["alliance"] ?? "");
+    // The form was resubmitted and the merger is already cancelled.
+    if (method === "POST" && successor?.until !== undefined && successor.until < successor.from)
       return seeOther("/registry/log");
-    if (!heir || !isToCome(heir, today)) throw new NotFound("merger");
+    if (!successor || !isPendingMerger(successor, today))
+      throw new NotFound("No pending merger was found for the alliance");
 
-    const [before, seats, { version }] = await Promise.all([
-      registry.organisations(heir.predecessors),
-      fewAtOnce(heir.predecessors, registry.seatsAt),
-      world.seatChanges.end(),
+    const [predecessors, seats, { version }] = await Promise.all([
+      registry.findOrganisations(successor.predecessors),
+      mapInBatches(successor.predecessors, registry.listSeatsByOrganisation),
+      deps.seatChanges.getLogHead(),
     ]);
-    const votes = seats
+    const needsApproval = seats
       .flat()
-      .some((seat) => seat.role === "cluster-voter" && inForce(seat, today));
-    const merges = { heir, before: before.map(({ name }) => name), undone: true } as const;
+      .some((seat) => seat.role === "cluster-voter" && isInForce(seat, today));
+    const merges = {
+      heir: successor,
+      before: predecessors.map(({ name }) => name),
+      undone: true,
+    } as const;
     const reason = Line.parse(form.get("reason") ?? "");
-    const shown = { frame, merges, votes, reason, shown: form.get("shown") ?? String(version) };
-    if (method === "GET") return show(UndoMergerPage(shown));
+    const pageProps = {
+      pageContext,
+      merges,
+      needsApproval,
+      reason,
+      formVersion: form.get("shown") ?? String(version),
+    };
+    if (method === "GET") return htmlReply(UndoMergerPage(pageProps));
     if (reason.length < 5 || reason.length > 500)
-      return show(UndoMergerPage({ ...shown, problem: "reason" }), 422);
-    if (!votes) {
-      const word = { actor: actorIn(administrator), facts: mergerFacts(merges, reason) };
-      await registry.unmerge(heir.id, word).catch((error: unknown) => {
-        // Somebody else did it at this moment.
+      return htmlReply(UndoMergerPage({ ...pageProps, problem: "reason" }), 422);
+    if (!needsApproval) {
+      const audit = { actor: actorFromSeat(administrator), facts: mergerLogFacts(merges, reason) };
+      await registry.cancelMerger(successor.id, audit).catch((error: unknown) => {
+        // A concurrent request cancelled it first.
         if (!(error instanceof IllegalMove)) throw error;
       });
       return seeOther("/registry/log");
     }
     const { person } = viewer;
-    const proposed = await proposeChange(world)({
+    const proposed = await proposeChange(deps)({
       by: { person, seat: administrator },
       seat: administrator,
       leaving: person,
       next: person,
       signsAs: undefined,
       reason,
-      shown: shown.shown,
+      formVersion: pageProps.formVersion,
       merges,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-      : show(UndoMergerPage({ ...shown, problem: "alone" }), 409);
+      : htmlReply(UndoMergerPage({ ...pageProps, problem: "alone" }), 409);
   };
 
 export const handler = page({

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page that says which seal and help line are in use. */
-export const operationWords = catalogue({
+/** Messages for the page that shows the configured seal and help line. */
+export const operationMessages = defineMessages({
   vi: {
     title: "Con dấu và số điện thoại giúp đỡ",
     lead: "Hai việc này do người vận hành máy chủ đặt. Ông/bà gửi cho người đó phần hướng dẫn dưới đây.",
@@ -15,27 +15,27 @@ export const operationWords = catalogue({
     sampleLine: (line: string) => `Đang là số mẫu: ${line}`,
     ownLine: (line: string) => `Đang là: ${line}`,
     lineNext: "Số này đứng ở cuối mọi trang và mọi thư.",
-    here: "Máy chủ của Liên minh, thêm vào trước lệnh khởi động:",
+    selfHosted: "Máy chủ của Liên minh, thêm vào trước lệnh khởi động:",
     cloud: "Trên AWS, thêm vào cuối lệnh triển khai:",
     readme: "Chi tiết ở tệp README của phần mềm, mục “The organisation's own seal”.",
     back: "Về danh bạ",
   },
   en: {
     title: "Seal and help line",
-    lead: "Whoever runs the server sets these two. Pass on what is written below.",
+    lead: "The server’s operator configures these two settings. Pass the instructions below on to them.",
     seal: "Seal and signature",
     sampleSeal: "A sample seal is in use",
     sampleSealNext:
-      "Decisions say MẪU and have no legal force. Needed in one folder: a picture of the seal (seal.png), the certificate (certificate.pem) and its key (key.pem).",
+      "Decisions are marked MẪU and have no legal force. Put three files in one folder: an image of the seal (seal.png), the certificate (certificate.pem) and its key (key.pem).",
     ownSeal: "The Alliance’s own seal and certificate are in use",
     ownSealNext: "Decisions are sealed and signed with them. There is nothing left to do.",
     helpLine: "Help line",
-    sampleLine: (line: string) => `It is a sample: ${line}`,
+    sampleLine: (line: string) => `This is a sample number: ${line}`,
     ownLine: (line: string) => `It is: ${line}`,
-    lineNext: "The number stands at the foot of every page and mail.",
-    here: "On a server of your own, put before the command that starts it:",
-    cloud: "On AWS, put after the command that deploys it:",
-    readme: "The README of the software says more, under “The organisation's own seal”.",
+    lineNext: "The number appears at the bottom of every page and email.",
+    selfHosted: "On your own server, put this before the start command:",
+    cloud: "On AWS, put this after the deploy command:",
+    readme: "For details, see “The organisation's own seal” in the software’s README.",
     back: "Back to the registry",
   },
 });

@@ -1,65 +1,72 @@
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { isSampleLine } from "../show/setup.rules.ts";
-import { operationWords } from "./operation.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { isSampleHelpLine } from "../show/setup.rules.ts";
+import { operationMessages } from "./operation.messages.ts";
 
-/** The seal and the help line in use, each with the command that sets it. */
-export const OperationPage = ({ frame }: { readonly frame: Frame }) => {
-  const words = operationWords[frame.language];
-  const { helpLine = "–", mock } = frame;
-  const sampleLine = isSampleLine(frame.helpLine);
+/** Renders the configured seal and help line, each with the command that changes it. */
+export const OperationPage = ({ pageContext }: { readonly pageContext: PageContext }) => {
+  const messages = operationMessages[pageContext.language];
+  const { helpLine = "–", mock } = pageContext;
+  const usesSampleLine = isSampleHelpLine(pageContext.helpLine);
   return (
-    <Layout frame={frame} title={words.title}>
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="seal">
-        <h2 id="seal">{words.seal}</h2>
-        <Notice kind={mock ? "warning" : "done"} title={mock ? words.sampleSeal : words.ownSeal}>
-          <p>{mock ? words.sampleSealNext : words.ownSealNext}</p>
+        <h2 id="seal">{messages.seal}</h2>
+        <Notice
+          kind={mock ? "warning" : "done"}
+          title={mock ? messages.sampleSeal : messages.ownSeal}
+        >
+          <p>{mock ? messages.sampleSealNext : messages.ownSealNext}</p>
         </Notice>
         {mock && (
-          <Commands
-            frame={frame}
-            here="SEAL_DIR=/duong-dan/thu-muc"
+          <SetupCommands
+            pageContext={pageContext}
+            selfHosted="SEAL_DIR=/duong-dan/thu-muc"
             cloud="-c sealMode=configured"
           />
         )}
-        {mock && <p class="hint">{words.readme}</p>}
+        {mock && <p class="hint">{messages.readme}</p>}
       </section>
       <section aria-labelledby="help-line">
-        <h2 id="help-line">{words.helpLine}</h2>
+        <h2 id="help-line">{messages.helpLine}</h2>
         <Notice
-          kind={sampleLine ? "warning" : "done"}
-          title={(sampleLine ? words.sampleLine : words.ownLine)(helpLine)}
+          kind={usesSampleLine ? "warning" : "done"}
+          title={(usesSampleLine ? messages.sampleLine : messages.ownLine)(helpLine)}
         >
-          <p>{words.lineNext}</p>
+          <p>{messages.lineNext}</p>
         </Notice>
-        <Commands
-          frame={frame}
-          here='HELP_LINE="024 1234 5678 (giờ hành chính)"'
+        <SetupCommands
+          pageContext={pageContext}
+          selfHosted='HELP_LINE="024 1234 5678 (giờ hành chính)"'
           cloud='-c "helpLine=024 1234 5678 (giờ hành chính)"'
         />
       </section>
       <p>
-        <a href="/registry">{words.back}</a>
+        <a href="/registry">{messages.back}</a>
       </p>
     </Layout>
   );
 };
 
-type CommandsProps = { readonly frame: Frame; readonly here: string; readonly cloud: string };
+type SetupCommandsProps = {
+  readonly pageContext: PageContext;
+  readonly selfHosted: string;
+  readonly cloud: string;
+};
 
-const Commands = ({ frame, here, cloud }: CommandsProps) => {
-  const words = operationWords[frame.language];
+const SetupCommands = ({ pageContext, selfHosted, cloud }: SetupCommandsProps) => {
+  const messages = operationMessages[pageContext.language];
   return (
     <>
       <p>
-        {words.here}
+        {messages.selfHosted}
         <br />
-        <code>{here}</code>
+        <code>{selfHosted}</code>
       </p>
       <p>
-        {words.cloud}
+        {messages.cloud}
         <br />
         <code>{cloud}</code>
       </p>

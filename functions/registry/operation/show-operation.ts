@@ -1,13 +1,13 @@
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { OperationPage } from "./operation.page.tsx";
 
-/** Which seal and help line the system goes by, and how whoever runs it sets them. */
-const showOperation = ({ frame, viewer }: SignedInVisit): Promise<Reply> => {
-  if (!deskSeat(viewer)) throw new Forbidden("desk");
-  return Promise.resolve(show(OperationPage({ frame })));
+/** Shows the configured seal and help line, and how the operator changes them. */
+const showOperation = ({ pageContext, viewer }: SignedInRequest): Promise<Reply> => {
+  if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may view the system settings");
+  return Promise.resolve(htmlReply(OperationPage({ pageContext })));
 };
 
 export const handler = page({ name: "show-operation", for: "signed-in", run: showOperation });

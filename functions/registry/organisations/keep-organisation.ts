@@ -2,22 +2,27 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { plainText } from "../../../schemas/values/plain-text.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { isBusy, keeperOf, keptIn, keptProvinces } from "../kept-provinces.ts";
+import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import {
+  hasNominationsInProgress,
+  managerActor,
+  requireManagedOrganisation,
+  loadManagedProvinces,
+} from "../kept-provinces.ts";
 import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
 import {
-  formOf,
-  isKept,
+  toOrganisationForm,
+  isEditableOrganisation,
   type OrganisationError,
-  readOrganisation,
-  renamed,
-  typedOrganisation,
+  parseOrganisationForm,
+  withNewName,
+  readOrganisationForm,
 } from "./organisation.rules.ts";
 
 const dependencies = [
@@ -27,120 +32,163 @@ const dependencies = [
   providers.registry,
 ];
 
-type Keeping = DepsFrom<typeof dependencies>;
+type EditOrganisationDeps = DepsFrom<typeof dependencies>;
 
-/** Adds a unit, or corrects or ends one that is known; the same form twice changes nothing more. */
-export const keepOrganisation =
-  (world: Keeping) =>
-  async ({ frame, viewer, method, params, query, form }: SignedInVisit): Promise<Reply> => {
-    const { registry } = world;
+/**
+ * Handles the page that adds a unit, or corrects or ends an existing one. Resubmitting the form
+ * makes no further change.
+ */
+export const editOrganisation =
+  (deps: EditOrganisationDeps) =>
+  async ({ pageContext, viewer, method, params, query, form }: SignedInRequest): Promise<Reply> => {
+    const { registry } = deps;
     const id = params["organisation"] ?? "new";
     const [provinces, found, holders] = await Promise.all([
-      keptProvinces(world)(viewer),
-      id === "new" ? undefined : registry.organisation(id),
-      id === "new" ? [] : registry.holdersAt(id, dayOf(world.clock.now())),
+      loadManagedProvinces(deps)(viewer),
+      id === "new" ? undefined : registry.findOrganisation(id),
+      id === "new" ? [] : registry.listHoldersByOrganisation(id, toLocalDate(deps.clock.now())),
     ]);
-    const known = id === "new" ? undefined : keptIn(provinces, viewer, found);
-    const people = holders.toSorted((one, two) => (one.role.role < two.role.role ? -1 : 1));
-    const heirBefore =
-      known?.mergedInto === undefined ? undefined : await registry.organisation(known.mergedInto);
-    const shown = { frame, known, people, provinces };
+    const existing =
+      id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
+    const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
+    const previousSuccessor =
+      existing?.mergedInto === undefined
+        ? undefined
+        : await registry.findOrganisation(existing.mergedInto);
+    const pageProps = { pageContext, existing, people, provinces };
     if (method === "GET") {
-      const said = (["added", "appointed", "ended", "kept"] as const).find(
-        (one) => one === query.get("said"),
+      const notice = (["added", "appointed", "ended", "kept"] as const).find(
+        (value) => value === query.get("said"),
       );
-      const form = { ...formOf(known, provinces), heir: heirBefore?.name ?? "" };
-      return show(OrganisationPage({ ...shown, said, form }));
+      const form = {
+        ...toOrganisationForm(existing, provinces),
+        heir: previousSuccessor?.name ?? "",
+      };
+      return htmlReply(OrganisationPage({ ...pageProps, notice, form }));
     }
-    if (known && !isKept(known)) throw new Forbidden("alliance");
-    const typed = typedOrganisation(form);
+    if (existing && !isEditableOrganisation(existing))
+      throw new Forbidden(
+        `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
+      );
+    const formInput = readOrganisationForm(form);
     const refuse = (
       errors: readonly OrganisationError[],
-      twin?: Pick<Organisation, "id" | "name">,
-    ) => show(OrganisationPage({ ...shown, form: typed, errors, twin }), 422);
-    const read = readOrganisation(typed, provinces, known);
-    if (read.outcome === "incomplete") return refuse(read.errors);
+      duplicate?: Pick<Organisation, "id" | "name">,
+    ) => htmlReply(OrganisationPage({ ...pageProps, form: formInput, errors, duplicate }), 422);
+    const parsed = parseOrganisationForm(formInput, provinces, existing);
+    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
 
-    const today = dayOf(world.clock.now());
-    const { facts, reason } = read;
-    const one = known ? corrected(known, facts) : newOrganisation(world, facts, today);
-    const [before, twin] = await Promise.all([
-      known ? undefined : registry.organisation(one.id),
-      registry.twinOf(one, today),
+    const today = toLocalDate(deps.clock.now());
+    const { facts: details, reason } = parsed;
+    const organisation = existing
+      ? applyCorrection(existing, details)
+      : newOrganisation(deps, details, today);
+    const [alreadyAdded, duplicate] = await Promise.all([
+      existing ? undefined : registry.findOrganisation(organisation.id),
+      registry.findDuplicateUnit(organisation, today),
     ]);
-    // The same form, sent before.
-    if (before) return seeOther(`/registry/organisations/${one.id}?said=added`);
-    if (twin) return refuse([{ field: "name", problem: "taken" }], twin);
-    const meant = typed.heir.trim();
-    const heir = await findHeir(world, { one, meant, today, before: heirBefore });
-    if (meant !== "" && !heir) return refuse([{ field: "heir", problem: "heir" }]);
-    if (one.until !== undefined && (await isBusy(world)(one.id)))
+    // The form was resubmitted and the unit already exists.
+    if (alreadyAdded) return seeOther(`/registry/organisations/${organisation.id}?said=added`);
+    if (duplicate) return refuse([{ field: "name", problem: "taken" }], duplicate);
+    const successorQuery = formInput.heir.trim();
+    const successor = await findSuccessor(deps, {
+      organisation,
+      successorQuery,
+      today,
+      previousSuccessor,
+    });
+    if (successorQuery !== "" && !successor) return refuse([{ field: "heir", problem: "heir" }]);
+    if (organisation.until !== undefined && (await hasNominationsInProgress(deps)(organisation.id)))
       return refuse([{ field: "until", problem: "busy" }]);
-    const kind = known ? "corrected" : "added";
-    await registry.keep(
-      { organisations: merged(one, heir, heirBefore) },
-      { kind, actor: keeperOf(viewer), facts: { name: one.name, organisation: one.id, reason } },
+    const kind = existing ? "corrected" : "added";
+    await registry.saveEdit(
+      { organisations: withSuccessorLinks(organisation, successor, previousSuccessor) },
+      {
+        kind,
+        actor: managerActor(viewer),
+        facts: { name: organisation.name, organisation: organisation.id, reason },
+      },
     );
-    return seeOther(`/registry/organisations/${one.id}?said=${known ? "kept" : "added"}`);
+    return seeOther(
+      `/registry/organisations/${organisation.id}?said=${existing ? "kept" : "added"}`,
+    );
   };
 
-type Merging = {
-  readonly one: Organisation;
-  readonly meant: string;
+type SuccessorSearch = {
+  readonly organisation: Organisation;
+  readonly successorQuery: string;
   readonly today: LocalDate;
-  readonly before: Organisation | undefined;
+  readonly previousSuccessor: Organisation | undefined;
 };
 
-/** Which unit of the province is meant by a name or a registration number. */
-const findHeir = async (
-  { registry }: Pick<World, "registry">,
-  { one: { id, until, province }, meant, today, before }: Merging,
+/** Finds the successor of an ending unit in its province, by name or registration number. */
+const findSuccessor = async (
+  { registry }: Pick<Deps, "registry">,
+  {
+    organisation: { id, until, province },
+    successorQuery,
+    today,
+    previousSuccessor,
+  }: SuccessorSearch,
 ): Promise<Organisation | undefined> => {
-  if (meant === "" || until === undefined) return undefined;
-  // It may have ended itself since it was named.
-  if (meant === before?.name) return before;
-  const registrationNumber = isRegistrationNumber(meant) ? meant : undefined;
-  const asked = { id, province, name: meant, ...(registrationNumber && { registrationNumber }) };
-  const named = await registry.twinOf(asked, today);
-  const found = named && (await registry.organisation(named.id));
-  return found && isKept(found) ? found : undefined;
+  if (successorQuery === "" || until === undefined) return undefined;
+  // The recorded successor may itself have ended since, so it is not looked up again.
+  if (successorQuery === previousSuccessor?.name) return previousSuccessor;
+  const registrationNumber = isRegistrationNumber(successorQuery) ? successorQuery : undefined;
+  const candidate = {
+    id,
+    province,
+    name: successorQuery,
+    ...(registrationNumber && { registrationNumber }),
+  };
+  const match = await registry.findDuplicateUnit(candidate, today);
+  const found = match && (await registry.findOrganisation(match.id));
+  return found && isEditableOrganisation(found) ? found : undefined;
 };
 
-/** A unit with the one that takes its place, if any, and the one that no longer does. */
-const merged = (
-  one: Organisation,
-  heir: Organisation | undefined,
-  before: Organisation | undefined,
+/**
+ * Returns the records to save for a unit: the unit, its new successor if any, and its former
+ * successor if that changed.
+ */
+const withSuccessorLinks = (
+  unit: Organisation,
+  successor: Organisation | undefined,
+  previousSuccessor: Organisation | undefined,
 ): Organisation[] => {
-  const without = (of: Organisation) => of.predecessors.filter((id) => id !== one.id);
+  const otherPredecessors = (organisation: Organisation) =>
+    organisation.predecessors.filter((id) => id !== unit.id);
   return [
-    { ...one, ...(heir && { mergedInto: heir.id }) },
-    ...(before && before.id !== heir?.id ? [{ ...before, predecessors: without(before) }] : []),
-    ...(heir ? [{ ...heir, predecessors: [...without(heir), one.id] }] : []),
+    { ...unit, ...(successor && { mergedInto: successor.id }) },
+    ...(previousSuccessor && previousSuccessor.id !== successor?.id
+      ? [{ ...previousSuccessor, predecessors: otherPredecessors(previousSuccessor) }]
+      : []),
+    ...(successor
+      ? [{ ...successor, predecessors: [...otherPredecessors(successor), unit.id] }]
+      : []),
   ];
 };
 
-const corrected = (
-  known: Organisation,
-  facts: Omit<Organisation, "from" | "id" | "joining" | "predecessors" | "sample">,
+const applyCorrection = (
+  existing: Organisation,
+  details: Omit<Organisation, "from" | "id" | "joining" | "predecessors" | "sample">,
 ): Organisation => {
-  const { id, from, predecessors, sample, joining } = known;
-  const kept = { id, from, predecessors, sample, ...(joining && { joining }) };
-  return { ...kept, ...facts, ...renamed(known, facts.name) };
+  const { id, from, predecessors, sample, joining } = existing;
+  const unchanged = { id, from, predecessors, sample, ...(joining && { joining }) };
+  return { ...unchanged, ...details, ...withNewName(existing, details.name) };
 };
 
 const newOrganisation = (
-  { digester }: Pick<World, "digester">,
-  facts: Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber">,
+  { digester }: Pick<Deps, "digester">,
+  details: Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber">,
   today: string,
 ): Organisation => {
-  const named = [facts.kind, plainText(facts.name), facts.province, today];
-  const id = `o-${digester(JSON.stringify(named)).slice(0, 16)}`;
-  return { ...facts, id, from: today, predecessors: [], sample: false };
+  const idParts = [details.kind, normaliseForSearch(details.name), details.province, today];
+  const id = `o-${digester(JSON.stringify(idParts)).slice(0, 16)}`;
+  return { ...details, id, from: today, predecessors: [], sample: false };
 };
 
 export const handler = page({
   name: "keep-organisation",
   for: "signed-in",
-  run: inject(dependencies, keepOrganisation),
+  run: inject(dependencies, editOrganisation),
 });

@@ -1,70 +1,82 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { keptProvinces } from "../kept-provinces.ts";
-import { type Asking, mostShown, OrganisationsPage } from "./organisations.page.tsx";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadManagedProvinces } from "../kept-provinces.ts";
+import {
+  type PendingJoinRequests,
+  maxUnitsShown,
+  OrganisationsPage,
+} from "./organisations.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];
 
 /**
- * The units of one province that somebody keeps: page by page, or those of a name with or without marks. Before
- * them stand those that ask to be on record, in all the provinces that are kept.
+ * Lists the units of one province that the viewer manages, paginated or searched by name (accents
+ * optional). Pending join requests from all the viewer's provinces are listed first.
  */
 export const listOrganisations =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
     const search = (query.get("q") ?? "").trim().slice(0, 80);
-    const asked = query.get("province") ?? "";
+    const requestedProvince = query.get("province") ?? "";
     const after = query.get("after") ?? undefined;
-    const askedAfter = query.get("asking") ?? undefined;
-    const provinces = await keptProvinces(world)(viewer);
-    const province = provinces.find((one) => one === asked) ?? provinces[0] ?? "";
+    const requestsCursor = query.get("asking") ?? undefined;
+    const provinces = await loadManagedProvinces(deps)(viewer);
+    const province = provinces.find((name) => name === requestedProvince) ?? provinces[0] ?? "";
     const [asking, units] = await Promise.all([
-      askingIn(world, deskSeat(viewer) ? undefined : provinces, askedAfter),
-      search === "" ? listed(world, province, after) : named(world, province, search),
+      loadPendingJoinRequests(deps, findDeskSeat(viewer) ? undefined : provinces, requestsCursor),
+      search === "" ? listUnits(deps, province, after) : searchUnits(deps, province, search),
     ]);
-    return show(OrganisationsPage({ frame, provinces, province, search, asking, ...units }));
+    return htmlReply(
+      OrganisationsPage({ pageContext, provinces, province, search, asking, ...units }),
+    );
   };
 
-const listed = async (
+const listUnits = async (
   { registry, clock }: DepsFrom<typeof dependencies>,
   province: string,
   after: string | undefined,
 ) => {
-  const { items, next } = await registry.organisationsFrom(province, dayOf(clock.now()), after);
-  return { found: items, next, later: after !== undefined };
+  const { items, next } = await registry.listOrganisationsPage(
+    province,
+    toLocalDate(clock.now()),
+    after,
+  );
+  return { found: items, next, isLaterPage: after !== undefined };
 };
 
-const named = async (
+const searchUnits = async (
   { registry, clock }: DepsFrom<typeof dependencies>,
   province: string,
   search: string,
 ) => {
-  const today = dayOf(clock.now());
-  const { names, all } = await registry.unitsNamed(province, today, search);
-  const inOrder = names.toSorted((one, two) => (one.name < two.name ? -1 : 1));
-  const units = await registry.organisations(inOrder.slice(0, mostShown).map(({ id }) => id));
-  return { found: units.toSorted((one, two) => one.name.localeCompare(two.name, "vi")), all };
+  const today = toLocalDate(clock.now());
+  const { names, total } = await registry.searchUnits(province, today, search);
+  const sorted = names.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const units = await registry.findOrganisations(
+    sorted.slice(0, maxUnitsShown).map(({ id }) => id),
+  );
+  return { found: units.toSorted((a, b) => a.name.localeCompare(b.name, "vi")), total };
 };
 
-/** Who waits for an answer, the longest first. */
-const askingIn = async (
-  { registry }: Pick<World, "registry">,
+/** Loads a page of unanswered join requests, oldest first. */
+const loadPendingJoinRequests = async (
+  { registry }: Pick<Deps, "registry">,
   provinces: readonly string[] | undefined,
   after: string | undefined,
-): Promise<Asking> => {
-  const { items, next } = await registry.asking(provinces, after);
+): Promise<PendingJoinRequests> => {
+  const { items, next } = await registry.listUnansweredJoinRequests(provinces, after);
   const waiting = items.flatMap((unit) => (unit.joining ? [{ ...unit.joining, unit }] : []));
-  const people = await registry.people(waiting.map(({ personId }) => personId));
+  const people = await registry.findPeople(waiting.map(({ personId }) => personId));
   const units = waiting.map(({ unit, personId, at, due }) => {
-    const asker = people.find(({ id }) => id === personId);
-    return { unit, asker: asker?.name ?? "", at, due };
+    const applicant = people.find(({ id }) => id === personId);
+    return { unit, asker: applicant?.name ?? "", at, due };
   });
-  return { units, next, later: after !== undefined };
+  return { units, next, isLaterPage: after !== undefined };
 };
 
 export const handler = page({

@@ -1,5 +1,5 @@
 import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
-import { rolesAt } from "../appoint/appoint.rules.ts";
+import { assignableRoles } from "../appoint/appoint.rules.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
@@ -12,84 +12,95 @@ import {
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
-import { registryWords } from "../show/registry.messages.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { registryMessages } from "../show/registry.messages.ts";
 import {
-  isKept,
-  keptKinds,
+  isEditableOrganisation,
+  editableOrganisationKinds,
   type OrganisationError,
   type OrganisationForm,
 } from "./organisation.rules.ts";
-import { organisationWords } from "./organisations.messages.ts";
+import { organisationMessages } from "./organisations.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** What is on record; nothing while one is added. */
-  readonly known: Organisation | undefined;
-  /** Who holds a role there today. */
+  readonly pageContext: PageContext;
+  /** The stored organisation; undefined when adding a new one. */
+  readonly existing: Organisation | undefined;
+  /** Its current role holders. */
   readonly people: readonly { readonly person: Person; readonly role: PersonRole }[];
   readonly provinces: readonly string[];
   readonly form: OrganisationForm;
-  readonly said?: "added" | "appointed" | "ended" | "kept" | undefined;
+  readonly notice?: "added" | "appointed" | "ended" | "kept" | undefined;
   readonly errors?: readonly OrganisationError[];
-  /** The unit on record that has the name or the number. */
-  readonly twin?: Pick<Organisation, "id" | "name"> | undefined;
+  /** An existing unit with the same name or registration number. */
+  readonly duplicate?: Pick<Organisation, "id" | "name"> | undefined;
 };
 
-/** One unit: who acts for it, and the form that adds or corrects it. */
+/** Renders one unit: its role holders and the form that adds or corrects it. */
 export const OrganisationPage = (props: Props) => {
-  const { frame, known, said, errors = [] } = props;
-  const { language } = frame;
-  const words = organisationWords[language];
-  const mistakes = errors.map(({ field, problem }) => ({ field, message: words.errors[problem] }));
-  const title = known?.name ?? words.newTitle;
+  const { pageContext, existing, notice, errors = [] } = props;
+  const { language } = pageContext;
+  const messages = organisationMessages[language];
+  const fieldErrors = errors.map(({ field, problem }) => ({
+    field,
+    message: messages.errors[problem],
+  }));
+  const title = existing?.name ?? messages.newTitle;
   return (
-    <Layout frame={frame} title={title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      {said && (
-        <Notice kind="done" title={words.said[said]}>
-          <p>{words.saidNext[said]}</p>
+    <Layout pageContext={pageContext} title={title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      {notice && (
+        <Notice kind="done" title={messages.notices[notice]}>
+          <p>{messages.noticeDetails[notice]}</p>
         </Notice>
       )}
       <PageHead
         title={title}
-        over={known && `${registryWords[language].kinds[known.kind]}, ${known.province}`}
-        lead={known ? known.until && words.ended(shortDate(known.until)) : words.newLead}
+        caption={
+          existing && `${registryMessages[language].kinds[existing.kind]}, ${existing.province}`
+        }
+        lead={
+          existing
+            ? existing.until && messages.ended(formatShortDate(existing.until))
+            : messages.newLead
+        }
       />
-      {known && <People {...props} known={known} />}
-      {known && isKept(known) && <h2>{words.correct}</h2>}
-      {(!known || isKept(known)) && <OrganisationFields {...props} mistakes={mistakes} />}
+      {existing && <RoleHoldersSection {...props} existing={existing} />}
+      {existing && isEditableOrganisation(existing) && <h2>{messages.correct}</h2>}
+      {(!existing || isEditableOrganisation(existing)) && (
+        <OrganisationFields {...props} fieldErrors={fieldErrors} />
+      )}
     </Layout>
   );
 };
 
-const People = ({
-  frame: { language, viewer },
+const RoleHoldersSection = ({
+  pageContext: { language, viewer },
   people,
-  known,
-}: Props & { known: Organisation }) => {
-  const words = organisationWords[language];
-  const { roles, roleNames } = registryWords[language];
-  const administrator = seatOf(viewer, ["administrator"]) !== undefined;
-  const mayChange = (role: PersonRole["role"]) => role === "officer" || administrator;
+  existing,
+}: Props & { existing: Organisation }) => {
+  const messages = organisationMessages[language];
+  const { roles, roleNames } = registryMessages[language];
+  const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
+  const canChange = (role: PersonRole["role"]) => role === "officer" || isAdministrator;
   return (
     <section aria-labelledby="people">
-      <h2 id="people">{words.people}</h2>
+      <h2 id="people">{messages.people}</h2>
       <DataTable
-        caption={words.people}
+        caption={messages.people}
         captionHidden
         columns={[
-          { key: "person", title: words.person },
-          { key: "role", title: words.role },
-          { key: "since", title: words.since },
+          { key: "person", title: messages.person },
+          { key: "role", title: messages.role },
+          { key: "since", title: messages.since },
           { key: "act", title: roles.act },
         ]}
         rows={people.map(({ person, role }) => ({
           person: (
             <div>
-              {mayChange(role.role) ? (
+              {canChange(role.role) ? (
                 <a href={`/registry/people/${person.id}`}>{person.name}</a>
               ) : (
                 person.name
@@ -98,25 +109,25 @@ const People = ({
             </div>
           ),
           role: roleNames[role.role],
-          since: <span class="date">{shortDate(role.from)}</span>,
-          act: mayChange(role.role) && (
-            <a href={`/registry/roles/${known.id}/${role.role}/end`}>
+          since: <span class="date">{formatShortDate(role.from)}</span>,
+          act: canChange(role.role) && (
+            <a href={`/registry/roles/${existing.id}/${role.role}/end`}>
               {roles.end}
               <span class="hidden"> – {person.name}</span>
             </a>
           ),
         }))}
-        empty={words.nobody}
+        empty={messages.nobody}
       />
       <div class="acts">
-        {rolesAt(known, administrator).length > 0 && (
-          <ButtonLink href={`/registry/organisations/${known.id}/people`} kind="secondary">
-            {words.appoint}
+        {assignableRoles(existing, isAdministrator).length > 0 && (
+          <ButtonLink href={`/registry/organisations/${existing.id}/people`} kind="secondary">
+            {messages.appoint}
           </ButtonLink>
         )}
-        {isKept(known) && people.length > 0 && (
-          <ButtonLink href={`/nominations/new?unit=${known.id}`} kind="secondary">
-            {words.write}
+        {isEditableOrganisation(existing) && people.length > 0 && (
+          <ButtonLink href={`/nominations/new?unit=${existing.id}`} kind="secondary">
+            {messages.write}
           </ButtonLink>
         )}
       </div>
@@ -125,112 +136,115 @@ const People = ({
 };
 
 const OrganisationFields = ({
-  frame,
-  known,
+  pageContext,
+  existing,
   provinces,
   form,
-  twin,
-  mistakes,
-}: Props & { readonly mistakes: readonly FieldError[] }) => {
-  const { language } = frame;
-  const words = organisationWords[language];
+  duplicate,
+  fieldErrors,
+}: Props & { readonly fieldErrors: readonly FieldError[] }) => {
+  const { language } = pageContext;
+  const messages = organisationMessages[language];
   return (
     <ConfirmStep
-      frame={frame}
-      action={pathOf(frame)}
-      act={known ? words.save : words.add}
+      pageContext={pageContext}
+      action={pagePathname(pageContext)}
+      submitLabel={existing ? messages.save : messages.add}
       back={
-        twin
-          ? { href: `/registry/organisations/${twin.id}`, label: words.open(twin.name) }
-          : { href: "/registry/organisations", label: words.back }
+        duplicate
+          ? {
+              href: `/registry/organisations/${duplicate.id}`,
+              label: messages.open(duplicate.name),
+            }
+          : { href: "/registry/organisations", label: messages.back }
       }
     >
-      {!known && (
+      {!existing && (
         <RadioGroup
           language={language}
           name="kind"
-          label={words.kind}
+          label={messages.kind}
           value={form.kind}
-          errors={mistakes}
-          options={keptKinds.map((kind) => ({
+          errors={fieldErrors}
+          options={editableOrganisationKinds.map((kind) => ({
             value: kind,
-            label: registryWords[language].kinds[kind],
+            label: registryMessages[language].kinds[kind],
           }))}
         />
       )}
       <TextField
         language={language}
         name="name"
-        label={words.name}
-        hint={words.nameHint}
+        label={messages.name}
+        hint={messages.nameHint}
         value={form.name}
-        errors={mistakes}
+        errors={fieldErrors}
         maxlength={200}
       />
       <TextField
         language={language}
         name="registrationNumber"
-        label={words.registrationNumber}
-        hint={words.registrationNumberHint}
+        label={messages.registrationNumber}
+        hint={messages.registrationNumberHint}
         value={form.registrationNumber}
-        errors={mistakes}
+        errors={fieldErrors}
         maxlength={30}
         width="medium"
         optional
       />
-      {!known && (
+      {!existing && (
         <SelectField
           language={language}
           name="province"
-          label={words.province}
+          label={messages.province}
           value={form.province}
-          errors={mistakes}
+          errors={fieldErrors}
           options={[
             ...(provinces.length > 1 ? [{ value: "", label: "" }] : []),
-            ...provinces.map((one) => ({ value: one, label: one })),
+            ...provinces.map((province) => ({ value: province, label: province })),
           ]}
         />
       )}
       <TextField
         language={language}
         name="place"
-        label={words.place}
-        hint={words.placeHint}
+        label={messages.place}
+        hint={messages.placeHint}
         value={form.place}
-        errors={mistakes}
+        errors={fieldErrors}
         maxlength={200}
         optional
       />
-      {known && (
+      {existing && (
         <>
           <TextField
             language={language}
             name="until"
-            label={words.until}
-            hint={words.untilHint}
+            label={messages.until}
+            hint={messages.untilHint}
             type="date"
             width="medium"
             value={form.until}
-            errors={mistakes}
+            errors={fieldErrors}
             optional
           />
           <TextField
             language={language}
             name="heir"
-            label={words.heir}
-            hint={words.heirHint}
+            label={messages.successor}
+            hint={messages.successorHint}
             value={form.heir}
-            errors={mistakes}
+            errors={fieldErrors}
             maxlength={200}
             optional
           />
           <TextField
             language={language}
             name="reason"
-            label={words.reason}
-            hint={words.reasonHint}
+            label={messages.reason}
+            hint={messages.reasonHint}
             value={form.reason}
-            errors={mistakes}
+            errors={fieldErrors}
             maxlength={500}
           />
         </>

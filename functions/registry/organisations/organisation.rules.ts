@@ -2,20 +2,31 @@ import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
 
-/** The kinds of organisations that are kept on the pages; alliances come with the registry file. */
-export const keptKinds = ["cooperative", "cooperative-union", "credit-fund"] as const;
+/**
+ * Organisation kinds that can be added and edited in the web UI. Alliances come from the registry
+ * file.
+ */
+export const editableOrganisationKinds = [
+  "cooperative",
+  "cooperative-union",
+  "credit-fund",
+] as const;
 
-/** Whether an organisation is corrected on the pages. */
-export const isKept = ({ kind }: Pick<Organisation, "kind">): boolean =>
-  keptKinds.some((one) => one === kind);
+/** Returns whether an organisation is of a kind that can be edited in the web UI. */
+export const isEditableOrganisation = ({ kind }: Pick<Organisation, "kind">): boolean =>
+  editableOrganisationKinds.some((candidate) => candidate === kind);
 
-/** A known organisation under the name that it now has, with those of before. */
-export const renamed = (
-  { name: before, calledBefore = [] }: Pick<Organisation, "calledBefore" | "name">,
+/**
+ * Returns an organisation's name fields after a rename, with its former names in `calledBefore`.
+ */
+export const withNewName = (
+  { name: previousName, calledBefore = [] }: Pick<Organisation, "calledBefore" | "name">,
   name: string,
 ): Pick<Organisation, "calledBefore" | "name"> => {
-  const others = [...new Set([...calledBefore, before])].filter((one) => one !== name);
-  return { name, ...(others.length > 0 && { calledBefore: others }) };
+  const formerNames = [...new Set([...calledBefore, previousName])].filter(
+    (candidate) => candidate !== name,
+  );
+  return { name, ...(formerNames.length > 0 && { calledBefore: formerNames }) };
 };
 
 const fields = [
@@ -30,16 +41,22 @@ const fields = [
 ] as const;
 type Field = (typeof fields)[number];
 
-/** The form as it was filled in. `until`, `heir` and `reason` are asked for one that is known already. */
+/**
+ * Raw input of the organisation form. `until`, `heir` (the successor) and `reason` apply only to an
+ * existing unit.
+ */
 export type OrganisationForm = Readonly<Record<Field, string>>;
 
-/** What is wrong with a field; `taken` when there is one of this name, `busy` when its dossiers are under way. */
+/**
+ * Validation error of the organisation form. `taken`: another unit has this name or number. `busy`:
+ * the unit has nominations in progress.
+ */
 export type OrganisationError = {
   readonly field: Field;
   readonly problem: Field | "busy" | "taken";
 };
 
-type ReadOrganisation =
+type OrganisationParseResult =
   | {
       readonly outcome: "complete";
       readonly facts: Pick<
@@ -50,8 +67,8 @@ type ReadOrganisation =
     }
   | { readonly outcome: "incomplete"; readonly errors: readonly OrganisationError[] };
 
-/** Takes the form's fields out of what was posted. */
-export const typedOrganisation = (form: URLSearchParams): OrganisationForm => {
+/** Reads the organisation fields from a posted form, without validating them. */
+export const readOrganisationForm = (form: URLSearchParams): OrganisationForm => {
   const text = (field: Field) => form.get(field) ?? "";
   return {
     kind: text("kind"),
@@ -65,48 +82,55 @@ export const typedOrganisation = (form: URLSearchParams): OrganisationForm => {
   };
 };
 
-/** The form as a known organisation fills it, or as it stands before anything is typed. */
-export const formOf = (
-  known: Organisation | undefined,
+/**
+ * Returns the organisation form prefilled from an existing organisation, or with defaults for a new
+ * one.
+ */
+export const toOrganisationForm = (
+  existing: Organisation | undefined,
   provinces: readonly string[],
 ): OrganisationForm => ({
-  kind: known?.kind ?? "cooperative",
-  name: known?.name ?? "",
-  registrationNumber: known?.registrationNumber ?? "",
-  province: known?.province ?? (provinces.length === 1 ? (provinces[0] ?? "") : ""),
-  place: known?.place ?? "",
-  until: known?.until ?? "",
+  kind: existing?.kind ?? "cooperative",
+  name: existing?.name ?? "",
+  registrationNumber: existing?.registrationNumber ?? "",
+  province: existing?.province ?? (provinces.length === 1 ? (provinces[0] ?? "") : ""),
+  place: existing?.place ?? "",
+  until: existing?.until ?? "",
   heir: "",
   reason: "",
 });
 
-/** Reads a form; a known organisation keeps its kind and its province. */
-export const readOrganisation = (
-  typed: OrganisationForm,
+/** Validates the organisation form. An existing organisation's kind and province cannot change. */
+export const parseOrganisationForm = (
+  formInput: OrganisationForm,
   provinces: readonly string[],
-  known: Organisation | undefined,
-): ReadOrganisation => {
-  const kind = known?.kind ?? keptKinds.find((one) => one === typed.kind);
-  const province = known?.province ?? provinces.find((one) => one === typed.province);
+  existing: Organisation | undefined,
+): OrganisationParseResult => {
+  const kind =
+    existing?.kind ?? editableOrganisationKinds.find((candidate) => candidate === formInput.kind);
+  const province =
+    existing?.province ?? provinces.find((candidate) => candidate === formInput.province);
   const [name, place, reason, registrationNumber = ""] = [
-    typed.name,
-    typed.place,
-    typed.reason,
-    typed.registrationNumber,
+    formInput.name,
+    formInput.place,
+    formInput.reason,
+    formInput.registrationNumber,
   ].map((text) => Line.parse(text));
-  const { data: until } = LocalDate.safeParse(typed.until);
-  const ends = known !== undefined && typed.until.trim() !== "";
-  const unexplained = known !== undefined && !within(reason, 5, 500);
-  const wrong: readonly (Field | false)[] = [
+  const { data: until } = LocalDate.safeParse(formInput.until);
+  const isEnding = existing !== undefined && formInput.until.trim() !== "";
+  const lacksReason = existing !== undefined && !hasLengthBetween(reason, 5, 500);
+  const invalidFields: readonly (Field | false)[] = [
     kind === undefined && "kind",
-    !within(name, 3, 200) && "name",
+    !hasLengthBetween(name, 3, 200) && "name",
     registrationNumber !== "" && !isRegistrationNumber(registrationNumber) && "registrationNumber",
     province === undefined && "province",
-    !within(place, 0, 200) && "place",
-    ends && (until === undefined || until < known.from) && "until",
-    unexplained && "reason",
+    !hasLengthBetween(place, 0, 200) && "place",
+    isEnding && (until === undefined || until < existing.from) && "until",
+    lacksReason && "reason",
   ];
-  const errors = wrong.flatMap((field) => (field === false ? [] : [{ field, problem: field }]));
+  const errors = invalidFields.flatMap((field) =>
+    field === false ? [] : [{ field, problem: field }],
+  );
   if (!kind || !province || !name || errors.length > 0) return { outcome: "incomplete", errors };
   return {
     outcome: "complete",
@@ -115,12 +139,12 @@ export const readOrganisation = (
       name,
       province,
       ...(place && { place }),
-      ...(ends && { until }),
+      ...(isEnding && { until }),
       ...(registrationNumber !== "" && { registrationNumber }),
     },
     reason: reason ?? "",
   };
 };
 
-const within = (text = "", least: number, most: number) =>
-  text.length >= least && text.length <= most;
+const hasLengthBetween = (text = "", min: number, max: number) =>
+  text.length >= min && text.length <= max;

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages on which cooperatives are found, added, corrected and ended. */
-export const organisationWords = catalogue({
+/** Messages for the pages that list, add, correct and end cooperatives. */
+export const organisationMessages = defineMessages({
   vi: {
     title: "Hợp tác xã và đơn vị",
     lead: "Tìm một đơn vị để sửa thông tin hoặc ghi thêm người lập hồ sơ. Đơn vị chưa có trong danh sách thì thêm mới.",
@@ -28,21 +28,21 @@ export const organisationWords = catalogue({
     placeHint: "Xã, phường và tỉnh, như in trên giấy tờ.",
     registrationNumber: "Mã số đăng ký",
     registrationNumberHint: "Như trên giấy chứng nhận đăng ký, ví dụ: 5900 123 456.",
-    asking: "Đang chờ xác nhận",
-    askingLead:
+    joinRequests: "Đang chờ xác nhận",
+    joinRequestsLead:
       "Những hợp tác xã này tự đăng ký. Họ soạn được hồ sơ, nhưng chưa nộp được cho tới khi ông/bà hoặc Ban Tổ chức cán bộ trả lời.",
-    askingNext: "Những đơn vị đăng ký sau đó",
-    askingFirst: "Về những đơn vị chờ lâu nhất",
-    asker: "Người đăng ký",
-    askedSince: "Chờ từ",
+    newerRequests: "Những đơn vị đăng ký sau đó",
+    oldestRequests: "Về những đơn vị chờ lâu nhất",
+    applicant: "Người đăng ký",
+    requestedSince: "Chờ từ",
     dueBy: (day: string) => `hạn ${day}`,
     save: "Lưu thay đổi",
     correct: "Sửa thông tin",
     until: "Ngày hoạt động cuối cùng",
     untilHint:
       "Chỉ ghi khi đơn vị giải thể hoặc sáp nhập. Từ hôm sau, không ai lập hồ sơ thay đơn vị này được nữa; khen thưởng cũ vẫn giữ nguyên.",
-    heir: "Sáp nhập vào đơn vị",
-    heirHint:
+    successor: "Sáp nhập vào đơn vị",
+    successorHint:
       "Tên hoặc mã số đăng ký của đơn vị nhận sáp nhập, trong cùng tỉnh. Khen thưởng của đơn vị này được ghi tiếp ở trang khen thưởng của đơn vị đó.",
     reason: "Lý do",
     reasonHint: "Ví dụ: đổi tên theo giấy đăng ký ngày 12/10/2026. Lý do được ghi vào nhật ký.",
@@ -56,13 +56,13 @@ export const organisationWords = catalogue({
     write: "Lập hồ sơ giúp đơn vị",
     back: "Về danh sách đơn vị",
     open: (name: string) => `Mở ${name}`,
-    said: {
+    notices: {
       added: "Đã thêm đơn vị",
       kept: "Đã lưu thay đổi",
       appointed: "Đã ghi vai trò",
       ended: "Đã ghi thôi giữ vai trò",
     },
-    saidNext: {
+    noticeDetails: {
       added: "Bước tiếp theo: ghi thêm cán bộ lập hồ sơ của đơn vị.",
       kept: "Thay đổi có hiệu lực ngay và được ghi vào nhật ký.",
       ended: "Người đó đã được báo qua thư.",
@@ -84,19 +84,19 @@ export const organisationWords = catalogue({
   },
   en: {
     title: "Cooperatives and units",
-    lead: "Find one to correct it or to record who nominates for it. Add one that is missing.",
+    lead: "Find a unit to correct it or to record who nominates for it, or add one that is missing.",
     filter: "Find a unit",
     province: "Province",
     search: "Name",
-    searchHint: "Marks may be left out, for example: nam yang.",
+    searchHint: "Accents are optional, for example: nam yang.",
     count: (shown: number, all: number) =>
       shown < all ? `${shown} of ${all} units` : `${all} units`,
     more: "Type more of the name to see the others.",
     part: (shown: number) => `${shown} units on this page`,
     next: "Next units",
-    first: "Back to the beginning",
-    none: (province: string) => `No unit fits in ${province}.`,
-    noneHere: "For one elsewhere choose its province, and filter again.",
+    first: "Back to the first page",
+    none: (province: string) => `No matching unit in ${province}.`,
+    noneHere: "For a unit elsewhere, choose its province and filter again.",
     name: "Name",
     kind: "Kind",
     place: "Address",
@@ -105,62 +105,62 @@ export const organisationWords = catalogue({
     newTitle: "Add a unit",
     newLead: "Use the registered name: it is printed on decisions and certificates.",
     nameHint: "For example: Hợp tác xã Nông nghiệp Nam Yang.",
-    placeHint: "Commune and province, as printed on papers.",
+    placeHint: "Commune and province, as printed on official documents.",
     registrationNumber: "Registration number",
-    registrationNumberHint: "As on the certificate of registration, for example 5900 123 456.",
-    asking: "Waiting to be confirmed",
-    askingLead:
-      "These cooperatives asked by themselves. They can draft, but not submit before you or the desk have answered.",
-    askingNext: "Those that asked later",
-    askingFirst: "Back to those that have waited longest",
-    asker: "Who asks",
-    askedSince: "Since",
+    registrationNumberHint: "As on the registration certificate, for example 5900 123 456.",
+    joinRequests: "Waiting to be confirmed",
+    joinRequestsLead:
+      "These cooperatives have asked to join. They can draft nominations but cannot submit them until you or the desk answer.",
+    newerRequests: "Newer requests",
+    oldestRequests: "Back to the oldest requests",
+    applicant: "Applicant",
+    requestedSince: "Since",
     dueBy: (day: string) => `due ${day}`,
     save: "Save the changes",
     correct: "Correct the record",
     until: "Last day of activity",
     untilHint:
-      "Only when the unit is dissolved or merged. From the next day nobody can nominate for it; earlier awards stay.",
-    heir: "Merged into",
-    heirHint:
-      "Name or registration number of the unit that takes it over, in the same province. The awards of this one go on in that one’s page of awards.",
+      "Only if the unit is dissolved or merged. From the next day, no one can nominate for it; earlier awards are kept.",
+    successor: "Merged into",
+    successorHint:
+      "Name or registration number of the unit that takes over, in the same province. This unit’s awards then appear on that unit’s awards page.",
     reason: "Reason",
-    reasonHint: "For example: renamed by registration of 12/10/2026. It goes into the log.",
+    reasonHint: "For example: renamed by registration of 12/10/2026. This is recorded in the log.",
     ended: (day: string) => `Not active after ${day}`,
     people: "Who holds a role",
-    nobody: "Nobody yet. Record an officer, so that the unit can sign in and nominate.",
+    nobody: "No one yet. Add an officer so that the unit can sign in and nominate.",
     role: "Role",
     person: "Held by",
     since: "Since",
-    appoint: "Record a person",
+    appoint: "Add a person",
     write: "Write a nomination for it",
     back: "Back to the units",
     open: (name: string) => `Open ${name}`,
-    said: {
+    notices: {
       added: "The unit was added",
       kept: "The changes were saved",
       appointed: "The role was recorded",
-      ended: "The role ends",
+      ended: "The end of the role was recorded",
     },
-    saidNext: {
+    noticeDetails: {
       added: "Next: record who nominates for it.",
-      kept: "They count from now, and stand in the log.",
-      ended: "The person was told by mail.",
-      appointed: "The person was mailed, and can sign in with the address at once.",
+      kept: "They take effect now and are recorded in the log.",
+      ended: "The person was notified by email.",
+      appointed: "The person was notified by email and can sign in with that address immediately.",
     },
     errors: {
       kind: "Choose the kind",
-      name: "Give the name, 3 to 200 characters",
+      name: "Enter a name of 3 to 200 characters",
       province: "Choose the province",
-      place: "The address has more than 200 characters",
+      place: "The address is longer than 200 characters",
       registrationNumber:
-        "Give the number as registered, for example 5900 123 456, or leave it empty",
-      until: "Give a day, not before the one since which the unit is on record",
-      heir: "Give the name or number of an active unit of the province, with the last day of activity",
-      reason: "Give the reason, 5 to 500 characters",
+        "Enter the number as registered, for example 5900 123 456, or leave it empty",
+      until: "Enter a date no earlier than the day the unit was added to the registry",
+      heir: "Enter the name or number of an active unit in the province, together with the last day of activity",
+      reason: "Enter a reason of 5 to 500 characters",
       taken:
-        "There is a unit of this name or number in the province; open it at the foot of the page",
-      busy: "Nominations of the unit are under way; wait for them or withdraw them first",
+        "A unit with this name or number already exists in the province; open it from the bottom of the page",
+      busy: "The unit has nominations in progress; wait for them to finish or withdraw them first",
     },
   },
 });

@@ -1,83 +1,83 @@
-import type { Joining } from "../../../schemas/joining.ts";
+import type { JoinRecord } from "../../../schemas/joining.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField, TextField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { registryWords } from "../show/registry.messages.ts";
-import { organisationWords } from "./organisations.messages.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import { organisationMessages } from "./organisations.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly provinces: readonly string[];
   readonly province: string;
   readonly search: string;
-  /** Those that fit, in the order of their names, and how many there are where not all are here. */
+  /** The matching units, sorted by name. `total` is set if not all matches are included. */
   readonly found: readonly Organisation[];
-  readonly all?: number;
-  /** Where the list goes on, and whether this is a later part of it. */
+  readonly total?: number;
+  /** Cursor of the next page. `isLaterPage` is true on any page after the first. */
   readonly next?: string | undefined;
-  readonly later?: boolean;
-  readonly asking: Asking;
+  readonly isLaterPage?: boolean;
+  readonly asking: PendingJoinRequests;
 };
 
-/** A part of those that asked by themselves and wait for an answer, oldest first, and where it goes on. */
-export type Asking = {
-  readonly units: readonly (Pick<Joining, "at" | "due"> & {
+/** A page of unanswered join requests, oldest first, with the cursor of the next page. */
+export type PendingJoinRequests = {
+  readonly units: readonly (Pick<JoinRecord, "at" | "due"> & {
     readonly unit: Organisation;
     readonly asker: string;
   })[];
   readonly next: string | undefined;
-  readonly later: boolean;
+  readonly isLaterPage: boolean;
 };
 
-/** So many are shown at once; searching finds the others. */
-export const mostShown = 100;
+/** Maximum number of units listed on one page; searching finds the rest. */
+export const maxUnitsShown = 100;
 
-/** The cooperatives of one province, found by name. */
+/** Renders the searchable list of a province's cooperatives. */
 export const OrganisationsPage = (props: Props) => {
   const {
-    frame,
+    pageContext,
     provinces,
     province,
     search,
     found,
     next,
-    later = false,
-    all = found.length,
+    isLaterPage = false,
+    total = found.length,
   } = props;
-  const { language } = frame;
-  const list = `/registry/organisations?${new URLSearchParams({ province }).toString()}`;
-  const words = organisationWords[language];
-  const shown = found.slice(0, mostShown);
+  const { language } = pageContext;
+  const listUrl = `/registry/organisations?${new URLSearchParams({ province }).toString()}`;
+  const messages = organisationMessages[language];
+  const visibleUnits = found.slice(0, maxUnitsShown);
   return (
-    <Layout frame={frame} title={words.title} width="board">
-      <PageHead title={words.title} lead={words.lead} />
+    <Layout pageContext={pageContext} title={messages.title} width="board">
+      <PageHead title={messages.title} lead={messages.lead} />
       {(props.asking.units.length > 0 || props.asking.next !== undefined) && (
-        <AskingUnits {...props} />
+        <JoinRequestsSection {...props} />
       )}
       <div class="acts">
-        <ButtonLink href="/registry/organisations/new">{words.add}</ButtonLink>
+        <ButtonLink href="/registry/organisations/new">{messages.add}</ButtonLink>
         <ButtonLink href="/registry/sheet" kind="secondary">
-          {words.sheet}
+          {messages.sheet}
         </ButtonLink>
       </div>
       <FilterRow
         language={language}
         action="/registry/organisations"
-        label={words.filter}
+        label={messages.filter}
         filtered={search !== ""}
       >
         {provinces.length > 1 ? (
           <SelectField
             language={language}
             name="province"
-            label={words.province}
+            label={messages.province}
             value={province}
-            options={provinces.map((one) => ({ value: one, label: one }))}
+            options={provinces.map((name) => ({ value: name, label: name }))}
           />
         ) : (
           <input type="hidden" name="province" value={province} />
@@ -85,61 +85,71 @@ export const OrganisationsPage = (props: Props) => {
         <TextField
           language={language}
           name="q"
-          label={words.search}
-          hint={words.searchHint}
+          label={messages.search}
+          hint={messages.searchHint}
           type="search"
           value={search}
           maxlength={80}
         />
       </FilterRow>
-      {shown.length > 0 && shown.length < all && <p role="status">{words.more}</p>}
+      {visibleUnits.length > 0 && visibleUnits.length < total && (
+        <p role="status">{messages.more}</p>
+      )}
       <DataTable
         caption={
-          next !== undefined || later ? words.part(shown.length) : words.count(shown.length, all)
+          next !== undefined || isLaterPage
+            ? messages.part(visibleUnits.length)
+            : messages.count(visibleUnits.length, total)
         }
         columns={[
-          { key: "name", title: words.name },
-          { key: "kind", title: words.kind },
-          { key: "place", title: words.place },
+          { key: "name", title: messages.name },
+          { key: "kind", title: messages.kind },
+          { key: "place", title: messages.place },
         ]}
-        rows={shown.map(({ id, name, kind, place }) => ({
+        rows={visibleUnits.map(({ id, name, kind, place }) => ({
           name: <a href={`/registry/organisations/${id}`}>{name}</a>,
-          kind: registryWords[language].kinds[kind],
+          kind: registryMessages[language].kinds[kind],
           place: place ?? "",
         }))}
         empty={
-          all > 0
-            ? words.more
-            : [words.none(province), ...(provinces.length > 1 ? [words.noneHere] : [])].join(" ")
+          total > 0
+            ? messages.more
+            : [messages.none(province), ...(provinces.length > 1 ? [messages.noneHere] : [])].join(
+                " ",
+              )
         }
       />
       <div class="acts">
         {next !== undefined && (
-          <a href={`${list}&after=${encodeURIComponent(next)}`}>{words.next}</a>
+          <a href={`${listUrl}&after=${encodeURIComponent(next)}`}>{messages.next}</a>
         )}
-        {later && <a href={list}>{words.first}</a>}
+        {isLaterPage && <a href={listUrl}>{messages.first}</a>}
       </div>
     </Layout>
   );
 };
 
-const AskingUnits = ({ frame: { language }, province, asking: { units, next, later } }: Props) => {
-  const words = organisationWords[language];
-  const from = (place: { readonly asking?: string }) =>
-    `/registry/organisations?${new URLSearchParams({ province, ...place }).toString()}#asking`;
-  const day = (instant: string) => shortDate(dayOf(instant));
+const JoinRequestsSection = ({
+  pageContext: { language },
+  province,
+  asking: { units, next, isLaterPage },
+}: Props) => {
+  const messages = organisationMessages[language];
+  const pageUrl = (cursor: { readonly asking?: string }) =>
+    `/registry/organisations?${new URLSearchParams({ province, ...cursor }).toString()}#asking`;
+  const formatDay = (instant: string) => formatShortDate(toLocalDate(instant));
   return (
     <section aria-labelledby="asking">
-      <h2 id="asking">{words.asking}</h2>
-      <p>{words.askingLead}</p>
+      <h2 id="asking">{messages.joinRequests}</h2>
+      <p>{messages.joinRequestsLead}</p>
       <DataTable
-        caption={words.asking}
+        caption={messages.joinRequests}
         captionHidden
         columns={[
-          { key: "name", title: words.name },
-          { key: "province", title: words.province },
-          { key: "asker", title: words.asker },
-          { key: "since", title: words.askedSince },
+          { key: "name", title: messages.name },
+          { key: "province", title: messages.province },
+          { key: "asker", title: messages.applicant },
+          { key: "since", title: messages.requestedSince },
         ]}
         rows={units.map(({ unit: { id, name, province }, asker, at, due }) => ({
           name: <a href={`/registry/requests/${id}`}>{name}</a>,
@@ -147,15 +157,15 @@ const AskingUnits = ({ frame: { language }, province, asking: { units, next, lat
           asker,
           since: (
             <div>
-              <span class="date">{day(at)}</span>
-              <span class="facts">{words.dueBy(day(due))}</span>
+              <span class="date">{formatDay(at)}</span>
+              <span class="facts">{messages.dueBy(formatDay(due))}</span>
             </div>
           ),
         }))}
       />
       <div class="acts">
-        {next !== undefined && <a href={from({ asking: next })}>{words.askingNext}</a>}
-        {later && <a href={from({})}>{words.askingFirst}</a>}
+        {next !== undefined && <a href={pageUrl({ asking: next })}>{messages.newerRequests}</a>}
+        {isLaterPage && <a href={pageUrl({})}>{messages.oldestRequests}</a>}
       </div>
     </section>
   );

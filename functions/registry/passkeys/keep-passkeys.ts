@@ -3,15 +3,15 @@ import { Line } from "../../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { challengeFor } from "../../platform/pure/challenge.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
-import { firstPasskeyOf, passkeyAdded, passkeysRemoved } from "../seat-changes.mails.ts";
-import { decides } from "../../../schemas/rules/seat-log.rules.ts";
+import { firstPasskeyMail, passkeyAddedMail, passkeysRemovedMail } from "../seat-changes.mails.ts";
+import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";
 
 const dependencies = [
@@ -24,125 +24,134 @@ const dependencies = [
   providers.seatChanges,
 ];
 
-type Keeping = DepsFrom<typeof dependencies>;
+type PasskeyDeps = DepsFrom<typeof dependencies>;
 
-/** Why nothing was done. */
-type Refused = NonNullable<Parameters<typeof PasskeysPage>[0]["refused"]>;
+/** Reason that a passkey action was rejected. */
+type PasskeyRefusal = NonNullable<Parameters<typeof PasskeysPage>[0]["refused"]>;
 
 /**
- * The own passkeys. Whoever has one needs it to add another, and another one to remove it: somebody who
- * took over a mailbox can do neither. When all are lost, a second person has to agree.
+ * Lets users manage their own passkeys. Once a user has one, adding another requires an existing
+ * passkey and removing one requires a different one, so taking over the mailbox is not enough for
+ * either. If all are lost, removal needs a second approval.
  */
-export const keepPasskeys =
-  (world: Keeping) =>
-  async (visit: SignedInVisit): Promise<Reply> => {
-    const { frame, viewer, method, form, query, cookies } = visit;
-    const own = await world.passkeys.of(viewer.person.id);
-    // Another list is another challenge, so that an answer adds or removes once.
-    const about = own.map(({ id }) => id);
-    const challenge = challengeFor(world.digester, cookies["session"] ?? "", about);
-    const facts = { frame, passkeys: own, challenge };
+export const managePasskeys =
+  (deps: PasskeyDeps) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { pageContext, viewer, method, form, query, cookies } = request;
+    const ownPasskeys = await deps.passkeys.listByPerson(viewer.person.id);
+    // The challenge depends on the passkey list, so a response cannot be replayed after an addition
+    // or removal.
+    const passkeyIds = ownPasskeys.map(({ id }) => id);
+    const challenge = derivePasskeyChallenge(deps.digester, cookies["session"] ?? "", passkeyIds);
+    const pageProps = { pageContext, passkeys: ownPasskeys, challenge };
     if (method === "GET") {
-      const said = (["added", "removed", "asked"] as const).find(
-        (one) => one === query.get("said"),
+      const notice = (["added", "removed", "asked"] as const).find(
+        (value) => value === query.get("said"),
       );
-      return show(PasskeysPage({ ...facts, said }));
+      return htmlReply(PasskeysPage({ ...pageProps, notice }));
     }
-    const refuse = (refused: Refused) =>
-      show(
-        PasskeysPage({ ...facts, refused, typed: Object.fromEntries(form) }),
+    const refuse = (refused: PasskeyRefusal) =>
+      htmlReply(
+        PasskeysPage({ ...pageProps, refused, formInput: Object.fromEntries(form) }),
         refused === "name" || refused === "reason" ? 422 : 409,
       );
-    const act = form.getAll("act").join();
-    if (act === "add") return add(world, visit, { own, challenge, refuse });
-    if (act === "remove") return remove(world, visit, { own, challenge, refuse });
-    if (act === "ask") return askForRemoval(world, visit, { own, challenge, refuse });
-    throw new InvalidInput("act");
+    const action = form.getAll("act").join();
+    if (action === "add") return addPasskey(deps, request, { ownPasskeys, challenge, refuse });
+    if (action === "remove")
+      return removePasskey(deps, request, { ownPasskeys, challenge, refuse });
+    if (action === "ask")
+      return requestPasskeyRemoval(deps, request, { ownPasskeys, challenge, refuse });
+    throw new InvalidInput("Field `act` must be `add`, `remove` or `ask`");
   };
 
-type Own = {
-  readonly own: readonly Passkey[];
+type PasskeyActionContext = {
+  readonly ownPasskeys: readonly Passkey[];
   readonly challenge: string;
-  readonly refuse: (why: Refused) => Promise<Reply>;
+  readonly refuse: (reason: PasskeyRefusal) => Promise<Reply>;
 };
 
-const add = async (
-  { passkeys, mailer, registry, clock, publicUrl }: Keeping,
-  { viewer: { person }, form }: SignedInVisit,
-  { own, challenge, refuse }: Own,
+const addPasskey = async (
+  { passkeys, mailer, registry, clock, publicUrl }: PasskeyDeps,
+  { viewer: { person }, form }: SignedInRequest,
+  { ownPasskeys, challenge, refuse }: PasskeyActionContext,
 ): Promise<Reply> => {
   const name = Line.parse(form.get("name") ?? "");
   if (name === "" || name.length > 60) return refuse("name");
   const proof = form.get("proof") ?? "";
-  if (own.length > 0 && !(await passkeys.prove(person.id, proof, challenge)))
+  if (ownPasskeys.length > 0 && !(await passkeys.verify(person.id, proof, challenge)))
     return refuse("proof");
   const owner = { personId: person.id, name };
-  if (!(await passkeys.add(owner, form.get("made") ?? "", challenge))) return refuse("proof");
+  if (!(await passkeys.register(owner, form.get("made") ?? "", challenge))) return refuse("proof");
   const occasion = challenge.slice(0, 16);
-  // The first one takes a mailed code alone, so a thief who reads the mails may have added it.
-  const others = own.length > 0 ? [] : await whoWatches({ registry, clock }, person);
+  // The first passkey needs only an emailed code, so an attacker with access to the mailbox could
+  // have added it.
+  const watchers =
+    ownPasskeys.length > 0 ? [] : await findPasskeyWatchers({ registry, clock }, person);
   await mailer.send(
-    passkeyAdded(person, name, occasion, publicUrl),
-    ...others.map((other) => firstPasskeyOf(person, other, occasion)),
+    passkeyAddedMail(person, name, occasion, publicUrl),
+    ...watchers.map((other) => firstPasskeyMail(person, other, occasion)),
   );
   return seeOther("/passkeys?said=added");
 };
 
-/** Who hears of a first passkey: the other administrators; where there is none, who else decides. */
-const whoWatches = async (
-  { registry, clock }: Pick<Keeping, "clock" | "registry">,
+/**
+ * Returns the people to notify of a first passkey: the other administrators or, if there are none,
+ * the chairman and the council chair.
+ */
+const findPasskeyWatchers = async (
+  { registry, clock }: Pick<PasskeyDeps, "clock" | "registry">,
   owner: Person,
 ): Promise<readonly Person[]> => {
-  const day = dayOf(clock.now());
-  const holding = async (...roles: readonly RoleName[]) => {
-    const holders = await fewAtOnce(roles, (role) => registry.holdersOfRole(role, day));
+  const day = toLocalDate(clock.now());
+  const otherHolders = async (...roles: readonly RoleName[]) => {
+    const holders = await mapInBatches(roles, (role) => registry.listHoldersByRole(role, day));
     const people = new Map(holders.flat().map(({ person }) => [person.id, person]));
     people.delete(owner.id);
     return [...people.values()];
   };
-  const administrators = await holding("administrator");
-  return administrators.length > 0 ? administrators : holding("chairman", "council-chair");
+  const administrators = await otherHolders("administrator");
+  return administrators.length > 0 ? administrators : otherHolders("chairman", "council-chair");
 };
 
-const remove = async (
-  { passkeys, mailer }: Keeping,
-  { viewer: { person }, form }: SignedInVisit,
-  { own, challenge, refuse }: Own,
+const removePasskey = async (
+  { passkeys, mailer }: PasskeyDeps,
+  { viewer: { person }, form }: SignedInRequest,
+  { ownPasskeys, challenge, refuse }: PasskeyActionContext,
 ): Promise<Reply> => {
-  const gone = own.find(({ id }) => id === form.get("id"));
-  if (!gone) return seeOther("/passkeys?said=removed");
-  const by = await passkeys.prove(person.id, form.get("proof") ?? "", challenge);
-  if (!by || by.id === gone.id) return refuse("proof");
-  await passkeys.remove([gone]);
-  await mailer.send(passkeysRemoved(person, gone.name, challenge.slice(0, 16)));
+  const target = ownPasskeys.find(({ id }) => id === form.get("id"));
+  if (!target) return seeOther("/passkeys?said=removed");
+  const provenPasskey = await passkeys.verify(person.id, form.get("proof") ?? "", challenge);
+  if (!provenPasskey || provenPasskey.id === target.id) return refuse("proof");
+  await passkeys.remove([target]);
+  await mailer.send(passkeysRemovedMail(person, target.name, challenge.slice(0, 16)));
   return seeOther("/passkeys?said=removed");
 };
 
-const askForRemoval = async (
-  world: Keeping,
-  { viewer: { person, seats }, form }: SignedInVisit,
-  { challenge, refuse }: Own,
+const requestPasskeyRemoval = async (
+  deps: PasskeyDeps,
+  { viewer: { person, seats }, form }: SignedInRequest,
+  { challenge, refuse }: PasskeyActionContext,
 ): Promise<Reply> => {
   const reason = Line.parse(form.get("reason") ?? "");
   if (reason.length < 5 || reason.length > 500) return refuse("reason");
-  // Of somebody with several seats, one that decides: its passkeys guard the most.
-  const role = seats.find((seat) => decides(seat.role)) ?? seats[0];
+  // If the person has several seats, prefer a decision-making one, where passkeys protect the most.
+  const role = seats.find((seat) => isDecidingRole(seat.role)) ?? seats[0];
   if (!role) return refuse("nobody");
-  const asked = await proposeChange(world)({
+  const result = await proposeChange(deps)({
     by: { person, seat: role },
     seat: role,
     leaving: person,
     next: person,
     reason,
     signsAs: undefined,
-    shown: challenge,
+    formVersion: challenge,
     removes: "passkeys",
   });
-  return asked.outcome === "nobody" ? refuse("nobody") : seeOther("/passkeys?said=asked");
+  return result.outcome === "nobody" ? refuse("nobody") : seeOther("/passkeys?said=asked");
 };
 
 export const handler = page({
   name: "keep-passkeys",
   for: "signed-in",
-  run: inject(dependencies, keepPasskeys),
+  run: inject(dependencies, managePasskeys),
 });

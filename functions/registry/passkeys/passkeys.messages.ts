@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which somebody keeps the own passkeys. */
-export const ownPasskeysWords = catalogue({
+/** Messages for the page on which users manage their own passkeys. */
+export const ownPasskeysMessages = defineMessages({
   vi: {
     title: "Khóa truy cập của tôi",
     lead: "Khóa truy cập là vân tay, khuôn mặt, mã mở máy hoặc khóa USB của ông/bà. Có khóa thì không ai ký quyết định hay đồng ý thay người giữ vai trò quyết định thay ông/bà được, dù mở được hộp thư. Không có khóa, mọi việc vẫn làm bằng đường dẫn trong thư như trước.",
@@ -23,7 +23,7 @@ export const ownPasskeysWords = catalogue({
     reasonHint: "Ví dụ: mất điện thoại ngày 12/10.",
     ask: "Nhờ gỡ mọi khóa",
     nobody: "Ngoài ông/bà không còn ai có quyền đồng ý. Xin gọi số điện thoại ở cuối trang.",
-    said: {
+    notices: {
       added: "Đã thêm khóa",
       removed: "Đã gỡ khóa",
       asked: "Đã gửi thư cho những người có quyền đồng ý; các khóa chưa bị gỡ",
@@ -35,34 +35,33 @@ export const ownPasskeysWords = catalogue({
   },
   en: {
     title: "My passkeys",
-    lead: "A passkey is your fingerprint, face, screen lock or USB key. With one, nobody can sign a decision or agree to another holder of a deciding role in your place, even with your mailbox open. Without one, everything works by mailed links as before.",
-    own: "What you have",
-    none: "You have no passkey yet. If you added one before and do not see it here, please add it anew.",
+    lead: "A passkey uses your fingerprint, face, screen lock or USB key. With one, no one else can sign a decision or approve a new holder of a decision-making role in your name, even with access to your mailbox. Without one, everything works with emailed links.",
+    own: "Your passkeys",
+    none: "You have no passkey yet. If you added one before and do not see it here, please add it again.",
     since: (day: string) => `added on ${day}`,
     remove: "Remove this passkey",
-    byAnother: "To remove one, your browser asks for another one of yours.",
+    byAnother: "To remove a passkey, your browser will ask for another of your passkeys.",
     addTitle: "Add a passkey",
-    addMore: "Have two on two devices: if one is lost, the other is left.",
-    addWithOld: "Your browser asks for one that you have, then makes the new one.",
+    addMore: "Add two on different devices, so that you still have one if the other is lost.",
+    addWithOld: "Your browser will ask for an existing passkey, then create the new one.",
     name: "What to call it",
     nameHint: "For example: my phone.",
     add: "Add a passkey",
     noScript: "This browser blocks scripts, so it cannot add a passkey.",
     lostTitle: "Lost them all?",
-    lost: "A second person has to agree to remove them: another holder of your role or an administrator. They are mailed and will ask you in person.",
+    lost: "A second person must agree to remove them: another holder of your role or an administrator. They will be emailed and will check with you in person.",
     reason: "Reason",
     reasonHint: "For example: phone lost on 12 October.",
     ask: "Ask to remove them all",
-    nobody:
-      "There is nobody besides you who may agree. Please call the number at the foot of the page.",
-    said: {
+    nobody: "No one else is available to agree. Please call the number at the bottom of the page.",
+    notices: {
       added: "The passkey was added",
       removed: "The passkey was removed",
-      asked: "Those who may agree were mailed; nothing was removed yet",
+      asked: "The people who can agree were emailed; nothing has been removed yet",
     },
     errors: {
-      name: "Give it a name, at most 60 characters",
-      reason: "Give the reason, 5 to 500 characters",
+      name: "Enter a name of at most 60 characters",
+      reason: "Enter a reason of 5 to 500 characters",
     },
   },
 });

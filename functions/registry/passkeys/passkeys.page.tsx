@@ -3,48 +3,54 @@ import { Button } from "../../platform/components/button.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { askingForPasskey, PasskeyRefused } from "../../platform/components/passkey-fields.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { ownPasskeysWords } from "./passkeys.messages.ts";
+import {
+  passkeyFormAttributes,
+  PasskeyRejectedNotice,
+} from "../../platform/components/passkey-fields.tsx";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { ownPasskeysMessages } from "./passkeys.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly passkeys: readonly Passkey[];
-  /** What old and new passkeys have to answer. */
+  /** WebAuthn challenge for both existing and new passkeys. */
   readonly challenge: string;
-  readonly said?: keyof (typeof ownPasskeysWords)["vi"]["said"] | undefined;
+  readonly notice?: keyof (typeof ownPasskeysMessages)["vi"]["notices"] | undefined;
   readonly refused?: "proof" | "nobody" | "name" | "reason";
-  readonly typed?: Readonly<Record<string, string>>;
+  readonly formInput?: Readonly<Record<string, string>>;
 };
 
-/** The passkeys that somebody has; adding one, removing one, and what to do when all are lost. */
+/**
+ * Renders the user's passkeys, with forms to add one, remove one, or request removal when all are
+ * lost.
+ */
 export const PasskeysPage = (props: Props) => {
-  const { frame, passkeys, said, refused } = props;
-  const { language } = frame;
-  const words = ownPasskeysWords[language];
+  const { pageContext, passkeys, notice, refused } = props;
+  const { language } = pageContext;
+  const messages = ownPasskeysMessages[language];
   const errors: FieldError[] =
     refused === "name" || refused === "reason"
-      ? [{ field: refused, message: words.errors[refused] }]
+      ? [{ field: refused, message: messages.errors[refused] }]
       : [];
   return (
-    <Layout frame={frame} title={words.title} script="passkey">
+    <Layout pageContext={pageContext} title={messages.title} script="passkey">
       <ErrorSummary language={language} errors={errors} />
-      {refused === "proof" && <PasskeyRefused language={language} />}
-      {refused === "nobody" && <Notice kind="problem" title={words.nobody} />}
-      {said && <Notice kind="done" title={words.said[said]} />}
-      <PageHead title={words.title} lead={words.lead} />
+      {refused === "proof" && <PasskeyRejectedNotice language={language} />}
+      {refused === "nobody" && <Notice kind="problem" title={messages.nobody} />}
+      {notice && <Notice kind="done" title={messages.notices[notice]} />}
+      <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="own">
-        <h2 id="own">{words.own}</h2>
-        {passkeys.length === 0 && <p>{words.none}</p>}
-        {passkeys.length > 1 && <p>{words.byAnother}</p>}
+        <h2 id="own">{messages.own}</h2>
+        {passkeys.length === 0 && <p>{messages.none}</p>}
+        {passkeys.length > 1 && <p>{messages.byAnother}</p>}
         {passkeys.map((passkey) => (
-          <OwnPasskey {...props} passkey={passkey} />
+          <PasskeyItem {...props} passkey={passkey} />
         ))}
       </section>
       <AddForm {...props} errors={errors} />
@@ -53,25 +59,26 @@ export const PasskeysPage = (props: Props) => {
   );
 };
 
-type OwnProps = Props & { readonly passkey: Passkey };
+type PasskeyItemProps = Props & { readonly passkey: Passkey };
 
-const OwnPasskey = ({ frame, passkeys, challenge, passkey }: OwnProps) => {
-  const { language } = frame;
-  const words = ownPasskeysWords[language];
+const PasskeyItem = ({ pageContext, passkeys, challenge, passkey }: PasskeyItemProps) => {
+  const { language } = pageContext;
+  const messages = ownPasskeysMessages[language];
   const others = passkeys.filter(({ id }) => id !== passkey.id);
   return (
-    <form method="post" action="/passkeys" {...askingForPasskey(language)}>
+    <form method="post" action="/passkeys" {...passkeyFormAttributes(language)}>
       <p>
-        <strong>{passkey.name}</strong>, {words.since(shortDate(dayOf(passkey.addedAt)))}
+        <strong>{passkey.name}</strong>,{" "}
+        {messages.since(formatShortDate(toLocalDate(passkey.addedAt)))}
       </p>
       {others.length > 0 && (
         <>
-          <HiddenNonce frame={frame} />
+          <CsrfField pageContext={pageContext} />
           <input type="hidden" name="id" value={passkey.id} />
-          <Proof challenge={challenge} passkeys={others} />
+          <PasskeyProofInput challenge={challenge} passkeys={others} />
           <p role="alert" data-failed></p>
           <Button kind="secondary" name="act" value="remove">
-            {words.remove}
+            {messages.remove}
             <span class="hidden"> – {passkey.name}</span>
           </Button>
         </>
@@ -80,9 +87,9 @@ const OwnPasskey = ({ frame, passkeys, challenge, passkey }: OwnProps) => {
   );
 };
 
-type ProofProps = Pick<Props, "challenge" | "passkeys">;
+type PasskeyProofInputProps = Pick<Props, "challenge" | "passkeys">;
 
-const Proof = ({ challenge, passkeys }: ProofProps) => (
+const PasskeyProofInput = ({ challenge, passkeys }: PasskeyProofInputProps) => (
   <input
     type="hidden"
     name="proof"
@@ -93,24 +100,24 @@ const Proof = ({ challenge, passkeys }: ProofProps) => (
 
 type FormProps = Props & { readonly errors: readonly FieldError[] };
 
-const AddForm = ({ frame, passkeys, challenge, typed, errors }: FormProps) => {
-  const { language, viewer } = frame;
-  const words = ownPasskeysWords[language];
+const AddForm = ({ pageContext, passkeys, challenge, formInput, errors }: FormProps) => {
+  const { language, viewer } = pageContext;
+  const messages = ownPasskeysMessages[language];
   return (
-    <form class="confirm" method="post" action="/passkeys" {...askingForPasskey(language)}>
-      <h2>{words.addTitle}</h2>
-      <p>{passkeys.length === 0 ? words.addMore : words.addWithOld}</p>
-      <HiddenNonce frame={frame} />
+    <form class="confirm" method="post" action="/passkeys" {...passkeyFormAttributes(language)}>
+      <h2>{messages.addTitle}</h2>
+      <p>{passkeys.length === 0 ? messages.addMore : messages.addWithOld}</p>
+      <CsrfField pageContext={pageContext} />
       <TextField
         language={language}
         name="name"
-        label={words.name}
-        hint={words.nameHint}
-        value={typed?.["name"]}
+        label={messages.name}
+        hint={messages.nameHint}
+        value={formInput?.["name"]}
         errors={errors}
         maxlength={60}
       />
-      {passkeys.length > 0 && <Proof challenge={challenge} passkeys={passkeys} />}
+      {passkeys.length > 0 && <PasskeyProofInput challenge={challenge} passkeys={passkeys} />}
       <input
         type="hidden"
         name="made"
@@ -121,38 +128,38 @@ const AddForm = ({ frame, passkeys, challenge, typed, errors }: FormProps) => {
         data-exclude={passkeys.map(({ id }) => id).join(" ")}
       />
       <noscript>
-        <p>{words.noScript}</p>
+        <p>{messages.noScript}</p>
       </noscript>
       <p role="alert" data-failed></p>
       <div class="acts">
         <Button name="act" value="add">
-          {words.add}
+          {messages.add}
         </Button>
       </div>
     </form>
   );
 };
 
-const LostForm = ({ frame, typed, errors }: FormProps) => {
-  const { language } = frame;
-  const words = ownPasskeysWords[language];
+const LostForm = ({ pageContext, formInput, errors }: FormProps) => {
+  const { language } = pageContext;
+  const messages = ownPasskeysMessages[language];
   return (
     <form class="confirm" method="post" action="/passkeys">
-      <h2>{words.lostTitle}</h2>
-      <p>{words.lost}</p>
-      <HiddenNonce frame={frame} />
+      <h2>{messages.lostTitle}</h2>
+      <p>{messages.lost}</p>
+      <CsrfField pageContext={pageContext} />
       <TextField
         language={language}
         name="reason"
-        label={words.reason}
-        hint={words.reasonHint}
-        value={typed?.["reason"]}
+        label={messages.reason}
+        hint={messages.reasonHint}
+        value={formInput?.["reason"]}
         errors={errors}
         maxlength={500}
       />
       <div class="acts">
         <Button kind="secondary" name="act" value="ask">
-          {words.ask}
+          {messages.ask}
         </Button>
       </div>
     </form>

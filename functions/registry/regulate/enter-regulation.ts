@@ -1,16 +1,20 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
-import { rehearse } from "../rehearse.ts";
-import { readRegulation, type RegulationError, typedRegulation } from "./regulation-form.rules.ts";
+import { simulateRegulation } from "../rehearse.ts";
+import {
+  parseRegulationForm,
+  type RegulationError,
+  readRegulationForm,
+} from "./regulation-form.rules.ts";
 import { RegulationPage } from "./regulation.page.tsx";
-import { RehearseRegulationPage } from "./rehearse-regulation.page.tsx";
+import { SimulateRegulationPage } from "./rehearse-regulation.page.tsx";
 
 const dependencies = [
   providers.clock,
@@ -23,51 +27,68 @@ const dependencies = [
 ];
 
 /**
- * Takes a new rule of votes: the form, then what it would have changed in past sessions, and from there the
- * proposal. It counts when a second person agrees.
+ * Handles entry of a new voting regulation in three steps: the form, a simulation on past sessions
+ * and the proposal. It applies only after a second approval.
  */
 export const enterRegulation =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const today = dayOf(world.clock.now());
-    const [standing, clusters] = await Promise.all([
-      world.registry.regulations(),
-      world.registry.clusters(Number(today.slice(0, 4))),
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may enter a regulation");
+    const today = toLocalDate(deps.clock.now());
+    const [existingRegulations, clusters] = await Promise.all([
+      deps.registry.listRegulations(),
+      deps.registry.listClusters(Number(today.slice(0, 4))),
     ]);
-    const typed = typedRegulation(form);
-    const fill = (errors: readonly RegulationError[], status?: number) =>
-      show(RegulationPage({ frame, today, standing, clusters, form: typed, errors }), status);
+    const formInput = readRegulationForm(form);
+    const showForm = (errors: readonly RegulationError[], status?: number) =>
+      htmlReply(
+        RegulationPage({
+          pageContext,
+          today,
+          existingRegulations,
+          clusters,
+          form: formInput,
+          errors,
+        }),
+        status,
+      );
     const step = form.getAll("step").join();
-    if (method === "GET" || step === "edit") return fill([]);
+    if (method === "GET" || step === "edit") return showForm([]);
 
-    const read = readRegulation(typed, { standing, today, clusters });
-    if (read.outcome === "incomplete") return fill(read.errors, 422);
-    const { regulation } = read;
-    const rehearsed = async (alone: boolean) => {
-      const [rehearsal, { version }] = await Promise.all([
-        rehearse(world)(regulation, form.get("after") ?? ""),
-        world.seatChanges.end(),
+    const parsed = parseRegulationForm(formInput, { existingRegulations, today, clusters });
+    if (parsed.outcome === "incomplete") return showForm(parsed.errors, 422);
+    const { regulation } = parsed;
+    const renderSimulation = async (noApprover: boolean) => {
+      const [simulation, { version }] = await Promise.all([
+        simulateRegulation(deps)(regulation, form.get("after") ?? ""),
+        deps.seatChanges.getLogHead(),
       ]);
-      const shown = String(version);
-      return RehearseRegulationPage({ frame, regulation, rehearsal, form: typed, shown, alone });
+      const formVersion = String(version);
+      return SimulateRegulationPage({
+        pageContext,
+        regulation,
+        simulation,
+        form: formInput,
+        formVersion,
+        noApprover,
+      });
     };
-    if (step !== "propose") return show(await rehearsed(false));
+    if (step !== "propose") return htmlReply(await renderSimulation(false));
     const { person } = viewer;
-    const proposed = await proposeChange(world)({
+    const proposed = await proposeChange(deps)({
       by: { person, seat },
       next: person,
       signsAs: undefined,
-      shown: form.get("shown") ?? "",
-      // Whoever may enter one may agree to another's.
+      formVersion: form.get("shown") ?? "",
+      // Anyone who may enter a regulation may also approve another person's.
       seat: { role: "desk", organisationId: nationalAllianceId },
       reason: regulation.note,
       regulates: regulation,
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-      : show(await rehearsed(true), 409);
+      : htmlReply(await renderSimulation(true), 409);
   };
 
 export const handler = page({

@@ -1,8 +1,8 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages on which a new rule of votes is entered, rehearsed and withdrawn. */
-export const regulateWords = catalogue({
+/** Messages for the pages that enter, simulate and withdraw a voting regulation. */
+export const regulationMessages = defineMessages({
   vi: {
     title: "Ghi quy định mới về bỏ phiếu",
     hint: "Đổi tỷ lệ đồng ý, số người phải bỏ phiếu hoặc cách xử lý khi bằng phiếu, từ một ngày. Thử trên các phiên đã qua trước khi gửi đề nghị.",
@@ -60,7 +60,7 @@ export const regulateWords = catalogue({
     cooperativePlacesHint:
       "Ví dụ: 2. Đợt xét có ít cờ hơn tổng hai số này thì không chia theo loại.",
     undivided: "Số cờ không chia theo loại.",
-    look: "Thử trên các phiên đã qua",
+    simulateButton: "Thử trên các phiên đã qua",
     back: "Về danh bạ",
     errors: {
       number: () => "Ghi số, ký hiệu văn bản, tối đa 60 ký tự, ví dụ: 45/QĐ-LMHTXVN",
@@ -96,21 +96,21 @@ export const regulateWords = catalogue({
       confirmed: "Đã xác nhận",
       unconfirmed: "Chưa xác nhận",
     },
-    rehearsal: {
+    simulation: {
       title: "Thử quy định mới",
       lead: "Chưa có gì thay đổi. Phiếu của các phiên đã qua được đếm lại theo quy định mới, chỉ để so sánh: kết quả đã công bố giữ nguyên.",
       results: "So với các phiên đã qua",
-      same: (looked: number) =>
-        `Không có kết quả nào khác, trong ${looked} phiên đã đếm lại theo quy định này.`,
-      differ: (count: number, looked: number) =>
-        `${count} kết quả sẽ khác, trong ${looked} phiên đã đếm lại theo quy định này.`,
+      same: (recounted: number) =>
+        `Không có kết quả nào khác, trong ${recounted} phiên đã đếm lại theo quy định này.`,
+      differ: (count: number, recounted: number) =>
+        `${count} kết quả sẽ khác, trong ${recounted} phiên đã đếm lại theo quy định này.`,
       nothing:
         "Chưa có phiên nào đã công bố về các danh hiệu này, nên chưa so sánh được với kết quả cũ.",
       days: (first: string, last: string) =>
         `Đã xem mọi phiên đã công bố, mở từ ${first} đến ${last}.`,
-      called: (titles: string) =>
+      alreadyInvited: (titles: string) =>
         `Đã gửi thư mời theo quy tắc cũ nên vẫn theo quy tắc cũ, dù mở khi quy định mới đã có hiệu lực: ${titles}. Muốn khác thì hủy phiên và mở lại sau khi có người đồng ý.`,
-      wanted: "Quy định sẽ gửi đi",
+      proposalHeading: "Quy định sẽ gửi đi",
       older: "Còn phiên cũ hơn chưa xem.",
       more: "Xem tiếp các phiên cũ hơn",
       session: "Phiên",
@@ -119,12 +119,12 @@ export const regulateWords = catalogue({
       now: "Theo quy định mới",
       chair: "Chủ tọa quyết định",
     },
-    second:
+    approvalNote:
       "Quy định chỉ có giá trị khi một người thứ hai đồng ý qua đường dẫn trong thư: một quản trị khác hoặc Ban Tổ chức cán bộ; nếu không có ai thì Chủ tịch hoặc Chủ tịch Hội đồng. Phiên đã gửi thư mời trước đó giữ quy tắc cũ.",
     propose: "Gửi đề nghị",
     edit: "Sửa lại",
     alone: "Không còn ai có thể đồng ý",
-    aloneNext: `Cần một quản trị khác, Ban Tổ chức cán bộ, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.daysOfBeingNew} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
+    aloneNext: `Cần một quản trị khác, Ban Tổ chức cán bộ, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
     withdraw: {
       agreed: "Đã được hai người đồng ý.",
       waiting: "Đang chờ người thứ hai đồng ý; chưa có gì thay đổi.",
@@ -134,47 +134,49 @@ export const regulateWords = catalogue({
       then: "Sau khi rút, các phiên tiếp tục theo quy tắc hiện nay. Người đã đề nghị và người đã đồng ý, nếu có, được báo qua thư; việc này có trong nhật ký.",
       reason: "Lý do",
       reasonHint: "Ví dụ: văn bản được hoãn đến năm sau.",
-      wrong: "Ghi lý do, từ 5 đến 500 ký tự",
+      reasonError: "Ghi lý do, từ 5 đến 500 ký tự",
       act: "Rút quy định",
-      called: (titles: string) => `Chưa rút được: đã mời bỏ phiếu theo quy định này (${titles})`,
-      calledNext: "Quy định vẫn còn. Hãy hủy phiên đó trước, rồi rút quy định và mở phiên lại.",
+      alreadyInvited: (titles: string) =>
+        `Chưa rút được: đã mời bỏ phiếu theo quy định này (${titles})`,
+      alreadyInvitedNext:
+        "Quy định vẫn còn. Hãy hủy phiên đó trước, rồi rút quy định và mở phiên lại.",
     },
   },
   en: {
-    title: "Enter a new rule of votes",
-    hint: "Change the share that must agree, the quorum, or how ties are decided, from a day on. Try it on past sessions before you propose it.",
-    lead: "Enter the regulation and what it changes. The next step shows which results of past sessions would differ; nothing changes by that.",
-    number: "Number of the regulation",
-    numberHint: "For example: 45/QĐ-LMHTXVN. Minutes and decisions cite it as you type it.",
+    title: "Enter a new voting rule",
+    hint: "Change the share that must agree, the quorum, or how ties are decided, from a given date. Try it on past sessions before you propose it.",
+    lead: "Enter the regulation and what it changes. The next step shows which results of past sessions would differ; it does not change anything.",
+    number: "Regulation number",
+    numberHint: "For example: 45/QĐ-LMHTXVN. Minutes and decisions cite it exactly as you type it.",
     issuer: "Issued by",
     issuerHint: "For example: Liên minh Hợp tác xã Việt Nam.",
     from: "Comes into force on",
-    fromHint: "Sessions that open from this day on follow it.",
+    fromHint: "It applies to sessions opened on or after this day.",
     note: "Link or note",
-    noteHint: "Where it can be read, or what it says. Whoever is asked to agree reads this.",
-    bodies: "Holds for sessions of",
+    noteHint: "Where it can be read, or what it says. The people asked to agree will read this.",
+    bodies: "Applies to sessions of",
     bodyNames: { cluster: "Clusters", council: "The council" },
     awards: "Awards",
     today: (rule: string) => `Now: ${rule.toLowerCase()}`,
     changes: "Changes",
     passing: "Share that must agree",
     passingHint: "How absent and recused members count is chosen below.",
-    same: "As it is now",
+    same: "No change",
     majority: "More than half",
-    percent: "A share or more",
-    percentValue: "Per cent or fraction",
+    percent: "At least a given share",
+    percentValue: "Percentage or fraction",
     percentHint: "For example: 85 or 2/3",
     quorum: "Members who must vote for a session to count",
     quorumHint: (now: string) =>
-      `Now: ${now}. A fraction or per cent, for example 3/4 or 75%. Leave it empty to keep it as it is.`,
+      `Now: ${now}. A fraction or percentage, for example 3/4 or 75%. Leave it empty for no change.`,
     needsQuorum: (share: string) =>
       `A session counts when at least ${share} of the members who may vote have voted.`,
-    rounds: "Equals at the last place",
-    roundsHint: "Happens only where places are limited, as for the flags of a cluster.",
-    again: "Are voted on once more, then the chair decides",
-    chair: "The chair decides at once",
+    rounds: "Nominees tied for the last place",
+    roundsHint: "Applies only where places are limited, such as a cluster’s flags.",
+    again: "Vote once more, then the chair decides",
+    chair: "The chair decides immediately",
     clusters: "Only for these clusters",
-    clustersHint: "With none chosen it holds for every cluster.",
+    clustersHint: "If none is selected, it applies to every cluster.",
     absent: "Absent members",
     absentOptions: {
       counted: "Stay in the total",
@@ -187,7 +189,7 @@ export const regulateWords = catalogue({
     },
     ties: "Ranking with equal votes",
     tiesOptions: {
-      "by-score": "The higher appraised score goes first",
+      "by-score": "The higher appraised score ranks first",
       "votes-only": "The appraised score is not used",
     },
     alliancePlaces: "A cluster's places for provincial alliances",
@@ -197,36 +199,36 @@ export const regulateWords = catalogue({
     cooperativePlacesHint:
       "For example: 2. A season with fewer places than the two together is not divided by kind.",
     undivided: "Places are not divided by kind.",
-    look: "Try it on past sessions",
+    simulateButton: "Try it on past sessions",
     back: "Back to the registry",
     errors: {
       number: () =>
-        "Give the number of the regulation, at most 60 characters, for example 45/QĐ-LMHTXVN",
+        "Enter the regulation number, in at most 60 characters, for example 45/QĐ-LMHTXVN",
       taken: (other: string) =>
-        `A regulation with this number is on record (${other}); check it, or give the number of the one that amends it`,
-      issuer: () => "Say who issued it, 2 to 200 characters",
-      from: () => "Give a day within the next five years, for example 01/01/2027",
+        `A regulation with this number already exists (${other}); check it, or enter the number of the one that amends it`,
+      issuer: () => "Enter the issuer, in 2 to 200 characters",
+      from: () => "Enter a date within the next five years, for example 01/01/2027",
       past: () =>
-        "This day is over, and sessions that have opened keep their rule; give today or a later day",
+        "This date has passed, and sessions that have opened keep their rule; enter today or a later date",
       contradicts: (other: string) =>
-        `From the same day on, ${other} says something else of the same award; change the day or what it says`,
-      note: () => "Give a link or a note, 5 to 500 characters",
-      bodies: () => "Choose at least one body that votes",
+        `${other} sets a different rule for the same award from the same date; change the date or the rule`,
+      note: () => "Enter a link or a note of 5 to 500 characters",
+      bodies: () => "Choose at least one voting body",
       awards: () => "Choose at least one award",
       passing: () =>
         "Nothing would change; change the share that must agree, the quorum, or how ties are decided",
       percent: () =>
-        "Give a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
+        "Enter a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
       clusters: () =>
-        "Choose only listed clusters, and only for a regulation that holds for clusters",
+        "Choose only listed clusters, and only for a regulation that applies to clusters",
       alliancePlaces: () =>
-        "Give the places for provincial alliances, for example 1. They apply only to the flags of clusters",
+        "Enter the places for provincial alliances, for example 1. They apply only to cluster flags",
       cooperativePlaces: () =>
-        "Give the places for cooperatives, for example 2. A cluster cannot have more places than members",
-      quorum: () => "Give a fraction of at most 1, or 1 to 100 per cent, for example 3/4 or 75%",
+        "Enter the places for cooperatives, for example 2. A cluster cannot have more places than members",
+      quorum: () => "Enter a fraction of at most 1, or 1 to 100 per cent, for example 3/4 or 75%",
     },
     inForce: {
-      title: "Shares of votes in force",
+      title: "Voting thresholds in force",
       hint: "An unconfirmed share is used for counting, but is not printed in minutes or decisions. To confirm or change it, enter the regulation that sets it. A cluster with a regulation of its own follows that one.",
       body: "Voting body",
       passing: "Share",
@@ -234,49 +236,49 @@ export const regulateWords = catalogue({
       confirmed: "Confirmed",
       unconfirmed: "Not confirmed",
     },
-    rehearsal: {
+    simulation: {
       title: "Try the new rule",
-      lead: "Nothing has changed. The votes of past sessions are counted again by the new rule, only to compare: results that were announced stand.",
+      lead: "Nothing has changed. The votes of past sessions are recounted under the new rule for comparison only; announced results are unaffected.",
       results: "Compared with past sessions",
-      same: (looked: number) =>
-        `No result would differ, in ${looked} ${looked === 1 ? "session" : "sessions"} counted again by this rule.`,
-      differ: (count: number, looked: number) =>
-        `${count} ${count === 1 ? "result" : "results"} would differ, in ${looked} ${looked === 1 ? "session" : "sessions"} counted again by this rule.`,
-      nothing:
-        "No session on these awards was announced yet, so there is nothing to compare it with.",
+      same: (recounted: number) =>
+        `No result would differ in the ${recounted} ${recounted === 1 ? "session" : "sessions"} recounted under this rule.`,
+      differ: (count: number, recounted: number) =>
+        `${count} ${count === 1 ? "result" : "results"} would differ in the ${recounted} ${recounted === 1 ? "session" : "sessions"} recounted under this rule.`,
+      nothing: "No session on these awards has been announced yet, so there is nothing to compare.",
       days: (first: string, last: string) =>
-        `Every announced session that opened from ${first} to ${last} was looked at.`,
-      called: (titles: string) =>
-        `Members were invited by the old rule, which these sessions keep though they open when the new one is in force: ${titles}. To change that, cancel the session, and open it anew when somebody has agreed.`,
-      wanted: "What will be proposed",
-      older: "There are older ones that were not looked at yet.",
-      more: "Go on with older sessions",
+        `Every announced session that opened from ${first} to ${last} was checked.`,
+      alreadyInvited: (titles: string) =>
+        `These sessions open after the new rule takes effect but keep the old one, under which their members were invited: ${titles}. To change that, cancel the session and open it again once the rule is agreed.`,
+      proposalHeading: "What will be proposed",
+      older: "There are older sessions that have not been checked yet.",
+      more: "Continue with older sessions",
       session: "Session",
       nominee: "Nominee",
       then: "Result then",
-      now: "By the new rule",
+      now: "Under the new rule",
       chair: "The chair decides",
     },
-    second:
-      "It counts only when a second person agrees by a mailed link: another administrator or the appraisal desk; where there is none, the chairman or the council’s chair. Sessions whose invitations went out before keep the old rule.",
+    approvalNote:
+      "It applies only once a second person agrees using an emailed link: another administrator or the appraisal desk or, if there is none, the chairman or the council’s chair. Sessions whose invitations have already gone out keep the old rule.",
     propose: "Send the proposal",
     edit: "Change something",
-    alone: "Nobody is left who could agree",
-    aloneNext: `It takes another administrator, the appraisal desk, the chairman or the council’s chair. Whom you brought into a role may answer after ${seatRules.daysOfBeingNew} days; send it again then. Nothing has changed.`,
+    alone: "No one is available to agree",
+    aloneNext: `Another administrator, the appraisal desk, the chairman or the council’s chair must agree. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. Nothing has changed.`,
     withdraw: {
       agreed: "Two people have agreed to it.",
-      waiting: "It waits for a second person to agree; nothing has changed yet.",
-      inForce: "It is in force, and cannot be withdrawn any more",
+      waiting: "It is waiting for a second person to agree; nothing has changed yet.",
+      inForce: "It is in force and can no longer be withdrawn",
       inForceNext: "To change it back, enter a new regulation that comes into force after today.",
       title: "Withdraw it before it comes into force",
-      then: "Sessions then go on by the rule of today. Whoever proposed it, and whoever agreed, is told by mail, and it stands in the log.",
+      then: "Sessions then continue under the current rule. The proposer and the approver are notified by email, and the withdrawal is recorded in the log.",
       reason: "Reason",
-      reasonHint: "For example: the regulation was put off until next year.",
-      wrong: "Give the reason, 5 to 500 characters",
+      reasonHint: "For example: the regulation was postponed until next year.",
+      reasonError: "Enter a reason of 5 to 500 characters",
       act: "Withdraw the regulation",
-      called: (titles: string) => `Not withdrawn: members were invited to vote by it (${titles})`,
-      calledNext:
-        "It still stands. Cancel that session first, then withdraw this, and open it anew.",
+      alreadyInvited: (titles: string) =>
+        `Not withdrawn: members have been invited to vote under it (${titles})`,
+      alreadyInvitedNext:
+        "The regulation still applies. Cancel that session first, withdraw the regulation, then open the session again.",
     },
   },
 });

@@ -1,32 +1,35 @@
-import { awardCodes, awardOf } from "../../../schemas/catalogue/awards.ts";
+import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { regulations as catalogue } from "../../../schemas/catalogue/regulations.ts";
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { slugOf } from "../../../schemas/values/plain-text.ts";
-import { standsAgainst } from "../../../schemas/rules/regulation-conflicts.rules.ts";
-import { readRuleChange } from "./rule-change-form.rules.ts";
+import { slugify } from "../../../schemas/values/plain-text.ts";
+import { findRegulationConflict } from "../../../schemas/rules/regulation-conflicts.rules.ts";
+import { parseRuleChange } from "./rule-change-form.rules.ts";
 
-/** The form as it was filled in. */
-export type RegulationForm = ReturnType<typeof typedRegulation>;
+/** Raw input of the voting regulation form. */
+export type RegulationForm = ReturnType<typeof readRegulationForm>;
 
-/** The fields that can be wrong; a choice that is not offered changes nothing. */
+/** The fields that can be invalid. For the excluded ones, an unknown choice means no change. */
 type Field = Exclude<keyof RegulationForm, "rounds" | "basis" | "absent" | "ties">;
 
-/** What is wrong with a field; `other` is the regulation that it meets. */
+/** Validation error of the regulation form. `other` names the regulation that it conflicts with. */
 export type RegulationError = {
   readonly field: Field;
   readonly problem: Field | "contradicts" | "past" | "taken";
   readonly other?: string;
 };
 
-type ReadRegulation =
+type RegulationParseResult =
   | { readonly outcome: "complete"; readonly regulation: VoteRegulation }
   | { readonly outcome: "incomplete"; readonly errors: readonly RegulationError[] };
 
-/** Takes the form's fields out of what was posted; a new one changes nothing and holds for all sessions. */
-export const typedRegulation = (form: URLSearchParams) => {
+/**
+ * Reads the regulation fields from a posted form, without validating them. A missing choice
+ * defaults to `same` (no change).
+ */
+export const readRegulationForm = (form: URLSearchParams) => {
   const text = (name: string): string => form.get(name) ?? "";
   const choice = (name: string): string => form.get(name) ?? "same";
   return {
@@ -49,84 +52,110 @@ export const typedRegulation = (form: URLSearchParams) => {
   };
 };
 
-/** What a new regulation is checked against. */
+/** What a new regulation is validated against. */
 type Context = {
-  readonly standing: readonly VoteRegulation[];
+  readonly existingRegulations: readonly VoteRegulation[];
   readonly today: LocalDate;
   readonly clusters: readonly Pick<Cluster, "id" | "name" | "members">[];
 };
 
-/** Reads a form: a regulation with a number of its own, that changes something from today on at the earliest. */
-export const readRegulation = (typed: RegulationForm, context: Context): ReadRegulation => {
-  const [number = "", issuer = "", note = ""] = [typed.number, typed.issuer, typed.note].map(
-    (text) => Line.parse(text),
-  );
-  const { data: from } = LocalDate.safeParse(typed.from);
-  const { scope, maxPlaces, errors: scopeErrors } = readScope(typed, context);
-  const { changes, invalid } = readRuleChange(typed, maxPlaces);
-  const id = slugOf(number);
+/**
+ * Validates the regulation form: an unused number, at least one change, and an effective date no
+ * earlier than today.
+ */
+export const parseRegulationForm = (
+  formInput: RegulationForm,
+  context: Context,
+): RegulationParseResult => {
+  const [number = "", issuer = "", note = ""] = [
+    formInput.number,
+    formInput.issuer,
+    formInput.note,
+  ].map((text) => Line.parse(text));
+  const { data: from } = LocalDate.safeParse(formInput.from);
+  const { scope, maxPlaces, errors: scopeErrors } = parseScope(formInput, context);
+  const { changes, invalid } = parseRuleChange(formInput, maxPlaces);
+  const id = slugify(number);
   const errors: RegulationError[] = [
-    ...(within(number, 60) && id !== "" ? [] : [wrong("number")]),
-    ...(within(issuer, 200) ? [] : [wrong("issuer")]),
-    ...(from === undefined ? [wrong("from")] : dayErrors(from, context.today)),
-    ...(within(note, 500, 5) ? [] : [wrong("note")]),
+    ...(hasValidLength(number, 60) && id !== "" ? [] : [fieldError("number")]),
+    ...(hasValidLength(issuer, 200) ? [] : [fieldError("issuer")]),
+    ...(from === undefined ? [fieldError("from")] : validateEffectiveDate(from, context.today)),
+    ...(hasValidLength(note, 500, 5) ? [] : [fieldError("note")]),
     ...scopeErrors,
-    ...invalid.map(wrong),
+    ...invalid.map(fieldError),
   ];
   if (from === undefined || errors.length > 0) return { outcome: "incomplete", errors };
   const regulation = { id, number, issuer, from, note, ...scope, changes };
-  const clash = clashOf(regulation, context.standing);
-  return clash ? { outcome: "incomplete", errors: [clash] } : { outcome: "complete", regulation };
+  const conflict = findConflictError(regulation, context.existingRegulations);
+  return conflict
+    ? { outcome: "incomplete", errors: [conflict] }
+    : { outcome: "complete", regulation };
 };
 
-/** The bodies and awards that a regulation covers. `maxPlaces` is the size of its smallest cluster. */
-const readScope = (typed: RegulationForm, { clusters: known }: Context) => {
-  const awards = awardCodes.filter((code) => typed.awards.includes(code));
-  const bodies = (["cluster", "council"] as const).filter((body) => typed.bodies.includes(body));
-  const named = known.filter(({ id }) => typed.clusters.includes(id));
+/**
+ * Parses the bodies and awards that a regulation covers. `maxPlaces` is the size of its smallest
+ * cluster.
+ */
+const parseScope = (formInput: RegulationForm, { clusters: allClusters }: Context) => {
+  const awards = awardCodes.filter((code) => formInput.awards.includes(code));
+  const bodies = (["cluster", "council"] as const).filter((body) =>
+    formInput.bodies.includes(body),
+  );
+  const selectedClusters = allClusters.filter(({ id }) => formInput.clusters.includes(id));
   const forClusters = bodies.includes("cluster");
-  const namesFit = typed.clusters.every((id) => forClusters && named.some((one) => one.id === id));
-  const sizes = (named.length > 0 ? named : known).map(({ members }) => members.length);
-  const hasPlaces = forClusters && awards.some((award) => awardOf(award).perCluster);
+  const hasValidClusters = formInput.clusters.every(
+    (id) => forClusters && selectedClusters.some((cluster) => cluster.id === id),
+  );
+  const sizes = (selectedClusters.length > 0 ? selectedClusters : allClusters).map(
+    ({ members }) => members.length,
+  );
+  const hasPlaces = forClusters && awards.some((award) => getAward(award).perCluster);
   return {
     scope: {
       bodies,
-      ...(named.length > 0 && { clusters: named.map(({ id, name }) => ({ id, name })) }),
+      ...(selectedClusters.length > 0 && {
+        clusters: selectedClusters.map(({ id, name }) => ({ id, name })),
+      }),
       awards,
     },
     maxPlaces: hasPlaces ? Math.min(...sizes) : 0,
     errors: [
-      ...(bodies.length > 0 ? [] : [wrong("bodies")]),
-      ...(namesFit ? [] : [wrong("clusters")]),
-      ...(awards.length > 0 ? [] : [wrong("awards")]),
+      ...(bodies.length > 0 ? [] : [fieldError("bodies")]),
+      ...(hasValidClusters ? [] : [fieldError("clusters")]),
+      ...(awards.length > 0 ? [] : [fieldError("awards")]),
     ],
   };
 };
 
-const wrong = (field: Field): RegulationError => ({ field, problem: field });
+const fieldError = (field: Field): RegulationError => ({ field, problem: field });
 
-const within = (text: string, most: number, least = 2) =>
-  text.length >= least && text.length <= most;
+const hasValidLength = (text: string, max: number, min = 2) =>
+  text.length >= min && text.length <= max;
 
-/** Nobody enters a rule for so far ahead: then a digit of the year is wrong. */
-const yearsAhead = 5;
+/** An effective date further ahead is assumed to be a typo in the year. */
+const maxYearsAhead = 5;
 
-const dayErrors = (from: LocalDate, today: LocalDate): RegulationError[] => {
+const validateEffectiveDate = (from: LocalDate, today: LocalDate): RegulationError[] => {
   if (from < today) return [{ field: "from", problem: "past" }];
-  return Number(from.slice(0, 4)) - Number(today.slice(0, 4)) > yearsAhead ? [wrong("from")] : [];
+  return Number(from.slice(0, 4)) - Number(today.slice(0, 4)) > maxYearsAhead
+    ? [fieldError("from")]
+    : [];
 };
 
-/** What keeps a regulation from counting beside those of the catalogue, and those that were entered. */
-const clashOf = (
+/**
+ * Returns the error for a conflict with a built-in or previously entered regulation, if there is
+ * one.
+ */
+const findConflictError = (
   regulation: VoteRegulation,
-  standing: readonly VoteRegulation[],
+  existingRegulations: readonly VoteRegulation[],
 ): RegulationError | undefined => {
   const { id, awards, changes, from } = regulation;
-  const listed = catalogue.find(({ number }) => number !== undefined && slugOf(number) === id);
-  if (listed) return { field: "number", problem: "taken", other: listed.title };
-  const clash = standsAgainst(regulation, standing);
-  if (clash) {
-    const { problem, other } = clash;
+  const builtIn = catalogue.find(({ number }) => number !== undefined && slugify(number) === id);
+  if (builtIn) return { field: "number", problem: "taken", other: builtIn.title };
+  const conflict = findRegulationConflict(regulation, existingRegulations);
+  if (conflict) {
+    const { problem, other } = conflict;
     return problem === "taken"
       ? { field: "number", problem, other: other.issuer }
       : { field: "from", problem, other: other.number };

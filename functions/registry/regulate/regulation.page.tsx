@@ -6,19 +6,18 @@ import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { ruleFor } from "../../votes/applicable-rule.rules.ts";
-import { describePassing } from "../../votes/describe-rule.rules.ts";
-import { regulateWords } from "./regulate.messages.ts";
+import { resolveVoteRule } from "../../votes/applicable-rule.rules.ts";
+import { describePassingShare } from "../../votes/describe-rule.rules.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 import type { RegulationError, RegulationForm } from "./regulation-form.rules.ts";
-import { shareText, votingBodiesOf } from "./regulation.rules.ts";
+import { formatShare, votingBodiesOf } from "./regulation.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly today: LocalDate;
-  /** Those that were entered before. */
-  readonly standing: readonly VoteRegulation[];
+  readonly existingRegulations: readonly VoteRegulation[];
   readonly clusters: readonly Pick<Cluster, "id" | "name">[];
   readonly form: RegulationForm;
   readonly errors: readonly RegulationError[];
@@ -26,49 +25,56 @@ type Props = {
 
 const bodies = ["cluster", "council"] as const;
 
-/** A regulation, and what it changes in how votes are counted. */
-export const RegulationPage = ({ frame, today, standing, clusters, form, errors }: Props) => {
-  const { language } = frame;
-  const words = regulateWords[language];
-  const mistakes = errors.map(({ field, problem, other = "" }) => ({
+/** Renders the form for a voting regulation and what it changes in how votes are counted. */
+export const RegulationPage = ({
+  pageContext,
+  today,
+  existingRegulations,
+  clusters,
+  form,
+  errors,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = regulationMessages[language];
+  const fieldErrors = errors.map(({ field, problem, other = "" }) => ({
     field,
-    message: words.errors[problem](other),
+    message: messages.errors[problem](other),
   }));
-  const shared = { language, errors: mistakes };
-  const text = (name: "number" | "issuer" | "from" | "note") => ({
+  const shared = { language, errors: fieldErrors };
+  const textFieldProps = (name: "number" | "issuer" | "from" | "note") => ({
     ...shared,
     name,
-    label: words[name],
-    hint: words[`${name}Hint`],
+    label: messages[name],
+    hint: messages[`${name}Hint`],
     value: form[name],
   });
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary {...shared} />
-      <PageHead title={words.title} lead={words.lead} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.look}
-        back={{ href: "/registry", label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.simulateButton}
+        back={{ href: "/registry", label: messages.back }}
       >
-        <TextField {...text("number")} maxlength={60} />
-        <TextField {...text("issuer")} maxlength={200} />
-        <TextField {...text("from")} type="date" width="medium" />
-        <TextField {...text("note")} maxlength={500} />
+        <TextField {...textFieldProps("number")} maxlength={60} />
+        <TextField {...textFieldProps("issuer")} maxlength={200} />
+        <TextField {...textFieldProps("from")} type="date" width="medium" />
+        <TextField {...textFieldProps("note")} maxlength={500} />
         <CheckboxGroup
           {...shared}
           name="bodies"
-          label={words.bodies}
+          label={messages.bodies}
           values={form.bodies}
-          options={bodies.map((body) => ({ value: body, label: words.bodyNames[body] }))}
+          options={bodies.map((body) => ({ value: body, label: messages.bodyNames[body] }))}
         />
         {clusters.length > 0 && (
           <CheckboxGroup
             {...shared}
             name="clusters"
-            label={words.clusters}
-            hint={words.clustersHint}
+            label={messages.clusters}
+            hint={messages.clustersHint}
             values={form.clusters}
             options={clusters.map(({ id, name }) => ({ value: id, label: name }))}
           />
@@ -76,32 +82,32 @@ export const RegulationPage = ({ frame, today, standing, clusters, form, errors 
         <CheckboxGroup
           {...shared}
           name="awards"
-          label={words.awards}
+          label={messages.awards}
           values={form.awards}
           options={awardCodes.map((award) => ({
             value: award,
             label: awardTitle(award, language),
-            hint: words.today(shareToday(award, today, standing, language)),
+            hint: messages.today(describeCurrentShare(award, today, existingRegulations, language)),
           }))}
         />
         <RadioGroup
           {...shared}
           name="passing"
-          label={words.passing}
-          hint={words.passingHint}
+          label={messages.passing}
+          hint={messages.passingHint}
           value={form.passing}
           options={[
-            { value: "same", label: words.same },
-            { value: "majority", label: words.majority },
+            { value: "same", label: messages.same },
+            { value: "majority", label: messages.majority },
             {
               value: "percent",
-              label: words.percent,
+              label: messages.percent,
               more: (
                 <TextField
                   {...shared}
                   name="percent"
-                  label={words.percentValue}
-                  hint={words.percentHint}
+                  label={messages.percentValue}
+                  hint={messages.percentHint}
                   value={form.percent}
                   width="short"
                   maxlength={5}
@@ -113,8 +119,8 @@ export const RegulationPage = ({ frame, today, standing, clusters, form, errors 
         <TextField
           {...shared}
           name="quorum"
-          label={words.quorum}
-          hint={words.quorumHint(quorumToday(today, standing))}
+          label={messages.quorum}
+          hint={messages.quorumHint(describeCurrentQuorum(today, existingRegulations))}
           value={form.quorum}
           width="short"
           maxlength={7}
@@ -132,38 +138,48 @@ type CountingFieldsProps = {
   readonly form: RegulationForm;
 };
 
-/** Who counts towards the share, how ties are settled, and how places are divided. */
+/**
+ * Renders the fields for who counts towards the share, how ties are settled and how places are
+ * divided.
+ */
 const CountingFields = ({ form, ...shared }: CountingFieldsProps) => {
-  const words = regulateWords[shared.language];
-  const same = { value: "same", label: words.same };
+  const messages = regulationMessages[shared.language];
+  const noChangeOption = { value: "same", label: messages.same };
   return (
     <>
       {(["absent", "basis", "ties"] as const).map((name) => (
         <RadioGroup
           {...shared}
           name={name}
-          label={words[name]}
+          label={messages[name]}
           value={form[name]}
           options={[
-            same,
-            ...Object.entries(words[`${name}Options`]).map(([value, label]) => ({ value, label })),
+            noChangeOption,
+            ...Object.entries(messages[`${name}Options`]).map(([value, label]) => ({
+              value,
+              label,
+            })),
           ]}
         />
       ))}
       <RadioGroup
         {...shared}
         name="rounds"
-        label={words.rounds}
-        hint={words.roundsHint}
+        label={messages.rounds}
+        hint={messages.roundsHint}
         value={form.rounds}
-        options={[same, { value: "2", label: words.again }, { value: "1", label: words.chair }]}
+        options={[
+          noChangeOption,
+          { value: "2", label: messages.again },
+          { value: "1", label: messages.chair },
+        ]}
       />
       {(["alliancePlaces", "cooperativePlaces"] as const).map((name) => (
         <TextField
           {...shared}
           name={name}
-          label={words[name]}
-          hint={words[`${name}Hint`]}
+          label={messages[name]}
+          hint={messages[`${name}Hint`]}
           value={form[name]}
           inputmode="numeric"
           width="short"
@@ -175,30 +191,39 @@ const CountingFields = ({ form, ...shared }: CountingFieldsProps) => {
   );
 };
 
-const rulesToday = (award: AwardCode, today: LocalDate, standing: readonly VoteRegulation[]) =>
-  votingBodiesOf(award).map((body) => ({
-    body,
-    rule: ruleFor({ body }, award, today, standing),
-  }));
-
-/** The share that an award needs today, for each body where they differ. */
-const shareToday = (
+const currentRules = (
   award: AwardCode,
   today: LocalDate,
-  standing: readonly VoteRegulation[],
+  existingRegulations: readonly VoteRegulation[],
+) =>
+  votingBodiesOf(award).map((body) => ({
+    body,
+    rule: resolveVoteRule({ body }, award, today, existingRegulations),
+  }));
+
+/** Describes the share of votes that an award currently needs, per voting body if they differ. */
+const describeCurrentShare = (
+  award: AwardCode,
+  today: LocalDate,
+  existingRegulations: readonly VoteRegulation[],
   language: Language,
 ): string => {
-  const shares = rulesToday(award, today, standing).map(({ body, rule: { passing } }) => ({
-    body: regulateWords[language].bodyNames[body],
-    share: `${describePassing(passing, language)}.`,
-  }));
+  const shares = currentRules(award, today, existingRegulations).map(
+    ({ body, rule: { passing } }) => ({
+      body: regulationMessages[language].bodyNames[body],
+      share: `${describePassingShare(passing, language)}.`,
+    }),
+  );
   const [first, ...others] = shares;
   return others.every(({ share }) => share === first?.share)
     ? (first?.share ?? "")
     : shares.map(({ body, share }) => `${body}: ${share}`).join(" ");
 };
 
-const quorumToday = (today: LocalDate, standing: readonly VoteRegulation[]): string => {
-  const rules = awardCodes.flatMap((award) => rulesToday(award, today, standing));
-  return [...new Set(rules.map(({ rule }) => shareText(rule.quorum)))].join("; ");
+const describeCurrentQuorum = (
+  today: LocalDate,
+  existingRegulations: readonly VoteRegulation[],
+): string => {
+  const rules = awardCodes.flatMap((award) => currentRules(award, today, existingRegulations));
+  return [...new Set(rules.map(({ rule }) => formatShare(rule.quorum)))].join("; ");
 };

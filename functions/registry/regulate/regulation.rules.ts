@@ -1,71 +1,88 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { longDate, shortDate } from "../../../schemas/values/dates.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { describePassing } from "../../votes/describe-rule.rules.ts";
-import { openingWords } from "../../votes/open/opening.messages.ts";
-import { voteWords } from "../../votes/votes.messages.ts";
-import { regulateWords } from "./regulate.messages.ts";
+import { describePassingShare } from "../../votes/describe-rule.rules.ts";
+import { openingMessages } from "../../votes/open/opening.messages.ts";
+import { voteMessages } from "../../votes/votes.messages.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 
-/** The bodies that vote on an award: only awards with places per cluster go before a cluster. */
+/**
+ * Returns the bodies that vote on an award. Only awards with places per cluster go before a
+ * cluster.
+ */
 export const votingBodiesOf = (award: AwardCode): VoteRegulation["bodies"] =>
-  awardOf(award).perCluster ? ["cluster", "council"] : ["council"];
+  getAward(award).perCluster ? ["cluster", "council"] : ["council"];
 
-/** Whether a regulation may still be withdrawn: until the day before it comes into force. */
-export const mayWithdraw = ({ from }: VoteRegulation, today: LocalDate): boolean => today < from;
+/**
+ * Returns whether a regulation can still be withdrawn, which is until the day before it takes
+ * effect.
+ */
+export const canWithdrawRegulation = ({ from }: VoteRegulation, today: LocalDate): boolean =>
+  today < from;
 
-/** What a regulation changes, a sentence each. */
-export const changeLines = (
+/** Describes what a regulation changes, one sentence per change. */
+export const describeRuleChanges = (
   { changes }: Pick<VoteRegulation, "changes">,
   language: Language,
 ): string[] => {
-  const preview = openingWords[language].preview;
-  const messages = regulateWords[language];
+  const preview = openingMessages[language].preview;
+  const messages = regulationMessages[language];
   const { quorum, basis, absent, rounds, ties, placesByKind } = changes;
   const passing = changes.passingShare ?? changes.passing;
   const undivided = placesByKind?.alliance === 0 && placesByKind.cooperative === 0;
   return [
-    passing && `${describePassing(passing, language)}.`,
-    quorum && messages.needsQuorum(shareText(quorum)),
+    passing && `${describePassingShare(passing, language)}.`,
+    quorum && messages.needsQuorum(formatShare(quorum)),
     absent && `${messages.absent}: ${messages.absentOptions[absent].toLocaleLowerCase(language)}.`,
     basis && `${messages.basis}: ${messages.basisOptions[basis].toLocaleLowerCase(language)}.`,
     ties && preview.ties[ties],
     rounds === undefined ? undefined : preview.rounds(rounds),
-    undivided ? messages.undivided : placesByKind && voteWords[language].placesByKind(placesByKind),
+    undivided
+      ? messages.undivided
+      : placesByKind && voteMessages[language].placesByKind(placesByKind),
   ].filter((line) => line !== undefined);
 };
 
-/** `2/3`, or `75%`. */
-export const shareText = ({ parts: some, of }: { parts: number; of: number }): string =>
-  of === 100 ? `${some}%` : `${some}/${of}`;
+/** Formats a share as a fraction or a percentage: `2/3` or `75%`. */
+export const formatShare = ({ parts: numerator, of }: { parts: number; of: number }): string =>
+  of === 100 ? `${numerator}%` : `${numerator}/${of}`;
 
-/** Everything about a regulation, by name, as pages and mails show it. */
+/** Returns a regulation's details as labelled rows for pages and emails. */
 export const regulationRows = (regulation: VoteRegulation, language: Language) => {
-  const words = regulateWords[language];
+  const messages = regulationMessages[language];
   const { number, issuer, from, note, bodies, clusters, awards } = regulation;
   return [
-    { label: words.number, value: number },
-    { label: words.issuer, value: issuer },
-    { label: words.from, value: longDate(from, language) },
-    { label: words.bodies, value: bodies.map((body) => words.bodyNames[body]).join("\n") },
+    { label: messages.number, value: number },
+    { label: messages.issuer, value: issuer },
+    { label: messages.from, value: formatLongDate(from, language) },
+    { label: messages.bodies, value: bodies.map((body) => messages.bodyNames[body]).join("\n") },
     ...(clusters
-      ? [{ label: words.clusters, value: clusters.map(({ name }) => name).join("\n") }]
+      ? [{ label: messages.clusters, value: clusters.map(({ name }) => name).join("\n") }]
       : []),
-    { label: words.awards, value: awards.map((award) => awardTitle(award, language)).join("\n") },
-    { label: words.changes, value: changeLines(regulation, language).join("\n") },
-    { label: words.note, value: note },
+    {
+      label: messages.awards,
+      value: awards.map((award) => awardTitle(award, language)).join("\n"),
+    },
+    { label: messages.changes, value: describeRuleChanges(regulation, language).join("\n") },
+    { label: messages.note, value: note },
   ];
 };
 
-/** How the log names a regulation, whole, so that whoever reads it there knows what was agreed to. */
-export const regulationFacts = (regulation: VoteRegulation): Readonly<Record<string, string>> => ({
+/**
+ * Returns the seat log fields for a regulation. They contain the whole rule, so that the log shows
+ * exactly what was approved.
+ */
+export const regulationLogFacts = (
+  regulation: VoteRegulation,
+): Readonly<Record<string, string>> => ({
   regulates: [
-    `${regulation.number}, ${regulation.issuer}, ${shortDate(regulation.from)}:`,
-    ...changeLines(regulation, "vi"),
+    `${regulation.number}, ${regulation.issuer}, ${formatShortDate(regulation.from)}:`,
+    ...describeRuleChanges(regulation, "vi"),
   ].join(" "),
   regulation: regulation.id,
-  rule: canonical(regulation),
+  rule: canonicalJson(regulation),
   reason: regulation.note,
 });

@@ -2,59 +2,59 @@ import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { RegulationFacts, RehearsedResults } from "../rehearsal.page.tsx";
-import type { Rehearsal } from "../rehearsal.rules.ts";
-import { regulateWords } from "./regulate.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { RegulationDetails, SimulationResults } from "../rehearsal.page.tsx";
+import type { RuleSimulation } from "../rehearsal.rules.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 import type { RegulationForm } from "./regulation-form.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly regulation: VoteRegulation;
-  readonly rehearsal: Rehearsal;
+  readonly simulation: RuleSimulation;
   readonly form: RegulationForm;
-  /** Names this showing of the form. */
-  readonly shown: string;
-  /** There is no second person who could agree. */
-  readonly alone: boolean;
+  /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
+  readonly formVersion: string;
+  /** True if no second approver is available. */
+  readonly noApprover: boolean;
 };
 
-/** What a regulation would have changed, before it is proposed. */
-export const RehearseRegulationPage = (props: Props) => {
-  const { frame, regulation, rehearsal, form, alone } = props;
-  const { language } = frame;
-  const words = regulateWords[language];
+/** Renders how a regulation would have changed past results, with the form that proposes it. */
+export const SimulateRegulationPage = (props: Props) => {
+  const { pageContext, regulation, simulation, form, noApprover } = props;
+  const { language } = pageContext;
+  const messages = regulationMessages[language];
   return (
-    <Layout frame={frame} title={words.rehearsal.title}>
-      {alone && (
-        <Notice kind="problem" title={words.alone}>
-          <p>{words.aloneNext}</p>
+    <Layout pageContext={pageContext} title={messages.simulation.title}>
+      {noApprover && (
+        <Notice kind="problem" title={messages.alone}>
+          <p>{messages.aloneNext}</p>
         </Notice>
       )}
-      <PageHead title={words.rehearsal.title} lead={words.rehearsal.lead} />
-      <RehearsedResults
+      <PageHead title={messages.simulation.title} lead={messages.simulation.lead} />
+      <SimulationResults
         language={language}
-        rehearsal={rehearsal}
+        simulation={simulation}
         more={
           <ConfirmStep
-            frame={frame}
-            action={pathOf(frame)}
-            act={words.rehearsal.more}
+            pageContext={pageContext}
+            action={pagePathname(pageContext)}
+            submitLabel={messages.simulation.more}
             kind="secondary"
-            values={{ ...form, after: rehearsal.next ?? "" }}
+            values={{ ...form, after: simulation.next ?? "" }}
           />
         }
       />
-      <h2>{words.rehearsal.wanted}</h2>
-      <RegulationFacts language={language} regulation={regulation} />
+      <h2>{messages.simulation.proposalHeading}</h2>
+      <RegulationDetails language={language} regulation={regulation} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.propose}
-        preview={{ step: "propose", edit: words.edit }}
-        values={{ ...form, shown: props.shown }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.propose}
+        preview={{ step: "propose", edit: messages.edit }}
+        values={{ ...form, shown: props.formVersion }}
       >
-        <p>{words.second}</p>
+        <p>{messages.approvalNote}</p>
       </ConfirmStep>
     </Layout>
   );

@@ -8,53 +8,56 @@ type RuleChangeForm = Readonly<
   Record<InvalidField | "absent" | "basis" | "rounds" | "ties", string>
 >;
 
-type Parsed = {
+type RuleChangeResult = {
   readonly changes: RuleChange;
   readonly invalid: readonly InvalidField[];
 };
 
-const unchanged: Parsed = { changes: {}, invalid: [] };
-const changed = (changes: RuleChange): Parsed => ({ changes, invalid: [] });
-const refused = (...invalid: InvalidField[]): Parsed => ({ changes: {}, invalid });
+const unchanged: RuleChangeResult = { changes: {}, invalid: [] };
+const changeResult = (changes: RuleChange): RuleChangeResult => ({ changes, invalid: [] });
+const invalidResult = (...invalid: InvalidField[]): RuleChangeResult => ({ changes: {}, invalid });
 
-/** Parses what a regulation changes. A form that changes nothing is invalid at `passing`. */
-export const readRuleChange = (form: RuleChangeForm, maxPlaces: number): Parsed => {
+/**
+ * Parses what a regulation changes. A form that changes nothing is reported as invalid in the
+ * `passing` field.
+ */
+export const parseRuleChange = (form: RuleChangeForm, maxPlaces: number): RuleChangeResult => {
   const parts = [
-    readPassing(form),
-    readQuorum(form),
-    readChoices(form),
-    readPlaces(form, maxPlaces),
+    parsePassing(form),
+    parseQuorum(form),
+    parseChoices(form),
+    parsePlaces(form, maxPlaces),
   ];
   const changes = parts.reduce<RuleChange>((all, part) => ({ ...all, ...part.changes }), {});
   const invalid = parts.flatMap((part) => part.invalid);
   return invalid.length === 0 && Object.keys(changes).length === 0
-    ? refused("passing")
+    ? invalidResult("passing")
     : { changes, invalid };
 };
 
-const readPassing = ({ passing, percent }: RuleChangeForm): Parsed => {
-  if (passing === "majority") return changed({ passing });
+const parsePassing = ({ passing, percent }: RuleChangeForm): RuleChangeResult => {
+  if (passing === "majority") return changeResult({ passing });
   if (passing !== "percent") return unchanged;
   const share = parseShare(percent);
-  if (!share) return refused("percent");
-  return changed(
+  if (!share) return invalidResult("percent");
+  return changeResult(
     share.of === 100 ? { passing: { percent: share.parts } } : { passingShare: share },
   );
 };
 
-const readQuorum = (form: RuleChangeForm): Parsed => {
+const parseQuorum = (form: RuleChangeForm): RuleChangeResult => {
   if (form.quorum.trim() === "") return unchanged;
   const quorum = parseShare(form.quorum);
-  return quorum ? changed({ quorum }) : refused("quorum");
+  return quorum ? changeResult({ quorum }) : invalidResult("quorum");
 };
 
-const readChoices = (form: RuleChangeForm): Parsed => {
+const parseChoices = (form: RuleChangeForm): RuleChangeResult => {
   const { shape } = RuleChange;
   const absent = shape.absent.safeParse(form.absent).data;
   const basis = shape.basis.safeParse(form.basis).data;
   const ties = shape.ties.safeParse(form.ties).data;
   const rounds = shape.rounds.safeParse(Number(form.rounds)).data;
-  return changed({
+  return changeResult({
     ...(absent && { absent }),
     ...(basis && { basis }),
     ...(ties && { ties }),
@@ -62,19 +65,19 @@ const readChoices = (form: RuleChangeForm): Parsed => {
   });
 };
 
-const readPlaces = (form: RuleChangeForm, maxPlaces: number): Parsed => {
+const parsePlaces = (form: RuleChangeForm, maxPlaces: number): RuleChangeResult => {
   const fields = ["alliancePlaces", "cooperativePlaces"] as const;
   if (fields.every((field) => form[field].trim() === "")) return unchanged;
   const unreadable = fields.filter((field) => !/^\d{1,2}$/u.test(form[field].trim()));
-  if (unreadable.length > 0) return refused(...unreadable);
+  if (unreadable.length > 0) return invalidResult(...unreadable);
   const alliance = Number(form.alliancePlaces);
   const cooperative = Number(form.cooperativePlaces);
   return alliance + cooperative > maxPlaces
-    ? refused(...fields)
-    : changed({ placesByKind: { alliance, cooperative } });
+    ? invalidResult(...fields)
+    : changeResult({ placesByKind: { alliance, cooperative } });
 };
 
-/** `2/3`, `75%` or `75`, above zero and at most the whole. */
+/** Parses `2/3`, `75%` or `75`. The share must be above zero and at most the whole. */
 const parseShare = (text: string): Share | undefined => {
   const [, parts, of = "100"] = /^(\d{1,3})\s*(?:%|\/\s*(\d{1,2}))?$/u.exec(text.trim()) ?? [];
   const share = {

@@ -4,41 +4,57 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { agreeWords } from "../agree/agree.messages.ts";
-import { RegulationFacts } from "../rehearsal.page.tsx";
-import { regulateWords } from "./regulate.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { approvalMessages } from "../agree/agree.messages.ts";
+import { RegulationDetails } from "../rehearsal.page.tsx";
+import { regulationMessages } from "./regulate.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly regulation: VoteRegulation;
-  /** By which it came to count, or waits. */
+  /** The proposal that adopted the regulation, or that still awaits approval. */
   readonly proposal: SeatProposal;
   readonly inForce: boolean;
   readonly reason: string;
-  readonly mistaken?: boolean;
-  /** Sessions whose members were invited to vote by it. */
-  readonly called?: readonly string[];
+  readonly hasInvalidReason?: boolean;
+  /** Titles of the sessions whose members were invited to vote under it. */
+  readonly blockingSessions?: readonly string[];
 };
 
-/** A regulation that was entered by hand, and the way to withdraw it until it is in force. */
+/**
+ * Renders a manually entered regulation, with the form to withdraw it if it is not yet in force.
+ */
 export const WithdrawRegulationPage = (props: Props) => {
-  const { frame, regulation, proposal, inForce, reason, mistaken = false, called = [] } = props;
-  const { language } = frame;
-  const all = regulateWords[language];
-  const words = all.withdraw;
-  const shared = { language, errors: mistaken ? [{ field: "reason", message: words.wrong }] : [] };
-  const { by, agreedBy } = agreeWords[language];
+  const {
+    pageContext,
+    regulation,
+    proposal,
+    inForce,
+    reason,
+    hasInvalidReason = false,
+    blockingSessions = [],
+  } = props;
+  const { language } = pageContext;
+  const regulationText = regulationMessages[language];
+  const messages = regulationText.withdraw;
+  const shared = {
+    language,
+    errors: hasInvalidReason ? [{ field: "reason", message: messages.reasonError }] : [],
+  };
+  const { by, agreedBy } = approvalMessages[language];
   return (
-    <Layout frame={frame} title={regulation.number}>
+    <Layout pageContext={pageContext} title={regulation.number}>
       <ErrorSummary {...shared} />
-      {called.length > 0 && (
-        <Notice kind="problem" title={words.called(called.join("; "))}>
-          <p>{words.calledNext}</p>
+      {blockingSessions.length > 0 && (
+        <Notice kind="problem" title={messages.alreadyInvited(blockingSessions.join("; "))}>
+          <p>{messages.alreadyInvitedNext}</p>
         </Notice>
       )}
-      <PageHead title={regulation.number} lead={proposal.answer ? words.agreed : words.waiting} />
-      <RegulationFacts
+      <PageHead
+        title={regulation.number}
+        lead={proposal.answer ? messages.agreed : messages.waiting}
+      />
+      <RegulationDetails
         language={language}
         regulation={regulation}
         more={[
@@ -47,27 +63,27 @@ export const WithdrawRegulationPage = (props: Props) => {
         ]}
       />
       {inForce ? (
-        <Notice kind="info" title={words.inForce}>
-          <p>{words.inForceNext}</p>
+        <Notice kind="info" title={messages.inForce}>
+          <p>{messages.inForceNext}</p>
           <p>
-            <a href="/registry/regulations/new">{all.title}</a>
+            <a href="/registry/regulations/new">{regulationText.title}</a>
           </p>
         </Notice>
       ) : (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.act}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.act}
           kind="danger"
-          back={{ href: "/registry#regulations", label: all.back }}
+          back={{ href: "/registry#regulations", label: regulationText.back }}
         >
-          <h2>{words.title}</h2>
-          <p>{words.then}</p>
+          <h2>{messages.title}</h2>
+          <p>{messages.then}</p>
           <TextField
             {...shared}
             name="reason"
-            label={words.reason}
-            hint={words.reasonHint}
+            label={messages.reason}
+            hint={messages.reasonHint}
             value={reason}
             maxlength={500}
           />

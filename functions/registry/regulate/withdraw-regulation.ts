@@ -3,15 +3,15 @@ import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { actorIn, deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { regulationWithdrawn } from "../regulation.mails.ts";
-import { mayWithdraw, regulationFacts } from "./regulation.rules.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { regulationWithdrawnMail } from "../regulation.mails.ts";
+import { canWithdrawRegulation, regulationLogFacts } from "./regulation.rules.ts";
 import { WithdrawRegulationPage } from "./withdraw-regulation.page.tsx";
 
 const dependencies = [
@@ -23,41 +23,49 @@ const dependencies = [
 ];
 
 /**
- * Shows a regulation that was entered by hand, and takes it back before it is in force, whether or not a second
- * person has agreed: then all stays as it is, so one person may, and whoever had a part in it is told.
+ * Shows a manually entered regulation and withdraws it before it takes effect, whether or not it
+ * was approved. Withdrawal keeps the current rules, so it needs no second approval; the proposer
+ * and the approver are notified.
  */
 export const withdrawRegulation =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const { registry, clock, mailer, seatChanges } = world;
-    const found = await findEntered(world, params["regulation"] ?? "");
-    // The same form, sent before, has withdrawn it.
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may withdraw a regulation");
+    const { registry, clock, mailer, seatChanges } = deps;
+    const found = await findRegulation(deps, params["regulation"] ?? "");
+    // The form was resubmitted and the regulation is already withdrawn.
     if (!found && method === "POST") return seeOther("/registry?said=withdrawn");
-    if (!found) throw new NotFound("regulation");
+    if (!found) throw new NotFound("Regulation was not found");
 
     const { regulation, proposal } = found;
     const reason = Line.parse(form.get("reason") ?? "");
-    const inForce = proposal.answer && !mayWithdraw(regulation, dayOf(clock.now()));
-    const shown = { frame, regulation, proposal, inForce: inForce === true, reason };
-    if (method === "GET") return show(WithdrawRegulationPage(shown));
-    if (inForce) return show(WithdrawRegulationPage(shown), 409);
+    const inForce = proposal.answer && !canWithdrawRegulation(regulation, toLocalDate(clock.now()));
+    const pageProps = { pageContext, regulation, proposal, inForce: inForce === true, reason };
+    if (method === "GET") return htmlReply(WithdrawRegulationPage(pageProps));
+    if (inForce) return htmlReply(WithdrawRegulationPage(pageProps), 409);
     if (reason.length < 5 || reason.length > 500)
-      return show(WithdrawRegulationPage({ ...shown, mistaken: true }), 422);
-    const called = await calledBy(world, regulation);
-    if (called.length > 0) return show(WithdrawRegulationPage({ ...shown, called }), 409);
+      return htmlReply(WithdrawRegulationPage({ ...pageProps, hasInvalidReason: true }), 422);
+    const blockingSessions = await findSessionsUsing(deps, regulation);
+    if (blockingSessions.length > 0)
+      return htmlReply(WithdrawRegulationPage({ ...pageProps, blockingSessions }), 409);
 
     const { by, answer } = proposal;
     const ids = [by.personId, ...(answer ? [answer.by.personId] : [])];
-    const told = await registry.people(ids);
+    const recipients = await registry.findPeople(ids);
     const { id: personId, name } = viewer.person;
-    const mails = told.map((one) => regulationWithdrawn({ proposal }, reason, one, name));
-    const actor = actorIn(seat);
-    const { regulates = "", ...facts } = regulationFacts(regulation);
+    const mails = recipients.map((recipient) =>
+      regulationWithdrawnMail({ proposal }, reason, recipient, name),
+    );
+    const actor = actorFromSeat(seat);
+    const { regulates = "", ...facts } = regulationLogFacts(regulation);
     if (answer) {
       const withdrawn = { ...regulation, withdrawn: true } as const;
-      await registry.regulate(withdrawn, { actor, facts: { ...facts, regulates, reason }, mails });
+      await registry.saveRegulation(withdrawn, {
+        actor,
+        facts: { ...facts, regulates, reason },
+        mails,
+      });
     } else {
       const at = clock.now();
       const refused = { given: "refused", by: { personId, name }, at } as const;
@@ -65,7 +73,7 @@ export const withdrawRegulation =
       try {
         await seatChanges.save({ ...proposal, answer: refused }, event, mails);
       } catch (error) {
-        // Somebody answered at the same moment: the registry says what stands.
+        // The proposal was answered concurrently; the registry page shows the outcome.
         if (!(error instanceof StaleWrite)) throw error;
         return seeOther("/registry#regulations");
       }
@@ -74,29 +82,29 @@ export const withdrawRegulation =
     return seeOther("/registry?said=withdrawn");
   };
 
-/** A regulation that counts, or will, by its own id; one that nobody has agreed to yet by that of its proposal. */
-const findEntered = async (
-  { registry, seatChanges }: Pick<World, "registry" | "seatChanges">,
-  asked: string,
+/** Finds an approved regulation by its own id, or an unapproved one by its proposal's id. */
+const findRegulation = async (
+  { registry, seatChanges }: Pick<Deps, "registry" | "seatChanges">,
+  requestedId: string,
 ): Promise<{ regulation: VoteRegulation; proposal: SeatProposal } | undefined> => {
-  const regulation = (await registry.regulations()).find(({ id }) => id === asked);
+  const regulation = (await registry.listRegulations()).find(({ id }) => id === requestedId);
   const proposal = regulation
     ? await seatChanges.find(regulation.proposal ?? "")
-    : (await seatChanges.waiting()).find(({ id }) => id === asked);
+    : (await seatChanges.listPending()).find(({ id }) => id === requestedId);
   return proposal?.regulates && { regulation: regulation ?? proposal.regulates, proposal };
 };
 
-/** Sessions that open on or after its day, whose lists were fixed by it. */
-const calledBy = async (
-  { sessions }: Pick<World, "sessions">,
+/** Returns the titles of the open sessions whose members were invited under this regulation. */
+const findSessionsUsing = async (
+  { sessions }: Pick<Deps, "sessions">,
   { id, bodies }: VoteRegulation,
 ): Promise<string[]> => {
-  const heads = (await sessions.unfinished()).filter(
+  const heads = (await sessions.listUnfinished()).filter(
     ({ state, body }) => state === "open" && bodies.includes(body),
   );
-  const open = await fewAtOnce(heads, (head) => sessions.find(head.id));
+  const open = await mapInBatches(heads, (head) => sessions.find(head.id));
   return open.flatMap((session) =>
-    session?.regulations?.some((one) => one.id === id) ? [session.title] : [],
+    session?.regulations?.some((applied) => applied.id === id) ? [session.title] : [],
   );
 };
 

@@ -2,74 +2,85 @@ import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Criterion } from "../../../schemas/scale.ts";
 import type { TableRow, Workbook } from "../../../schemas/papers/workbook.ts";
-import { plainText, slugOf } from "../../../schemas/values/plain-text.ts";
-import { rowsBelowHeads, unguarded } from "../../platform/pure/rows-below-heads.ts";
-import { scaleSheet } from "./scale.messages.ts";
+import { normaliseForSearch, slugify } from "../../../schemas/values/plain-text.ts";
+import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-below-heads.ts";
+import { scaleSheetText } from "./scale.messages.ts";
 
-/** The columns of a scale, in their order. */
+/** Columns of the scale spreadsheet, in order. `most` is a criterion's maximum points. */
 const scaleColumns = ["name", "unit", "target", "source", "most"] as const;
 type ScaleColumn = (typeof scaleColumns)[number];
 
-/** What is wrong with a cell; `twice`: a criterion above is called so. */
-type WrongCell = {
+/** An invalid spreadsheet cell. `twice`: an earlier criterion has the same name. */
+type InvalidCell = {
   readonly cell: string;
   readonly found: string;
   readonly problem: "long" | "most" | "name" | "source" | "twice" | "unit";
 };
 
-/** A scale as a spreadsheet says it; `sum` is what its points come to where that is not the whole. */
-export type ReadScale =
+/**
+ * Result of parsing a scoring scale from a spreadsheet. `sum`: the maximum points do not add up to
+ * the required total.
+ */
+export type ScaleParseResult =
   | { readonly outcome: "read"; readonly criteria: Criterion[] }
-  | { readonly outcome: "wrong"; readonly wrong: readonly WrongCell[] }
+  | { readonly outcome: "wrong"; readonly wrong: readonly InvalidCell[] }
   | { readonly outcome: "sum"; readonly sum: number }
   | { readonly outcome: "empty" | "no-heads" | "too-many" };
 
-const longest = 300;
+const maxCellLength = 300;
 
-/** Reads the criteria below the heads. One that nobody could count is refused: it lacks a unit or a source. */
-export const readScale = (rows: readonly TableRow[]): ReadScale => {
-  const { heads } = scaleSheet;
-  const filled = rowsBelowHeads(rows, { columns: scaleColumns, heads, needed: ["name", "most"] })
+/**
+ * Parses the criteria below a spreadsheet's header row. A criterion without a unit or a source is
+ * rejected, because it could not be measured.
+ */
+export const parseScaleSheet = (rows: readonly TableRow[]): ScaleParseResult => {
+  const { heads } = scaleSheetText;
+  const dataRows = readRowsByHeader(rows, {
+    columns: scaleColumns,
+    heads,
+    needed: ["name", "most"],
+  })
     ?.map(({ cell, at }) => {
-      const of = (column: ScaleColumn) => unguarded(Line.parse(String(cell(column) ?? "")));
+      const cellText = (column: ScaleColumn) =>
+        unescapeFormula(Line.parse(String(cell(column) ?? "")));
       return {
-        name: of("name"),
-        unit: of("unit"),
-        target: of("target"),
-        source: of("source"),
-        most: of("most"),
+        name: cellText("name"),
+        unit: cellText("unit"),
+        target: cellText("target"),
+        source: cellText("source"),
+        most: cellText("most"),
         at,
       };
     })
-    .filter((row) => scaleColumns.some((column) => row[column] !== "") && !isTotal(row));
-  if (!filled) return { outcome: "no-heads" };
-  if (filled.length === 0) return { outcome: "empty" };
-  if (filled.length > scoreRules.mostCriteria) return { outcome: "too-many" };
-  const ids = filled.map(({ name }) => slugOf(name));
-  const wrong = filled.flatMap((row, index): WrongCell[] => {
-    const is = (column: ScaleColumn, problem: WrongCell["problem"]) => ({
+    .filter((row) => scaleColumns.some((column) => row[column] !== "") && !isTotalRow(row));
+  if (!dataRows) return { outcome: "no-heads" };
+  if (dataRows.length === 0) return { outcome: "empty" };
+  if (dataRows.length > scoreRules.maxCriteria) return { outcome: "too-many" };
+  const ids = dataRows.map(({ name }) => slugify(name));
+  const wrong = dataRows.flatMap((row, index): InvalidCell[] => {
+    const cellError = (column: ScaleColumn, problem: InvalidCell["problem"]) => ({
       cell: row.at(column),
       found: row[column],
       problem,
     });
     const id = ids[index] ?? "";
     return [
-      ...(id === "" ? [is("name", "name")] : []),
-      ...(id !== "" && ids.indexOf(id) < index ? [is("name", "twice")] : []),
-      ...(row.unit === "" ? [is("unit", "unit")] : []),
-      ...(row.source === "" ? [is("source", "source")] : []),
-      ...(isMost(row.most) ? [] : [is("most", "most")]),
+      ...(id === "" ? [cellError("name", "name")] : []),
+      ...(id !== "" && ids.indexOf(id) < index ? [cellError("name", "twice")] : []),
+      ...(row.unit === "" ? [cellError("unit", "unit")] : []),
+      ...(row.source === "" ? [cellError("source", "source")] : []),
+      ...(isValidMaxPoints(row.most) ? [] : [cellError("most", "most")]),
       ...scaleColumns.flatMap((column) =>
-        row[column].length > longest ? [is(column, "long")] : [],
+        row[column].length > maxCellLength ? [cellError(column, "long")] : [],
       ),
     ];
   });
   if (wrong.length > 0) return { outcome: "wrong", wrong };
-  const sum = filled.reduce((all, { most }) => all + Number(most), 0);
-  if (sum !== scoreRules.whole) return { outcome: "sum", sum };
+  const sum = dataRows.reduce((total, { most }) => total + Number(most), 0);
+  if (sum !== scoreRules.totalPoints) return { outcome: "sum", sum };
   return {
     outcome: "read",
-    criteria: filled.map(({ name, unit, target, source, most }, index) => ({
+    criteria: dataRows.map(({ name, unit, target, source, most }, index) => ({
       id: ids[index] ?? "",
       name,
       unit,
@@ -80,25 +91,25 @@ export const readScale = (rows: readonly TableRow[]): ReadScale => {
   };
 };
 
-/** People like to end such a table with its total. */
-const isTotal = ({ name, unit, source }: Readonly<Record<"name" | "source" | "unit", string>>) =>
+/** Users often end the table with a total row, which is skipped. */
+const isTotalRow = ({ name, unit, source }: Readonly<Record<"name" | "source" | "unit", string>>) =>
   unit === "" &&
   source === "" &&
-  ["", "cong", "tong", "tong cong", "tong diem"].includes(plainText(name));
+  ["", "cong", "tong", "tong cong", "tong diem"].includes(normaliseForSearch(name));
 
-const isMost = (text: string) =>
-  /^\d{1,3}$/.test(text) && Number(text) >= 1 && Number(text) <= scoreRules.whole;
+const isValidMaxPoints = (text: string) =>
+  /^\d{1,3}$/.test(text) && Number(text) >= 1 && Number(text) <= scoreRules.totalPoints;
 
-/** A scale as a spreadsheet to be changed; without one, an empty table. */
-export const scaleWorkbook = (criteria: readonly Criterion[]): Workbook => {
-  const { list, guide, notes, heads, example } = scaleSheet;
+/** Builds the editable workbook of a scoring scale; with no criteria, an empty template. */
+export const buildScaleWorkbook = (criteria: readonly Criterion[]): Workbook => {
+  const { list, guide, notes, heads, example } = scaleSheetText;
   const columns = scaleColumns.map((column) => heads[column]);
-  const row = (of: Partial<Record<ScaleColumn, string | number | undefined>>) =>
-    scaleColumns.map((column) => of[column] ?? null);
+  const toRow = (values: Partial<Record<ScaleColumn, string | number | undefined>>) =>
+    scaleColumns.map((column) => values[column] ?? null);
   return {
     sheets: [
-      { name: list, notes: [], columns, rows: criteria.map(row) },
-      { name: guide, notes, columns, rows: [row(example)] },
+      { name: list, notes: [], columns, rows: criteria.map(toRow) },
+      { name: guide, notes, columns, rows: [toRow(example)] },
     ],
   };
 };

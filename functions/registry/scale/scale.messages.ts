@@ -1,10 +1,10 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-const { whole, mostCriteria } = scoreRules;
+const { totalPoints, maxCriteria } = scoreRules;
 
-/** What the file itself says, in Vietnamese like every paper. */
-export const scaleSheet = {
+/** Text of the scale spreadsheet, in Vietnamese like every generated document. */
+export const scaleSheetText = {
   fileName: (year: number) => `thang-diem-${year}.xlsx`,
   list: "Thang điểm",
   guide: "Hướng dẫn",
@@ -17,7 +17,7 @@ export const scaleSheet = {
   },
   notes: [
     "Ghi vào trang “Thang điểm”. Mỗi hàng là một tiêu chí. Trang này không được đọc.",
-    `Điểm tối đa là số nguyên; cộng lại phải đúng ${whole}.`,
+    `Điểm tối đa là số nguyên; cộng lại phải đúng ${totalPoints}.`,
     "Chỉ tiêu: để trống cũng được.",
     "Ví dụ:",
   ],
@@ -30,8 +30,8 @@ export const scaleSheet = {
   },
 };
 
-/** Words of the page on which a cluster says by what its members are scored. */
-export const scaleWords = catalogue({
+/** Messages for the page on which a cluster sets its scoring scale. */
+export const scaleMessages = defineMessages({
   vi: {
     title: (year: number) => `Thang điểm năm ${year}`,
     lead: "Đơn vị tự chấm, một liên minh khác trong cụm kiểm tra chéo, rồi người thẩm định cho điểm: cả ba theo thang này.",
@@ -44,75 +44,75 @@ export const scaleWords = catalogue({
       source: "Nguồn số liệu",
       most: "Điểm tối đa",
     },
-    kept: { title: "Đã lưu thang điểm", next: "Từ nay các đơn vị trong cụm chấm theo thang này." },
+    saved: { title: "Đã lưu thang điểm", next: "Từ nay các đơn vị trong cụm chấm theo thang này." },
     used: {
       title: "Thang điểm này giữ nguyên đến hết năm",
       next: "Đã có đơn vị tự chấm theo thang này. Nếu sửa, điểm của các đơn vị không còn so sánh được với nhau. Muốn thay đổi, hãy lập thang điểm mới cho năm sau.",
     },
     last: (year: number) => `Thang điểm năm ${year}`,
-    takeOver: (year: number) => `Dùng lại thang điểm năm ${year}`,
+    reuse: (year: number) => `Dùng lại thang điểm năm ${year}`,
     change: "Lập hoặc sửa bằng bảng tính",
-    changeLead: `Tải bảng về, ghi mỗi tiêu chí một hàng, rồi gửi lại. Điểm tối đa cộng lại phải đúng ${whole}.`,
+    changeLead: `Tải bảng về, ghi mỗi tiêu chí một hàng, rồi gửi lại. Điểm tối đa cộng lại phải đúng ${totalPoints}.`,
     get: "Tải bảng thang điểm",
     send: "Lưu thang điểm",
     unread: {
-      "too-large": `Bảng quá dài: tối đa 4 MB và ${mostCriteria} tiêu chí`,
-      "too-many": `Tối đa ${mostCriteria} tiêu chí. Gộp bớt các tiêu chí nhỏ`,
+      "too-large": `Bảng quá dài: tối đa 4 MB và ${maxCriteria} tiêu chí`,
+      "too-many": `Tối đa ${maxCriteria} tiêu chí. Gộp bớt các tiêu chí nhỏ`,
       "no-heads":
         "Không thấy hàng tiêu đề ở trang tính đầu tiên: cần có các cột Tiêu chí; Đơn vị tính; Nguồn số liệu; Điểm tối đa, như trong bảng tải về",
       empty: "Dưới hàng tiêu đề không có tiêu chí nào",
     },
     sum: (sum: number) =>
-      `Điểm tối đa của các tiêu chí cộng lại là ${sum}; cần đúng ${whole}. Sửa cột “Điểm tối đa” rồi gửi lại`,
+      `Điểm tối đa của các tiêu chí cộng lại là ${sum}; cần đúng ${totalPoints}. Sửa cột “Điểm tối đa” rồi gửi lại`,
     wrong: {
       name: "Ghi tên tiêu chí. Ví dụ: Thành lập mới hợp tác xã",
       twice: "Một tiêu chí ở trên đã có tên này; đổi tên hoặc xóa một hàng",
       unit: "Ghi đơn vị tính, để ai cũng đếm được như nhau. Ví dụ: hợp tác xã, triệu đồng, %",
       source:
         "Ghi lấy số liệu ở đâu, để người khác kiểm tra được. Ví dụ: báo cáo tài chính năm, sổ thành viên",
-      most: `Ghi số nguyên từ 1 đến ${whole}. Ví dụ: 20`,
+      most: `Ghi số nguyên từ 1 đến ${totalPoints}. Ví dụ: 20`,
       long: "Viết ngắn lại, tối đa 300 ký tự",
     },
   },
   en: {
     title: (year) => `Scale of ${year}`,
-    lead: "Units score themselves, another alliance of the cluster checks, and the appraiser gives the points: all three by this scale.",
-    none: "The cluster has no scale for this year. Until it has one, units hand in score sheets of their own.",
+    lead: "Units score themselves, another alliance in the cluster checks the scores, and the appraiser awards the points. All three use this scale.",
+    none: "The cluster has no scale for this year. Until it has one, units submit their own score sheets.",
     total: "Total",
     columns: {
       name: "Criterion",
       unit: "Counted in",
       target: "Target",
       source: "Source of the figure",
-      most: "Most points",
+      most: "Maximum points",
     },
-    kept: { title: "The scale was saved", next: "From now on the cluster scores by it." },
+    saved: { title: "The scale was saved", next: "The cluster uses it for scoring from now on." },
     used: {
-      title: "This scale stays until the year is over",
-      next: "A unit has scored itself by it. If it changed, the points of the units could not be compared any more. To change something, make a new scale for next year.",
+      title: "This scale is locked for the rest of the year",
+      next: "A unit has already scored itself with it, and a change would make the units’ points incomparable. To change something, create a new scale for next year.",
     },
     last: (year) => `Scale of ${year}`,
-    takeOver: (year) => `Use the scale of ${year} again`,
-    change: "Make or correct it by a spreadsheet",
-    changeLead: `Download the sheet, give each criterion a row, and send it back. The most points must come to exactly ${whole}.`,
+    reuse: (year) => `Reuse the ${year} scale`,
+    change: "Create or correct it with a spreadsheet",
+    changeLead: `Download the sheet, enter one criterion per row, and upload it. The maximum points must add up to exactly ${totalPoints}.`,
     get: "Download the scale",
     send: "Save the scale",
     unread: {
-      "too-large": `The sheet is too long: at most 4 MB and ${mostCriteria} criteria`,
-      "too-many": `At most ${mostCriteria} criteria. Put small ones together`,
+      "too-large": `The sheet is too long: at most 4 MB and ${maxCriteria} criteria`,
+      "too-many": `At most ${maxCriteria} criteria are allowed. Combine the small ones`,
       "no-heads":
-        "The first sheet has no row of headings: it needs the columns Tiêu chí; Đơn vị tính; Nguồn số liệu; Điểm tối đa, as the downloaded sheet has them",
+        "The first sheet has no header row: it needs the columns Tiêu chí; Đơn vị tính; Nguồn số liệu; Điểm tối đa, as in the downloaded sheet",
       empty: "There is no criterion below the headings",
     },
     sum: (sum) =>
-      `The most points of all criteria come to ${sum}; it must be exactly ${whole}. Correct the column “Điểm tối đa” and send it again`,
+      `The maximum points of all criteria add up to ${sum}, but must be exactly ${totalPoints}. Correct the column “Điểm tối đa” and upload the sheet again`,
     wrong: {
       name: "Name the criterion. For example: new cooperatives founded",
       twice: "A criterion above has this name; rename it or remove a row",
-      unit: "Say in what it is counted, so that everybody counts alike. For example: cooperatives, million đồng, %",
+      unit: "Enter the unit of measure, so that everyone counts the same way. For example: cooperatives, million đồng, %",
       source:
         "Say where the figure comes from, so that others can check it. For example: the year’s accounts, the list of members",
-      most: `A whole number from 1 to ${whole}. For example: 20`,
+      most: `A whole number from 1 to ${totalPoints}. For example: 20`,
       long: "At most 300 characters, please shorten",
     },
   },

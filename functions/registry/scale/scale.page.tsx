@@ -1,100 +1,112 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
-import type { Criterion, Scale } from "../../../schemas/scale.ts";
+import type { Criterion, ScoringScale } from "../../../schemas/scale.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { SpreadsheetField, WrongCells } from "../../platform/components/spreadsheet.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { spreadsheetWords } from "../../platform/messages/spreadsheet.messages.ts";
-import type { ReadScale } from "./scale-sheet.rules.ts";
-import { scaleWords } from "./scale.messages.ts";
+import { SpreadsheetField, CellErrorTable } from "../../platform/components/spreadsheet.tsx";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
+import type { ScaleParseResult } from "./scale-sheet.rules.ts";
+import { scaleMessages } from "./scale.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly cluster: Cluster;
   readonly year: number;
-  readonly scale: Scale | undefined;
-  /** That of the year before, as long as there is none. */
-  readonly last: Scale | undefined;
-  /** Why the file that was sent is no scale. */
+  readonly scale: ScoringScale | undefined;
+  /** The previous year's scale, offered while this year has none. */
+  readonly previousScale: ScoringScale | undefined;
+  /** Why the uploaded file was rejected. */
   readonly problem?:
-    | Exclude<ReadScale, { readonly outcome: "read" }>
+    | Exclude<ScaleParseResult, { readonly outcome: "read" }>
     | { readonly outcome: "damaged" | "none" | "old" | "too-large" };
-  readonly kept?: boolean;
+  readonly justSaved?: boolean;
 };
 
-/** By what the members of a cluster are scored in a year, and the ways to say it. */
+/**
+ * Renders a cluster's scoring scale for a year, with forms to reuse last year's or upload a new
+ * one.
+ */
 export const ScalePage = (props: Props) => {
-  const { frame, cluster, year, scale, last, problem, kept = false } = props;
-  const { language } = frame;
-  const words = scaleWords[language];
+  const { pageContext, cluster, year, scale, previousScale, problem, justSaved = false } = props;
+  const { language } = pageContext;
+  const messages = scaleMessages[language];
   const errors =
     problem && problem.outcome !== "wrong"
-      ? [{ field: "file", message: messageOf(problem, language) }]
+      ? [{ field: "file", message: uploadErrorMessage(problem, language) }]
       : [];
   return (
-    <Layout frame={frame} title={words.title(year)} width="board">
+    <Layout pageContext={pageContext} title={messages.title(year)} width="board">
       <ErrorSummary language={language} errors={errors} />
       {problem?.outcome === "wrong" && (
-        <WrongCells
+        <CellErrorTable
           language={language}
-          wrong={problem.wrong.map((one) => ({ ...one, right: words.wrong[one.problem] }))}
+          invalidCells={problem.wrong.map((cell) => ({
+            ...cell,
+            right: messages.wrong[cell.problem],
+          }))}
         />
       )}
-      {kept && (
-        <Notice kind="done" title={words.kept.title}>
-          <p>{words.kept.next}</p>
+      {justSaved && (
+        <Notice kind="done" title={messages.saved.title}>
+          <p>{messages.saved.next}</p>
         </Notice>
       )}
-      <PageHead title={words.title(year)} over={cluster.name} lead={words.lead} />
+      <PageHead title={messages.title(year)} caption={cluster.name} lead={messages.lead} />
       {scale ? (
-        <Criteria frame={frame} title={words.title(year)} criteria={scale.criteria} />
+        <CriteriaTable
+          pageContext={pageContext}
+          title={messages.title(year)}
+          criteria={scale.criteria}
+        />
       ) : (
-        <p>{words.none}</p>
+        <p>{messages.none}</p>
       )}
       {scale?.used ? (
-        <Notice kind="info" title={words.used.title}>
-          <p>{words.used.next}</p>
+        <Notice kind="info" title={messages.used.title}>
+          <p>{messages.used.next}</p>
         </Notice>
       ) : (
         <>
-          {last && <LastYear frame={frame} last={last} />}
-          <Sending frame={frame} errors={errors} />
+          {previousScale && (
+            <PreviousScaleSection pageContext={pageContext} previousScale={previousScale} />
+          )}
+          <UploadSection pageContext={pageContext} errors={errors} />
         </>
       )}
     </Layout>
   );
 };
 
-const messageOf = (
+const uploadErrorMessage = (
   problem: Exclude<NonNullable<Props["problem"]>, { readonly outcome: "wrong" }>,
-  language: Frame["language"],
+  language: PageContext["language"],
 ): string => {
-  const words = scaleWords[language];
+  const messages = scaleMessages[language];
   return problem.outcome === "sum"
-    ? words.sum(problem.sum)
-    : { ...spreadsheetWords[language].unread, ...words.unread }[problem.outcome];
+    ? messages.sum(problem.sum)
+    : { ...spreadsheetMessages[language].unread, ...messages.unread }[problem.outcome];
 };
 
-const Criteria = (props: {
-  readonly frame: Frame;
+const CriteriaTable = (props: {
+  readonly pageContext: PageContext;
   readonly title: string;
   readonly criteria: readonly Criterion[];
 }) => {
-  const words = scaleWords[props.frame.language];
+  const messages = scaleMessages[props.pageContext.language];
   return (
     <DataTable
       caption={props.title}
       captionHidden
       columns={[
-        { key: "name", title: words.columns.name },
-        { key: "unit", title: words.columns.unit },
-        { key: "target", title: words.columns.target },
-        { key: "source", title: words.columns.source },
-        { key: "most", title: words.columns.most, numeric: true },
+        { key: "name", title: messages.columns.name },
+        { key: "unit", title: messages.columns.unit },
+        { key: "target", title: messages.columns.target },
+        { key: "source", title: messages.columns.source },
+        { key: "most", title: messages.columns.most, numeric: true },
       ]}
       rows={props.criteria.map(({ name, unit, target = "–", source, most }) => ({
         name,
@@ -103,22 +115,38 @@ const Criteria = (props: {
         source,
         most,
       }))}
-      total={{ name: words.total, unit: "", target: "", source: "", most: scoreRules.whole }}
+      total={{
+        name: messages.total,
+        unit: "",
+        target: "",
+        source: "",
+        most: scoreRules.totalPoints,
+      }}
     />
   );
 };
 
-const LastYear = ({ frame, last }: { readonly frame: Frame; readonly last: Scale }) => {
-  const words = scaleWords[frame.language];
+const PreviousScaleSection = ({
+  pageContext,
+  previousScale,
+}: {
+  readonly pageContext: PageContext;
+  readonly previousScale: ScoringScale;
+}) => {
+  const messages = scaleMessages[pageContext.language];
   return (
     <section aria-labelledby="last">
-      <h2 id="last">{words.last(last.year)}</h2>
-      <Criteria frame={frame} title={words.last(last.year)} criteria={last.criteria} />
-      <form method="post" enctype="multipart/form-data" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
+      <h2 id="last">{messages.last(previousScale.year)}</h2>
+      <CriteriaTable
+        pageContext={pageContext}
+        title={messages.last(previousScale.year)}
+        criteria={previousScale.criteria}
+      />
+      <form method="post" enctype="multipart/form-data" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
         <div class="acts">
           <Button name="take" value="last">
-            {words.takeOver(last.year)}
+            {messages.reuse(previousScale.year)}
           </Button>
         </div>
       </form>
@@ -126,26 +154,26 @@ const LastYear = ({ frame, last }: { readonly frame: Frame; readonly last: Scale
   );
 };
 
-const Sending = (props: {
-  readonly frame: Frame;
+const UploadSection = (props: {
+  readonly pageContext: PageContext;
   readonly errors: readonly { readonly field: string; readonly message: string }[];
 }) => {
-  const { frame, errors } = props;
-  const words = scaleWords[frame.language];
+  const { pageContext, errors } = props;
+  const messages = scaleMessages[pageContext.language];
   return (
     <section aria-labelledby="change">
-      <h2 id="change">{words.change}</h2>
-      <p>{words.changeLead}</p>
+      <h2 id="change">{messages.change}</h2>
+      <p>{messages.changeLead}</p>
       <p>
-        <ButtonLink kind="secondary" href={`${pathOf(frame)}.xlsx`}>
-          {words.get}
+        <ButtonLink kind="secondary" href={`${pagePathname(pageContext)}.xlsx`}>
+          {messages.get}
         </ButtonLink>
       </p>
-      <form method="post" enctype="multipart/form-data" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        <SpreadsheetField language={frame.language} errors={errors} />
+      <form method="post" enctype="multipart/form-data" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        <SpreadsheetField language={pageContext.language} errors={errors} />
         <div class="acts">
-          <Button>{words.send}</Button>
+          <Button>{messages.send}</Button>
         </div>
       </form>
     </section>

@@ -1,66 +1,80 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { actorIn, deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { SeasonPage } from "./season.page.tsx";
 import {
-  firstSeason,
-  readSeason,
+  firstSeasonForm,
+  parseSeasonForm,
   type SeasonError,
-  seasonLike,
-  typedSeason,
+  nextSeasonForm,
+  readSeasonForm,
 } from "./season.rules.ts";
-import { seasonWords } from "./season.messages.ts";
+import { seasonMessages } from "./season.messages.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
-/** Opens a season, filled in like the last one or the one that the address names. */
+/**
+ * Handles the form that opens a season, prefilled from the season named in the `like` query
+ * parameter or else the latest one.
+ */
 export const openSeason =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, query, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const { registry, clock } = world;
-    const [seasons, launched] = await Promise.all([registry.seasons(), registry.campaignYears()]);
-    const named = query.get("like");
-    if (method === "GET" && named === null) {
-      // What comes again each year is the annual one.
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, query, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may open a season");
+    const { registry, clock } = deps;
+    const [seasons, campaignYears] = await Promise.all([
+      registry.listSeasons(),
+      registry.listCampaignYears(),
+    ]);
+    const templateId = query.get("like");
+    if (method === "GET" && templateId === null) {
+      // Prefer the annual season, since it recurs each year.
       const last = seasons.find(({ kind }) => kind === "annual") ?? seasons[0];
-      // Whoever comes back to this address after opening a season sees the same form, not the year after.
+      // Pin the template in the URL, so that going back after opening a season shows the same form,
+      // not the following year's.
       return seeOther(`/registry/seasons/new?like=${last?.id ?? ""}`);
     }
-    const campaigns = await registry.campaignsOf([...seasons, ...launched]);
+    const campaigns = await registry.findCampaignsForSeasons([...seasons, ...campaignYears]);
     if (method === "GET") {
-      const like = seasons.find(({ id }) => id === named);
-      // Cooperatives read these names in Vietnamese, whatever language the desk reads.
-      const blank = like
-        ? seasonLike(like, campaigns)
-        : firstSeason(dayOf(clock.now()), seasonWords.vi.usual);
-      return show(SeasonPage({ frame, campaigns, like, form: blank }));
+      const template = seasons.find(({ id }) => id === templateId);
+      // Cooperatives read these names in Vietnamese, whatever the desk's interface language.
+      const initialForm = template
+        ? nextSeasonForm(template, campaigns)
+        : firstSeasonForm(toLocalDate(clock.now()), seasonMessages.vi.defaultNames);
+      return htmlReply(SeasonPage({ pageContext, campaigns, template, form: initialForm }));
     }
-    const typed = typedSeason(form);
+    const formInput = readSeasonForm(form);
     const refuse = (errors: readonly SeasonError[]) =>
-      show(SeasonPage({ frame, campaigns, form: typed, errors }), 422);
-    const read = readSeason(typed, campaigns);
-    if (read.outcome === "incomplete") return refuse(read.errors);
-    const { season, campaign } = read;
-    const done = seeOther(`/registry?year=${season.year}&said=season`);
-    const before = await registry.season(season.id);
-    if (before) {
-      // The same form, sent before.
-      return canonical(before) === canonical(season)
-        ? done
+      htmlReply(SeasonPage({ pageContext, campaigns, form: formInput, errors }), 422);
+    const parsed = parseSeasonForm(formInput, campaigns);
+    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+    const { season, campaign } = parsed;
+    const redirect = seeOther(`/registry?year=${season.year}&said=season`);
+    const existing = await registry.findSeason(season.id);
+    if (existing) {
+      // An identical season means that the form was resubmitted.
+      return canonicalJson(existing) === canonicalJson(season)
+        ? redirect
         : refuse([{ field: "name", problem: "taken" }]);
     }
-    await registry.keep(
-      { seasons: [season], campaigns: (await registry.campaign(campaign.id)) ? [] : [campaign] },
-      { kind: "added", actor: actorIn(seat), facts: { name: season.name, season: season.id } },
+    await registry.saveEdit(
+      {
+        seasons: [season],
+        campaigns: (await registry.findCampaign(campaign.id)) ? [] : [campaign],
+      },
+      {
+        kind: "added",
+        actor: actorFromSeat(seat),
+        facts: { name: season.name, season: season.id },
+      },
     );
-    return done;
+    return redirect;
   };
 
 export const handler = page({

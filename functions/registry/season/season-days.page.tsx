@@ -2,47 +2,54 @@ import type { Season } from "../../../schemas/registry.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import type { DaysError, DaysForm } from "./season-days.rules.ts";
-import { seasonWords } from "./season.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import type { SeasonDaysError, SeasonDaysForm } from "./season-days.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly season: Season;
   readonly begun: boolean;
-  readonly form: DaysForm;
-  readonly errors?: readonly DaysError[];
+  readonly form: SeasonDaysForm;
+  readonly errors?: readonly SeasonDaysError[];
 };
 
-/** Until when a season takes nominations; from when, as long as it has not begun. */
-export const SeasonDaysPage = ({ frame, season, begun, form, errors = [] }: Props) => {
-  const { language } = frame;
-  const words = seasonWords[language];
-  const said = { ...words.errors, ...words.days.errors };
-  const mistakes = errors.map(({ field, problem }) => ({ field, message: said[problem] }));
-  const field = (name: keyof DaysForm) => ({
+/**
+ * Renders the form that changes a season's closing date and, if it has not begun, its opening date.
+ */
+export const SeasonDaysPage = ({ pageContext, season, begun, form, errors = [] }: Props) => {
+  const { language } = pageContext;
+  const messages = seasonMessages[language];
+  const errorMessages = { ...messages.errors, ...messages.days.errors };
+  const fieldErrors = errors.map(({ field, problem }) => ({
+    field,
+    message: errorMessages[problem],
+  }));
+  const field = (name: keyof SeasonDaysForm) => ({
     language,
     name,
-    errors: mistakes,
+    errors: fieldErrors,
     value: form[name],
   });
   return (
-    <Layout frame={frame} title={words.days.title}>
-      <ErrorSummary language={language} errors={mistakes} />
-      <PageHead title={words.days.title} over={season.name} lead={words.days.lead} />
+    <Layout pageContext={pageContext} title={messages.days.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
+      <PageHead title={messages.days.title} caption={season.name} lead={messages.days.lead} />
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.days.act}
-        back={{ href: `/registry?year=${season.year}#seasons`, label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.days.act}
+        back={{ href: `/registry?year=${season.year}#seasons`, label: messages.back }}
       >
-        {!begun && <TextField {...field("opens")} label={words.opens} type="date" width="medium" />}
-        <TextField {...field("closes")} label={words.closes} type="date" width="medium" />
-        <PublishedField {...field("published")} />
+        {!begun && (
+          <TextField {...field("opens")} label={messages.opens} type="date" width="medium" />
+        )}
+        <TextField {...field("closes")} label={messages.closes} type="date" width="medium" />
+        <PublicationDaysField {...field("published")} />
         <TextField
           {...field("reason")}
-          label={words.days.reason}
-          hint={words.days.reasonHint}
+          label={messages.days.reason}
+          hint={messages.days.reasonHint}
           maxlength={500}
         />
       </ConfirmStep>
@@ -50,17 +57,23 @@ export const SeasonDaysPage = ({ frame, season, begun, form, errors = [] }: Prop
   );
 };
 
-type PublishedProps = Pick<Parameters<typeof TextField>[0], "errors" | "language" | "value">;
+type PublicationDaysFieldProps = Pick<
+  Parameters<typeof TextField>[0],
+  "errors" | "language" | "value"
+>;
 
-/** For how many working days nominees are published; none, if left empty. */
-export const PublishedField = (field: PublishedProps) => {
-  const words = seasonWords[field.language];
+/**
+ * Renders the field for the number of working days that nominees are published. Empty means that
+ * they are not published.
+ */
+export const PublicationDaysField = (field: PublicationDaysFieldProps) => {
+  const messages = seasonMessages[field.language];
   return (
     <TextField
       {...field}
       name="published"
-      label={words.published}
-      hint={words.publishedHint}
+      label={messages.published}
+      hint={messages.publishedHint}
       width="short"
       inputmode="numeric"
       maxlength={2}

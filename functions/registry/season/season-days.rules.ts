@@ -1,43 +1,59 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { type Campaign, Season } from "../../../schemas/registry.ts";
-import { dayIn } from "../../campaigns/choose-campaign.rules.ts";
+import { parseDateInput } from "../../campaigns/choose-campaign.rules.ts";
 
-/** The form as it was filled in. */
-export type DaysForm = Readonly<Record<"closes" | "opens" | "published" | "reason", string>>;
+/** Raw input of the form that changes a season's dates. */
+export type SeasonDaysForm = Readonly<Record<"closes" | "opens" | "published" | "reason", string>>;
 
-/** What is wrong with a field. */
-export type DaysError = {
-  readonly field: keyof DaysForm;
-  readonly problem: keyof DaysForm | "early" | "order" | "past";
+/**
+ * Validation error of the season dates form. `early`: opens before its year. `order`: closes before
+ * it opens. `past`: closes before today.
+ */
+export type SeasonDaysError = {
+  readonly field: keyof SeasonDaysForm;
+  readonly problem: keyof SeasonDaysForm | "early" | "order" | "past";
 };
 
-type ReadDays =
+type SeasonDaysParseResult =
   | { readonly outcome: "complete"; readonly season: Season; readonly reason: string }
-  | { readonly outcome: "incomplete"; readonly errors: readonly DaysError[] };
+  | { readonly outcome: "incomplete"; readonly errors: readonly SeasonDaysError[] };
 
-/** Whether a season takes nominations already: then its first day stands. */
-export const hasBegun = ({ opens }: Season, today: LocalDate): boolean => opens <= today;
+/** Returns whether a season has opened, after which its opening date is fixed. */
+export const hasSeasonBegun = ({ opens }: Season, today: LocalDate): boolean => opens <= today;
 
-/** Whether nominations would come before the year that they are about has begun. */
-export const isEarly = (opens: LocalDate, year: number): boolean => opens < `${year}-01-01`;
+/** Returns whether an opening date falls before the start of the year that the season covers. */
+export const opensBeforeYear = (opens: LocalDate, year: number): boolean => opens < `${year}-01-01`;
 
-/** For how many working days nominees are published, if at all; undefined when no number of days was typed. */
-export const readPublished = (typed: string): Pick<Season, "daysPublished"> | undefined => {
-  if (typed.trim() === "") return {};
-  const { data: daysPublished } = Season.shape.daysPublished.safeParse(Number(typed));
+/**
+ * Parses the number of working days that nominees are published. Returns `{}` for empty input and
+ * undefined for invalid input.
+ */
+export const parsePublicationDays = (
+  formInput: string,
+): Pick<Season, "daysPublished"> | undefined => {
+  if (formInput.trim() === "") return {};
+  const { data: daysPublished } = Season.shape.daysPublished.safeParse(Number(formInput));
   return daysPublished === undefined ? undefined : { daysPublished };
 };
 
-/** Reads other days for a season; none that have passed, because dossiers came in by them. */
-export const readDays = (season: Season, typed: DaysForm, today: LocalDate): ReadDays => {
-  const begun = hasBegun(season, today);
-  const opens = begun ? season.opens : dayIn(typed.opens);
-  const closes = dayIn(typed.closes);
-  const published = readPublished(typed.published);
-  const reason = typed.reason.trim();
-  const errors: DaysError[] = [];
+/**
+ * Validates new dates for a season. Dates that have passed cannot be set, because dossiers were
+ * accepted under them.
+ */
+export const parseSeasonDaysForm = (
+  season: Season,
+  formInput: SeasonDaysForm,
+  today: LocalDate,
+): SeasonDaysParseResult => {
+  const begun = hasSeasonBegun(season, today);
+  const opens = begun ? season.opens : parseDateInput(formInput.opens);
+  const closes = parseDateInput(formInput.closes);
+  const published = parsePublicationDays(formInput.published);
+  const reason = formInput.reason.trim();
+  const errors: SeasonDaysError[] = [];
   if (!opens) errors.push({ field: "opens", problem: "opens" });
-  else if (!begun && isEarly(opens, season.year)) errors.push({ field: "opens", problem: "early" });
+  else if (!begun && opensBeforeYear(opens, season.year))
+    errors.push({ field: "opens", problem: "early" });
   if (!closes) errors.push({ field: "closes", problem: "closes" });
   else if (closes < today && closes !== season.closes)
     errors.push({ field: "closes", problem: "past" });
@@ -49,14 +65,17 @@ export const readDays = (season: Season, typed: DaysForm, today: LocalDate): Rea
   return { outcome: "complete", season: { ...others, opens, closes, ...published }, reason };
 };
 
-/** The campaign of a season, as long as nominations are taken under it; nothing when it is. */
-export const asLongAs = (
+/**
+ * Returns the campaign extended to cover the season's dates, or an empty list if no extension is
+ * needed.
+ */
+export const extendCampaignToCover = (
   { opens, closes }: Season,
   campaign: Campaign | undefined,
 ): readonly Campaign[] => {
   if (!campaign) return [];
   const from = opens < campaign.from ? opens : campaign.from;
   const { until = closes } = campaign;
-  const longer = { ...campaign, from, until: closes > until ? closes : until };
-  return from === campaign.from && longer.until === until ? [] : [longer];
+  const extended = { ...campaign, from, until: closes > until ? closes : until };
+  return from === campaign.from && extended.until === until ? [] : [extended];
 };

@@ -1,14 +1,14 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page that opens a season. */
-export const seasonWords = catalogue({
+/** Messages for the pages that open a season and change its dates. */
+export const seasonMessages = defineMessages({
   vi: {
     title: "Mở đợt xét mới",
-    lead: (like: string) =>
-      `Các ô đã điền theo đợt “${like}”, dời sang một năm. Xin xem lại rồi mở; trước khi bấm nút chưa có gì thay đổi.`,
+    lead: (templateName: string) =>
+      `Các ô đã điền theo đợt “${templateName}”, dời sang một năm. Xin xem lại rồi mở; trước khi bấm nút chưa có gì thay đổi.`,
     first:
       "Đây là đợt xét đầu tiên, các ô đã điền sẵn. Xin xem lại tên, các ngày và phong trào rồi mở; trước khi bấm nút chưa có gì thay đổi.",
-    usual: {
+    defaultNames: {
       name: (year: string) => `Thi đua thường xuyên năm ${year}`,
       campaignName: (year: string) => `Phong trào thi đua năm ${year}`,
     },
@@ -23,7 +23,7 @@ export const seasonWords = catalogue({
     published: "Số ngày làm việc công khai danh sách trước khi Hội đồng bỏ phiếu",
     publishedHint:
       "Trong thời gian đó ai cũng gửi ý kiến được. Với khen thưởng cấp nhà nước là ít nhất 10 ngày. Để trống thì không công khai.",
-    then: "Từ ngày nhận hồ sơ, mọi cán bộ lập hồ sơ thấy đợt này trên trang của mình.",
+    consequence: "Từ ngày nhận hồ sơ, mọi cán bộ lập hồ sơ thấy đợt này trên trang của mình.",
     act: "Mở đợt xét",
     back: "Về danh bạ",
     days: {
@@ -55,54 +55,54 @@ export const seasonWords = catalogue({
   },
   en: {
     title: "Open a new season",
-    lead: (like: string) =>
-      `Filled in like “${like}”, a year later. Look it over and open it; nothing changes before you press the button.`,
+    lead: (templateName: string) =>
+      `Prefilled from “${templateName}”, one year later. Check it, then open the season; nothing changes until you press the button.`,
     first:
-      "This is the first season, and the fields are filled in. Look over the name, the days and the campaign, then open it; nothing changes before you press the button.",
-    usual: {
+      "This is the first season, and the fields are prefilled. Check the name, dates and campaign, then open it; nothing changes until you press the button.",
+    defaultNames: {
       name: (year: string) => `Emulation in ${year}`,
       campaignName: (year: string) => `Campaign of ${year}`,
     },
     kind: "Kind",
     name: "Name",
     nameHint: "Cooperatives see this name.",
-    year: "Year of work that is looked at",
-    opens: "Takes nominations from",
+    year: "Year being assessed",
+    opens: "Accepts nominations from",
     closes: "Until the end of",
-    awards: "Awards of the season",
+    awards: "Awards in this season",
     flags: "Flags that each cluster may put forward",
     published: "Working days for which nominees are published before the council votes",
     publishedHint:
-      "Meanwhile anybody may object. For awards of the State it is 10 at least. Left empty, they are not published.",
-    then: "From its first day, everybody who nominates sees the season on the own page.",
+      "Anyone may object during this time. State awards require at least 10 days. If left empty, nominees are not published.",
+    consequence: "From its first day, everyone who nominates sees the season on their own page.",
     act: "Open the season",
     back: "Back to the registry",
     days: {
-      title: "Change the days of a season",
-      lead: "Dossiers that exist are kept. The campaign of the season goes on as long.",
+      title: "Change a season’s dates",
+      lead: "Existing dossiers are kept. The season’s campaign is extended to match.",
       reason: "Reason",
-      reasonHint: "For example: more time, as the provinces asked. It goes into the log.",
-      act: "Save the new days",
+      reasonHint:
+        "For example: more time, as the provinces requested. This is recorded in the log.",
+      act: "Save the new dates",
       errors: {
         past: "Choose today or a later day",
-        reason: "Give a reason of 5 to 500 characters",
+        reason: "Enter a reason of 5 to 500 characters",
       },
     },
     errors: {
       kind: "Choose the kind",
-      name: "Give the name, at most 200 characters",
-      year: "Give the year in four digits, for example 2027",
-      opens: "Give the first day for nominations",
-      closes: "Give the last day for nominations",
-      early:
-        "Nominations cannot come before the year that they are about; look at the day and the year again",
-      order: "The last day has to come after the first",
+      name: "Enter a name of at most 200 characters",
+      year: "Enter a four-digit year, for example 2027",
+      opens: "Enter the first day for nominations",
+      closes: "Enter the last day for nominations",
+      early: "Nominations cannot open before the year that they cover; check the date and the year",
+      order: "The last day cannot be before the first",
       expired:
-        "The campaign has to be in force until the last day for nominations; let a new one run longer, or choose another",
+        "The campaign must run until the last day for nominations; give a new campaign a later end date, or choose another",
       awards: "Choose at least one award",
-      flags: "Give the number of flags, 1 to 50",
-      published: "Give the number of days, 1 to 30, or leave it empty",
-      taken: "There is a season of this name; choose another one",
+      flags: "Enter the number of flags, from 1 to 50",
+      published: "Enter the number of days, from 1 to 30, or leave it empty",
+      taken: "A season with this name already exists; choose another name",
     },
   },
 });

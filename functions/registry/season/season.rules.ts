@@ -2,38 +2,38 @@ import { type AwardCode, awardCodes } from "../../../schemas/catalogue/awards.ts
 import { Line, type LocalDate } from "../../../schemas/primitives.ts";
 import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry.ts";
 import {
-  campaignErrors,
+  invalidCampaignFields,
   type CampaignField,
   type CampaignForm,
-  campaignForm,
-  campaignIn,
-  dayIn,
-  typedCampaign,
+  initialCampaignForm,
+  resolveCampaign,
+  parseDateInput,
+  readCampaignForm,
 } from "../../campaigns/choose-campaign.rules.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
-import { slugOf } from "../../../schemas/values/plain-text.ts";
-import { isEarly, readPublished } from "./season-days.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
+import { slugify } from "../../../schemas/values/plain-text.ts";
+import { opensBeforeYear, parsePublicationDays } from "./season-days.rules.ts";
 
-type Typed = "kind" | "name" | "year" | "opens" | "closes" | "flags" | "published";
-type Field = Typed | CampaignField | "awards";
+type SeasonTextField = "kind" | "name" | "year" | "opens" | "closes" | "flags" | "published";
+type Field = SeasonTextField | CampaignField | "awards";
 
-/** The form as it was filled in. */
-export type SeasonForm = Readonly<Record<Typed, string>> &
+/** Raw input of the form that opens a season. */
+export type SeasonForm = Readonly<Record<SeasonTextField, string>> &
   CampaignForm & { readonly awards: readonly string[] };
 
-/** What is wrong with a field; `taken` when there is a season of this name. */
+/** Validation error of the season form. `taken`: a season with this name exists. */
 export type SeasonError = {
   readonly field: Field;
   readonly problem: Field | "early" | "expired" | "order" | "taken";
 };
 
-type ReadSeason =
+type SeasonParseResult =
   | { readonly outcome: "complete"; readonly season: Season; readonly campaign: Campaign }
   | { readonly outcome: "incomplete"; readonly errors: readonly SeasonError[] };
 
-/** Takes the form's fields out of what was posted. */
-export const typedSeason = (form: URLSearchParams): SeasonForm => {
-  const text = (field: Typed) => form.get(field) ?? "";
+/** Reads the season fields from a posted form, without validating them. */
+export const readSeasonForm = (form: URLSearchParams): SeasonForm => {
+  const text = (field: SeasonTextField) => form.get(field) ?? "";
   return {
     kind: text("kind"),
     name: text("name"),
@@ -42,28 +42,33 @@ export const typedSeason = (form: URLSearchParams): SeasonForm => {
     published: text("published"),
     opens: text("opens"),
     closes: text("closes"),
-    ...typedCampaign(form),
+    ...readCampaignForm(form),
     awards: form.getAll("awards"),
   };
 };
 
-const daysOfFirst = 90;
+const firstSeasonDays = 90;
 
-/** What a first season and its campaign are called in a year. */
-type UsualNames = Readonly<Record<"campaignName" | "name", (year: string) => string>>;
+/** Default names of a first season and its campaign, by year. */
+type DefaultNames = Readonly<Record<"campaignName" | "name", (year: string) => string>>;
 
-/** A form for the first season: it takes nominations for three months, and its campaign goes on as long. */
-export const firstSeason = (today: LocalDate, usual: UsualNames): SeasonForm => {
+/**
+ * Returns the default form for the very first season: it is open for 90 days, and its campaign ends
+ * on the same day.
+ */
+export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): SeasonForm => {
   const year = today.slice(0, 4);
-  const closes = new Date(Date.parse(today) + daysOfFirst * 86_400_000).toISOString().slice(0, 10);
+  const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000)
+    .toISOString()
+    .slice(0, 10);
   return {
     kind: "annual",
-    name: usual.name(year),
+    name: defaultNames.name(year),
     year,
     opens: today,
     closes,
-    ...campaignForm(),
-    campaignName: usual.campaignName(year),
+    ...initialCampaignForm(),
+    campaignName: defaultNames.campaignName(year),
     campaignFrom: `${year}-01-01`,
     campaignUntil: closes,
     flags: "3",
@@ -72,71 +77,80 @@ export const firstSeason = (today: LocalDate, usual: UsualNames): SeasonForm => 
   };
 };
 
-/** A form filled in like a season of before, a year later, and its campaign too if that ends before. */
-export const seasonLike = (before: Season, campaigns: readonly Campaign[]): SeasonForm => {
-  const year = before.year + 1;
-  const closes = yearLater(before.closes);
-  const campaign = campaigns.find(({ id }) => id === before.campaignId);
-  const ended = campaign && !inForce(campaign, closes) ? campaign : undefined;
-  const renamed = (name: string) => name.replaceAll(String(before.year), String(year));
+/**
+ * Returns the season form prefilled from an earlier season, shifted by one year. If its campaign
+ * ends too early, a new one is suggested.
+ */
+export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[]): SeasonForm => {
+  const year = previous.year + 1;
+  const closes = yearLater(previous.closes);
+  const campaign = campaigns.find(({ id }) => id === previous.campaignId);
+  const endedCampaign = campaign && !isInForce(campaign, closes) ? campaign : undefined;
+  const withNextYear = (name: string) => name.replaceAll(String(previous.year), String(year));
   return {
-    kind: before.kind,
-    name: renamed(before.name),
+    kind: previous.kind,
+    name: withNextYear(previous.name),
     year: String(year),
-    opens: yearLater(before.opens),
+    opens: yearLater(previous.opens),
     closes,
-    ...campaignForm(ended ? "new" : before.campaignId),
-    ...(ended && {
-      // A name without a year would be that of the campaign that has ended.
-      campaignName: renamed(ended.name) === ended.name ? "" : renamed(ended.name),
-      campaignFrom: yearLater(ended.from),
+    ...initialCampaignForm(endedCampaign ? "new" : previous.campaignId),
+    ...(endedCampaign && {
+      // A name without a year would duplicate that of the ended campaign.
+      campaignName:
+        withNextYear(endedCampaign.name) === endedCampaign.name
+          ? ""
+          : withNextYear(endedCampaign.name),
+      campaignFrom: yearLater(endedCampaign.from),
       campaignUntil: closes,
     }),
-    flags: String(before.flagsPerCluster),
-    awards: before.awards,
-    published: String(before.daysPublished ?? ""),
+    flags: String(previous.flagsPerCluster),
+    awards: previous.awards,
+    published: String(previous.daysPublished ?? ""),
   };
 };
 
 const yearLater = (day: LocalDate): LocalDate => `${Number(day.slice(0, 4)) + 1}${day.slice(4)}`;
 
-/** Reads a form against the campaigns that are known. */
-export const readSeason = (typed: SeasonForm, campaigns: readonly Campaign[]): ReadSeason => {
-  const { data: kind } = SeasonKind.safeParse(typed.kind);
-  const name = Line.parse(typed.name);
-  const [year, flags] = [Number(typed.year), Number(typed.flags)];
-  const [opens, closes] = [dayIn(typed.opens), dayIn(typed.closes)];
-  const chosen = typed.awards.filter((code): code is AwardCode =>
-    awardCodes.some((one) => one === code),
+/** Validates the season form against the existing campaigns. */
+export const parseSeasonForm = (
+  formInput: SeasonForm,
+  campaigns: readonly Campaign[],
+): SeasonParseResult => {
+  const { data: kind } = SeasonKind.safeParse(formInput.kind);
+  const name = Line.parse(formInput.name);
+  const [year, flags] = [Number(formInput.year), Number(formInput.flags)];
+  const [opens, closes] = [parseDateInput(formInput.opens), parseDateInput(formInput.closes)];
+  const chosen = formInput.awards.filter((code): code is AwardCode =>
+    awardCodes.some((candidate) => candidate === code),
   );
-  const campaign = campaignIn(typed, campaigns);
-  const isKnownYear = Number.isInteger(year) && year >= 2000 && year <= 2100;
-  const published = readPublished(typed.published);
+  const campaign = resolveCampaign(formInput, campaigns);
+  const isValidYear = Number.isInteger(year) && year >= 2000 && year <= 2100;
+  const published = parsePublicationDays(formInput.published);
   const hasFlags = Number.isInteger(flags) && flags >= 1 && flags <= 50;
-  const wrong = [
+  const invalidFields = [
     !kind && "kind",
-    (slugOf(name) === "" || name.length > 200) && "name",
-    !isKnownYear && "year",
+    (slugify(name) === "" || name.length > 200) && "name",
+    !isValidYear && "year",
     !opens && "opens",
     !closes && "closes",
-    ...(campaign ? [] : campaignErrors(typed, campaigns)),
+    ...(campaign ? [] : invalidCampaignFields(formInput, campaigns)),
     !hasFlags && "flags",
     !published && "published",
     chosen.length === 0 && "awards",
   ] as const;
-  const errors: SeasonError[] = wrong.flatMap((field) =>
+  const errors: SeasonError[] = invalidFields.flatMap((field) =>
     field === false ? [] : [{ field, problem: field }],
   );
-  if (isKnownYear && opens && isEarly(opens, year))
+  if (isValidYear && opens && opensBeforeYear(opens, year))
     errors.push({ field: "opens", problem: "early" });
   if (opens && closes && closes < opens) errors.push({ field: "closes", problem: "order" });
-  if (campaign && [opens, closes].some((day) => day !== undefined && !inForce(campaign, day)))
+  if (campaign && [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)))
     errors.push({ field: "campaign", problem: "expired" });
   if (!kind || !opens || !closes || !campaign || errors.length > 0)
     return { outcome: "incomplete", errors };
   const days = { opens, closes };
   const season: Season = {
-    id: slugOf(name),
+    id: slugify(name),
     name,
     kind,
     year,

@@ -1,44 +1,55 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { actorIn, deskSeat } from "../../platform/pure/permissions.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { asLongAs, hasBegun, readDays } from "./season-days.rules.ts";
+import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { extendCampaignToCover, hasSeasonBegun, parseSeasonDaysForm } from "./season-days.rules.ts";
 import { SeasonDaysPage } from "./season-days.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];
 
-/** Gives a season more time, or other days before it begins, with a reason; its campaign goes on as long. */
+/**
+ * Changes a season's closing date, or also its opening date if it has not begun. A reason is
+ * required, and the campaign is extended to match.
+ */
 export const setSeasonDays =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, method, params, form }: SignedInVisit): Promise<Reply> => {
-    const seat = deskSeat(viewer);
-    if (!seat) throw new Forbidden("desk");
-    const { registry, clock } = world;
-    const before = await registry.season(params["season"] ?? "");
-    if (!before) throw new NotFound("season");
-    const today = dayOf(clock.now());
-    const shown = { frame, season: before, begun: hasBegun(before, today) };
-    const { opens, closes } = before;
-    const published = String(before.daysPublished ?? "");
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
+    const seat = findDeskSeat(viewer);
+    if (!seat) throw new Forbidden("Only the desk may change a season's dates");
+    const { registry, clock } = deps;
+    const existing = await registry.findSeason(params["season"] ?? "");
+    if (!existing) throw new NotFound("Season was not found");
+    const today = toLocalDate(clock.now());
+    const pageProps = { pageContext, season: existing, begun: hasSeasonBegun(existing, today) };
+    const { opens, closes } = existing;
+    const published = String(existing.daysPublished ?? "");
     if (method === "GET")
-      return show(SeasonDaysPage({ ...shown, form: { opens, closes, published, reason: "" } }));
-    const typed = {
+      return htmlReply(
+        SeasonDaysPage({ ...pageProps, form: { opens, closes, published, reason: "" } }),
+      );
+    const formInput = {
       opens: form.get("opens") ?? "",
       closes: form.get("closes") ?? "",
       published: form.get("published") ?? "",
       reason: form.get("reason") ?? "",
     };
-    const read = readDays(before, typed, today);
-    if (read.outcome === "incomplete")
-      return show(SeasonDaysPage({ ...shown, form: typed, errors: read.errors }), 422);
-    const { season, reason } = read;
-    // The same form may come twice.
-    if (canonical(season) !== canonical(before)) {
-      const campaigns = asLongAs(season, await registry.campaign(season.campaignId));
+    const parsed = parseSeasonDaysForm(existing, formInput, today);
+    if (parsed.outcome === "incomplete")
+      return htmlReply(
+        SeasonDaysPage({ ...pageProps, form: formInput, errors: parsed.errors }),
+        422,
+      );
+    const { season, reason } = parsed;
+    // A resubmitted form changes nothing, so nothing is written.
+    if (canonicalJson(season) !== canonicalJson(existing)) {
+      const campaigns = extendCampaignToCover(
+        season,
+        await registry.findCampaign(season.campaignId),
+      );
       const facts = {
         name: season.name,
         season: season.id,
@@ -46,9 +57,9 @@ export const setSeasonDays =
         opens: season.opens,
         closes: season.closes,
       };
-      await registry.keep(
+      await registry.saveEdit(
         { seasons: [season], campaigns: [...campaigns] },
-        { kind: "corrected", actor: actorIn(seat), facts },
+        { kind: "corrected", actor: actorFromSeat(seat), facts },
       );
     }
     return seeOther(`/registry?year=${season.year}&said=days`);

@@ -1,67 +1,78 @@
 import { Person, type Organisation, type PersonRole } from "../../../schemas/registry.ts";
-import type { SheetCounts, Unit } from "../../../schemas/registry-sheet.ts";
-import { plainText } from "../../../schemas/values/plain-text.ts";
-import { keptKinds, renamed } from "../organisations/organisation.rules.ts";
-import { bareName } from "../../../schemas/values/plain-text.ts";
-import { bareNumber, isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
+import type { RegistryImportCounts, UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
+import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { editableOrganisationKinds, withNewName } from "../organisations/organisation.rules.ts";
+import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
 import {
-  partsOf,
-  readDay,
+  normaliseRegistrationNumber,
+  isRegistrationNumber,
+} from "../../../schemas/rules/twin.rules.ts";
+import {
+  splitCellList,
+  parseSheetDate,
   type SheetColumn,
   type SheetProblem,
   type SheetRow,
-  type WrongCell,
+  type InvalidSheetCell,
 } from "./read-sheet.rules.ts";
 
-/** What a sheet is held against. */
-type KnownRegistry = {
-  /** Every active organisation of the provinces that the sender keeps. */
-  readonly units: readonly Unit[];
-  /** People of the registry by their address: at least those whom the sheet names. */
+/** The registry data that an uploaded spreadsheet is validated against. */
+type RegistrySnapshot = {
+  /** Every active organisation in the provinces that the uploader manages. */
+  readonly units: readonly UnitWithOfficers[];
+  /** People by email address; includes at least everyone that the sheet names. */
   readonly people: ReadonlyMap<string, Person>;
-  /** Ids of those who review, vote or decide. */
-  readonly judges: ReadonlySet<string>;
+  /** Ids of the people who review, vote or decide. */
+  readonly officeHolderIds: ReadonlySet<string>;
   readonly provinces: readonly string[];
   readonly kinds: Readonly<Record<Organisation["kind"], string>>;
   readonly today: string;
-  /** Who gives the roles. */
+  /** Id of the person who assigns the roles. */
   readonly by: string;
-  /** The identifier of the next new unit, and of the next new person. */
-  readonly unitId: () => string;
+  /** Id generators for new units and new people. */
+  readonly nextUnitId: () => string;
   readonly personId: () => string;
 };
 
 type NewOfficer = { readonly person: Person; readonly role: PersonRole };
 
-/** What a row changes. */
+/** The change that one row of the cooperatives spreadsheet makes to the registry. */
 export type RowChange = {
   readonly organisation: Organisation;
-  readonly is: "added" | "corrected" | "ended" | "unchanged";
-  /** New officers; `people` are those among them whom the registry does not know yet. */
+  readonly effect: "added" | "corrected" | "ended" | "unchanged";
+  /** New officers. `people` lists those who are not yet in the registry. */
   readonly officers: readonly NewOfficer[];
   readonly people: readonly Person[];
-  /** Where the last day of activity stands. */
-  readonly until: Omit<WrongCell, "problem">;
+  /** The cell with the last day of activity, for error reports. */
+  readonly until: Omit<InvalidSheetCell, "problem">;
 };
 
-/** Holds a list against the registry. Rows that are wrong change nothing, and then no row may. */
-export const checkSheet = (rows: readonly SheetRow[], known: KnownRegistry) => {
-  const wrong: WrongCell[] = [];
-  const checking = { known, ...namesOf(rows, known), newPeople: new Map<string, Person>() };
+/**
+ * Validates the rows of a cooperatives spreadsheet against the registry. Returns the invalid cells
+ * and the valid rows' changes; the caller must apply none if any cell is invalid.
+ */
+export const validateSheet = (rows: readonly SheetRow[], snapshot: RegistrySnapshot) => {
+  const invalidCells: InvalidSheetCell[] = [];
+  const context = {
+    known: snapshot,
+    ...buildLookups(rows, snapshot),
+    newPeople: new Map<string, Person>(),
+  };
   const changes = rows.flatMap((row) => {
-    const refused: WrongCell[] = [];
-    const change = checkRow(row, checking, (column, problem) => {
-      refused.push({ cell: row.at(column), found: row[column], problem });
+    const rowErrors: InvalidSheetCell[] = [];
+    const change = validateRow(row, context, (column, problem) => {
+      rowErrors.push({ cell: row.at(column), found: row[column], problem });
     });
-    wrong.push(...refused.toSorted((one, two) => (one.cell < two.cell ? -1 : 1)));
-    return refused.length === 0 ? [change] : [];
+    invalidCells.push(...rowErrors.toSorted((a, b) => (a.cell < b.cell ? -1 : 1)));
+    return rowErrors.length === 0 ? [change] : [];
   });
-  return { wrong, changes };
+  return { wrong: invalidCells, changes };
 };
 
-/** What a list changes, in numbers. */
-export const countChanges = (changes: readonly RowChange[]): SheetCounts => {
-  const count = (is: RowChange["is"]) => changes.filter((change) => change.is === is).length;
+/** Counts a spreadsheet's row changes by kind, and its new officers. */
+export const countSheetChanges = (changes: readonly RowChange[]): RegistryImportCounts => {
+  const count = (effect: RowChange["effect"]) =>
+    changes.filter((change) => change.effect === effect).length;
   return {
     added: count("added"),
     corrected: count("corrected"),
@@ -71,35 +82,49 @@ export const countChanges = (changes: readonly RowChange[]): SheetCounts => {
   };
 };
 
-const nameIn = (province: string, name: string) => `${province} ${bareName(name)}`;
-const numberIn = (province: string, number: string) => `${province} ${bareNumber(number)}`;
+const nameKey = (province: string, name: string) => `${province} ${normaliseUnitName(name)}`;
+const numberKey = (province: string, number: string) =>
+  `${province} ${normaliseRegistrationNumber(number)}`;
 
-/** Tens of thousands of rows have a few texts between them. */
-const remembered = <Read>(read: (text: string) => Read) => {
-  const known = new Map<string, Read>();
-  return (text: string): Read => {
-    const found = known.get(text) ?? read(text);
-    known.set(text, found);
+/** Memoises a lookup: tens of thousands of rows share only a few distinct values. */
+const memoise = <Value>(compute: (text: string) => Value) => {
+  const cache = new Map<string, Value>();
+  return (text: string): Value => {
+    const found = cache.get(text) ?? compute(text);
+    cache.set(text, found);
     return found;
   };
 };
 
-const namesOf = (rows: readonly SheetRow[], { units, kinds, provinces }: KnownRegistry) => ({
-  kindIn: remembered((text) =>
-    keptKinds.find((kind) => plainText(kinds[kind]) === plainText(text)),
+const buildLookups = (
+  rows: readonly SheetRow[],
+  { units, kinds, provinces }: RegistrySnapshot,
+) => ({
+  parseKind: memoise((text) =>
+    editableOrganisationKinds.find(
+      (kind) => normaliseForSearch(kinds[kind]) === normaliseForSearch(text),
+    ),
   ),
-  provinceIn: remembered((text) =>
-    provinces.find((province) => plainText(province) === plainProvince(text)),
+  parseProvince: memoise((text) =>
+    provinces.find((province) => normaliseForSearch(province) === normaliseProvince(text)),
   ),
   byId: new Map(units.map((unit) => [unit.organisation.id, unit])),
   byName: new Map(
-    units.map(({ organisation: one }) => [nameIn(one.province, one.name), one] as const),
+    units.map(
+      ({ organisation }) =>
+        [nameKey(organisation.province, organisation.name), organisation] as const,
+    ),
   ),
   byNumber: new Map(
-    units.flatMap(({ organisation: one }) =>
-      one.registrationNumber === undefined
+    units.flatMap(({ organisation }) =>
+      organisation.registrationNumber === undefined
         ? []
-        : [[numberIn(one.province, one.registrationNumber), one] as const],
+        : [
+            [
+              numberKey(organisation.province, organisation.registrationNumber),
+              organisation,
+            ] as const,
+          ],
     ),
   ),
   idsInSheet: new Set(rows.map(({ id }) => id)),
@@ -108,64 +133,70 @@ const namesOf = (rows: readonly SheetRow[], { units, kinds, provinces }: KnownRe
   numbersSeen: new Set<string>(),
 });
 
-type Checking = ReturnType<typeof namesOf> & {
-  readonly known: KnownRegistry;
+type ValidationContext = ReturnType<typeof buildLookups> & {
+  readonly known: RegistrySnapshot;
   readonly newPeople: Map<string, Person>;
 };
-type Refuse = (column: SheetColumn, problem: SheetProblem) => void;
+type ReportError = (column: SheetColumn, problem: SheetProblem) => void;
 
-const checkRow = (row: SheetRow, checking: Checking, refuse: Refuse): RowChange => {
-  const { byId, idsSeen, known } = checking;
+const validateRow = (row: SheetRow, context: ValidationContext, report: ReportError): RowChange => {
+  const { byId, idsSeen, known } = context;
   const { today } = known;
   const before = byId.get(row.id)?.organisation;
-  if (row.id !== "" && !(before && isKept(before))) refuse("id", "id");
-  else if (idsSeen.has(row.id)) refuse("id", "id-twice");
+  if (row.id !== "" && !(before && isEditable(before))) report("id", "id");
+  else if (idsSeen.has(row.id)) report("id", "id-twice");
   if (row.id !== "") idsSeen.add(row.id);
 
-  const kind = checking.kindIn(row.kind);
-  const province = checking.provinceIn(row.province);
-  if (before && row.kind !== "" && kind !== before.kind) refuse("kind", "kind-fixed");
+  const kind = context.parseKind(row.kind);
+  const province = context.parseProvince(row.province);
+  if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
   if (before && row.province !== "" && province !== before.province)
-    refuse("province", "province-fixed");
-  if (row.id === "" && !kind) refuse("kind", "kind");
-  if (row.id === "" && !province) refuse("province", "province");
+    report("province", "province-fixed");
+  if (row.id === "" && !kind) report("kind", "kind");
+  if (row.id === "" && !province) report("province", "province");
   const name = row.name === "" ? (before?.name ?? "") : row.name;
-  if (name.length < 3 || name.length > 200) refuse("name", "name");
-  if (row.number !== "" && !isRegistrationNumber(row.number)) refuse("number", "number");
-  if (row.place.length > 200) refuse("place", "place");
-  const until = row.until === "" ? before?.until : readDay(row.until);
-  if (row.until !== "" && until === undefined) refuse("until", "until");
-  if (until !== undefined && until < (before?.from ?? today)) refuse("until", "until-early");
+  if (name.length < 3 || name.length > 200) report("name", "name");
+  if (row.number !== "" && !isRegistrationNumber(row.number)) report("number", "number");
+  if (row.place.length > 200) report("place", "place");
+  const until = row.until === "" ? before?.until : parseSheetDate(row.until);
+  if (row.until !== "" && until === undefined) report("until", "until");
+  if (until !== undefined && until < (before?.from ?? today)) report("until", "until-early");
 
-  // Where one is wrong, the rest of the row is looked at all the same.
+  // Fall back to placeholders for invalid cells, so that the rest of the row is still validated.
   const facts = {
     name,
     kind: before?.kind ?? kind ?? "cooperative",
     province: before?.province ?? province ?? row.province,
   };
   const registrationNumber = row.number === "" ? before?.registrationNumber : row.number;
-  const twin = checkTwins({ ...facts, registrationNumber }, { before, checking, refuse });
-  // A row without a code that says what is on record already is one that was sent before.
-  const same = before ?? twin?.unit;
-  const place = row.place === "" ? same?.place : row.place;
-  const number = registrationNumber ?? same?.registrationNumber;
+  const duplicate = checkDuplicates({ ...facts, registrationNumber }, { before, context, report });
+  // A row without an id that matches an existing unit exactly was uploaded before.
+  const existing = before ?? duplicate?.unit;
+  const place = row.place === "" ? existing?.place : row.place;
+  const number = registrationNumber ?? existing?.registrationNumber;
   const organisation: Organisation = {
-    ...(same ?? { from: today, predecessors: [], sample: false }),
-    id: same?.id ?? known.unitId(),
+    ...(existing ?? { from: today, predecessors: [], sample: false }),
+    id: existing?.id ?? known.nextUnitId(),
     ...facts,
-    ...(same && renamed(same, name)),
+    ...(existing && withNewName(existing, name)),
     ...(number !== undefined && { registrationNumber: number }),
     ...(place !== undefined && { place }),
     ...(until !== undefined && { until }),
   };
-  const unit = same && byId.get(same.id);
-  const { people, officers } = checkOfficers(row, { organisation, unit, checking, refuse });
-  const is = !same ? "added" : changeOf(same, organisation, officers.length > 0);
-  if (twin && !before && is !== "unchanged") refuse(twin.by, `${twin.by}-taken`);
-  return { organisation, is, people, officers, until: { cell: row.at("until"), found: row.until } };
+  const unit = existing && byId.get(existing.id);
+  const { people, officers } = validateOfficers(row, { organisation, unit, context, report });
+  const effect = !existing ? "added" : classifyChange(existing, organisation, officers.length > 0);
+  if (duplicate && !before && effect !== "unchanged") report(duplicate.by, `${duplicate.by}-taken`);
+  return {
+    organisation,
+    effect,
+    people,
+    officers,
+    until: { cell: row.at("until"), found: row.until },
+  };
 };
 
-const changeOf = (before: Organisation, now: Organisation, hasOfficers: boolean) => {
+const classifyChange = (before: Organisation, now: Organisation, hasOfficers: boolean) => {
   if (before.until !== now.until) return "ended";
   const facts = ["name", "registrationNumber", "place"] as const;
   return hasOfficers || facts.some((fact) => before[fact] !== now[fact])
@@ -173,88 +204,101 @@ const changeOf = (before: Organisation, now: Organisation, hasOfficers: boolean)
     : "unchanged";
 };
 
-type TwinsOf = {
+type DuplicateCheckOptions = {
   readonly before: Organisation | undefined;
-  readonly checking: Checking;
-  readonly refuse: Refuse;
+  readonly context: ValidationContext;
+  readonly report: ReportError;
 };
 
 /**
- * Refuses what another row has, or a unit that is not in the sheet; answers the unit on record that a row
- * without a code may mean.
+ * Rejects a name or number that an earlier row uses, or that belongs to a unit absent from the
+ * sheet. For a row without an id, returns the existing unit that it may refer to.
  */
-const checkTwins = (
-  one: Pick<Organisation, "name" | "province" | "registrationNumber">,
-  { before, checking, refuse }: TwinsOf,
+const checkDuplicates = (
+  candidate: Pick<Organisation, "name" | "province" | "registrationNumber">,
+  { before, context, report }: DuplicateCheckOptions,
 ) => {
-  const { byName, byNumber, namesSeen, numbersSeen, idsInSheet } = checking;
-  const number = one.registrationNumber;
+  const { byName, byNumber, namesSeen, numbersSeen, idsInSheet } = context;
+  const number = candidate.registrationNumber;
   const keys = [
-    { by: "name" as const, key: nameIn(one.province, one.name), seen: namesSeen, known: byName },
+    {
+      by: "name" as const,
+      key: nameKey(candidate.province, candidate.name),
+      seen: namesSeen,
+      known: byName,
+    },
     ...(number === undefined
       ? []
       : [
           {
             by: "number" as const,
-            key: numberIn(one.province, number),
+            key: numberKey(candidate.province, number),
             seen: numbersSeen,
             known: byNumber,
           },
         ]),
   ];
-  const twins = keys.flatMap(({ by, key, seen, known }) => {
+  const duplicates = keys.flatMap(({ by, key, seen, known }) => {
     const unit = known.get(key);
     if (seen.has(key)) {
-      refuse(by, `${by}-twice`);
+      report(by, `${by}-twice`);
       return [];
     }
     if (before && unit && unit.id !== before.id && !idsInSheet.has(unit.id))
-      refuse(by, `${by}-taken`);
+      report(by, `${by}-taken`);
     seen.add(key);
     return unit ? [{ by, unit }] : [];
   });
-  return before ? undefined : twins[0];
+  return before ? undefined : duplicates[0];
 };
 
-const isKept = ({ kind }: Organisation) => keptKinds.some((one) => one === kind);
+const isEditable = ({ kind }: Organisation) =>
+  editableOrganisationKinds.some((editable) => editable === kind);
 
-const plainProvince = (text: string) =>
-  plainText(text).replace(/^(tinh|thanh pho|tp\.?) (?=\S)/u, "");
+const normaliseProvince = (text: string) =>
+  normaliseForSearch(text).replace(/^(tinh|thanh pho|tp\.?) (?=\S)/u, "");
 
-const mostOfficers = 10;
+const maxOfficers = 10;
 
-type OfficersOf = {
+type OfficerCheckOptions = {
   readonly organisation: Organisation;
-  readonly unit: Unit | undefined;
-  readonly checking: Checking;
-  readonly refuse: Refuse;
+  readonly unit: UnitWithOfficers | undefined;
+  readonly context: ValidationContext;
+  readonly report: ReportError;
 };
 
-/** Officers whom the row names and who are none yet. Nobody stops being one by a sheet. */
-const checkOfficers = (row: SheetRow, { organisation, unit, checking, refuse }: OfficersOf) => {
-  const { known, newPeople } = checking;
-  const names = partsOf(row.officers);
-  const emails = partsOf(row.emails).map((email) => email.toLowerCase());
+/**
+ * Validates a row's officers and returns those who are new. A spreadsheet never removes an officer.
+ */
+const validateOfficers = (
+  row: SheetRow,
+  { organisation, unit, context, report }: OfficerCheckOptions,
+) => {
+  const { known, newPeople } = context;
+  const names = splitCellList(row.officers);
+  const emails = splitCellList(row.emails).map((email) => email.toLowerCase());
   const people: Person[] = [];
   const officers: NewOfficer[] = [];
-  const unnamed = names.length !== emails.length || names.some(({ length }) => length > 120);
-  if (unnamed || names.length > mostOfficers) refuse("officers", "officers");
+  const hasInvalidNames =
+    names.length !== emails.length || names.some(({ length }) => length > 120);
+  if (hasInvalidNames || names.length > maxOfficers) report("officers", "officers");
   else
-    for (const [at, name] of names.entries()) {
-      const { data: email } = Person.shape.email.safeParse(emails[at]);
+    for (const [index, name] of names.entries()) {
+      const { data: email } = Person.shape.email.safeParse(emails[index]);
       if (email === undefined) {
-        refuse("emails", "email");
+        report("emails", "email");
         continue;
       }
-      const onRecord = known.people.get(email);
-      const person = onRecord ?? newPeople.get(email) ?? { id: known.personId(), name, email };
-      if (person.name !== name && plainText(person.name) !== plainText(name))
-        refuse("emails", onRecord ? "email-other" : "email-twice");
-      if (!onRecord && !newPeople.has(email)) people.push(person);
+      const existingPerson = known.people.get(email);
+      const person = existingPerson ??
+        newPeople.get(email) ?? { id: known.personId(), name, email };
+      if (person.name !== name && normaliseForSearch(person.name) !== normaliseForSearch(name))
+        report("emails", existingPerson ? "email-other" : "email-twice");
+      if (!existingPerson && !newPeople.has(email)) people.push(person);
       newPeople.set(email, person);
       const isOfficer = unit?.officers.some(({ id }) => id === person.id) === true;
-      if (isOfficer || officers.some((one) => one.person.id === person.id)) continue;
-      if (known.judges.has(person.id)) refuse("emails", "email-judges");
+      if (isOfficer || officers.some((officer) => officer.person.id === person.id)) continue;
+      if (known.officeHolderIds.has(person.id)) report("emails", "email-judges");
       const seat = { role: "officer" as const, organisationId: organisation.id };
       const role = { ...seat, personId: person.id, from: known.today, givenBy: [known.by] };
       officers.push({ person, role });

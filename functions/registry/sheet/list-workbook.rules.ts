@@ -1,38 +1,50 @@
-import type { Unit } from "../../../schemas/registry-sheet.ts";
+import type { UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { isKept, keptKinds } from "../organisations/organisation.rules.ts";
-import { registryWords } from "../show/registry.messages.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import {
+  isEditableOrganisation,
+  editableOrganisationKinds,
+} from "../organisations/organisation.rules.ts";
+import { registryMessages } from "../show/registry.messages.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
-import { sheetTexts } from "./sheet.messages.ts";
+import { cooperativeSheetText } from "./sheet.messages.ts";
 
-const { kinds } = registryWords.vi;
+const { kinds } = registryMessages.vi;
 
-/** The list of cooperatives to be filled in, with a guide, and choices where there are any. */
-export const listWorkbook = (units: readonly Unit[], provinces: readonly string[]): Workbook => {
-  const columns = sheetColumns.map((column) => sheetTexts.heads[column]);
-  const { heads, example } = sheetTexts;
-  const kept = keptKinds.map((kind) => kinds[kind]);
-  const longer = Math.max(kept.length, provinces.length);
-  const choice = (column: SheetColumn, letter: string, count: number) => ({
+/**
+ * Builds the editable workbook of cooperatives, with a guide sheet and drop-down lists for kind and
+ * province.
+ */
+export const buildCooperativesWorkbook = (
+  units: readonly UnitWithOfficers[],
+  provinces: readonly string[],
+): Workbook => {
+  const columns = sheetColumns.map((column) => cooperativeSheetText.heads[column]);
+  const { heads, example } = cooperativeSheetText;
+  const kindNames = editableOrganisationKinds.map((kind) => kinds[kind]);
+  const choiceRowCount = Math.max(kindNames.length, provinces.length);
+  const dropDown = (column: SheetColumn, letter: string, count: number) => ({
     column: sheetColumns.indexOf(column),
-    from: `'${sheetTexts.choices}'!$${letter}$2:$${letter}$${count + 1}`,
+    from: `'${cooperativeSheetText.choices}'!$${letter}$2:$${letter}$${count + 1}`,
   });
   return {
     sheets: [
       {
-        name: sheetTexts.list,
+        name: cooperativeSheetText.list,
         notes: [],
         columns,
         rows: units
-          .filter(({ organisation }) => isKept(organisation))
-          .toSorted((one, two) => collator.compare(nameOf(one), nameOf(two)))
-          .map(rowOf),
-        choices: [choice("kind", "A", kept.length), choice("province", "B", provinces.length)],
+          .filter(({ organisation }) => isEditableOrganisation(organisation))
+          .toSorted((a, b) => collator.compare(sortKey(a), sortKey(b)))
+          .map(toRow),
+        choices: [
+          dropDown("kind", "A", kindNames.length),
+          dropDown("province", "B", provinces.length),
+        ],
       },
       {
-        name: sheetTexts.guide,
-        notes: sheetTexts.notes,
+        name: cooperativeSheetText.guide,
+        notes: cooperativeSheetText.notes,
         columns,
         rows: [
           [
@@ -49,10 +61,13 @@ export const listWorkbook = (units: readonly Unit[], provinces: readonly string[
         ],
       },
       {
-        name: sheetTexts.choices,
+        name: cooperativeSheetText.choices,
         notes: [],
         columns: [heads.kind, heads.province],
-        rows: Array.from({ length: longer }, (_, at) => [kept[at] ?? null, provinces[at] ?? null]),
+        rows: Array.from({ length: choiceRowCount }, (_, index) => [
+          kindNames[index] ?? null,
+          provinces[index] ?? null,
+        ]),
       },
     ],
   };
@@ -60,9 +75,9 @@ export const listWorkbook = (units: readonly Unit[], provinces: readonly string[
 
 const collator = new Intl.Collator("vi");
 
-const nameOf = ({ organisation: { province, name } }: Unit) => `${province} ${name}`;
+const sortKey = ({ organisation: { province, name } }: UnitWithOfficers) => `${province} ${name}`;
 
-const rowOf = ({ organisation, officers }: Unit) => {
+const toRow = ({ organisation, officers }: UnitWithOfficers) => {
   const { id, kind, name, registrationNumber = null, province, place = null, until } = organisation;
   return [
     id,
@@ -71,7 +86,7 @@ const rowOf = ({ organisation, officers }: Unit) => {
     registrationNumber,
     province,
     place,
-    until === undefined ? null : shortDate(until),
+    until === undefined ? null : formatShortDate(until),
     officers.map((officer) => officer.name).join("; "),
     officers.map(({ email }) => email).join("; "),
   ];

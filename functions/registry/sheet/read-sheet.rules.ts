@@ -1,8 +1,8 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import { rowsBelowHeads, unguarded } from "../../platform/pure/rows-below-heads.ts";
+import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-below-heads.ts";
 
-/** The columns of the list, in their order. */
+/** Columns of the cooperatives spreadsheet, in order. */
 export const sheetColumns = [
   "id",
   "kind",
@@ -16,7 +16,7 @@ export const sheetColumns = [
 ] as const;
 export type SheetColumn = (typeof sheetColumns)[number];
 
-/** What can be wrong with a cell. */
+/** Error code for a cell of the cooperatives spreadsheet. */
 export type SheetProblem =
   | "id"
   | "id-twice"
@@ -40,61 +40,74 @@ export type SheetProblem =
   | "email-other"
   | "email-twice";
 
-/** A cell that is wrong, by its address in the sheet. */
-export type WrongCell = {
+/** An invalid cell of the cooperatives spreadsheet: its address, its content and the problem. */
+export type InvalidSheetCell = {
   readonly cell: string;
   readonly found: string;
   readonly problem: SheetProblem;
 };
 
-/** One row of the list as it was filled in. */
+/** Raw text of one row of the cooperatives spreadsheet. `at` returns a column's cell address. */
 export type SheetRow = Readonly<Record<SheetColumn, string>> & {
   readonly at: (column: SheetColumn) => string;
 };
 
-/** Columns without which nobody could say what a row is about. */
-const needed = ["id", "kind", "name", "province"] as const satisfies readonly SheetColumn[];
+/** Columns required to identify a row's unit. */
+const requiredColumns = [
+  "id",
+  "kind",
+  "name",
+  "province",
+] as const satisfies readonly SheetColumn[];
 
-/** The rows below the heads; undefined when a column is missing. */
+/**
+ * Reads the non-empty rows below the cooperatives spreadsheet's header row. Returns undefined if a
+ * required column is missing.
+ */
 export const readSheetRows = (
   rows: readonly TableRow[],
   heads: Readonly<Record<SheetColumn, string>>,
 ): SheetRow[] | undefined =>
-  rowsBelowHeads(rows, { columns: sheetColumns, heads, needed })?.flatMap(({ cell, at }) => {
-    const of = (column: SheetColumn) => textOf(cell(column), column);
-    const row = {
-      id: of("id"),
-      kind: of("kind"),
-      name: of("name"),
-      number: of("number"),
-      province: of("province"),
-      place: of("place"),
-      until: of("until"),
-      officers: of("officers"),
-      emails: of("emails"),
-    };
-    return Object.values(row).every((text) => text === "") ? [] : [{ ...row, at }];
-  });
+  readRowsByHeader(rows, { columns: sheetColumns, heads, needed: requiredColumns })?.flatMap(
+    ({ cell, at }) => {
+      const read = (column: SheetColumn) => cellText(cell(column), column);
+      const row = {
+        id: read("id"),
+        kind: read("kind"),
+        name: read("name"),
+        number: read("number"),
+        province: read("province"),
+        place: read("place"),
+        until: read("until"),
+        officers: read("officers"),
+        emails: read("emails"),
+      };
+      return Object.values(row).every((text) => text === "") ? [] : [{ ...row, at }];
+    },
+  );
 
-/** Before the first day that spreadsheets know. */
-const beforeDays = Date.UTC(1899, 11, 30);
+/** Day zero of spreadsheet date serial numbers. */
+const spreadsheetEpochMs = Date.UTC(1899, 11, 30);
 
-/** A cell as people read it. The apostrophe that guards a text like a formula is not part of it. */
-const textOf = (cell: TableRow["cells"][number], column: SheetColumn): string => {
+/** Returns a cell's displayed text, without the apostrophe that escapes formula-like values. */
+const cellText = (cell: TableRow["cells"][number], column: SheetColumn): string => {
   if (typeof cell === "number" && column === "until" && cell > 0 && cell < 100_000)
-    return new Date(beforeDays + Math.floor(cell) * 86_400_000).toISOString().slice(0, 10);
-  return unguarded(Line.parse(String(cell ?? "")));
+    return new Date(spreadsheetEpochMs + Math.floor(cell) * 86_400_000).toISOString().slice(0, 10);
+  return unescapeFormula(Line.parse(String(cell ?? "")));
 };
 
-/** `31/12/2026` as it is written in Vietnam, or `2026-12-31`; undefined for anything else. */
-export const readDay = (text: string): LocalDate | undefined => {
+/**
+ * Parses a date in Vietnamese (`31/12/2026`) or ISO (`2026-12-31`) format. Returns undefined for
+ * anything else.
+ */
+export const parseSheetDate = (text: string): LocalDate | undefined => {
   const [, day = "", month = "", year] = /^(\d{1,2})[/.-](\d{1,2})[/.-](\d{4})$/.exec(text) ?? [];
-  const written = year === undefined ? text : `${year}-${two(month)}-${two(day)}`;
-  return LocalDate.safeParse(written).data;
+  const isoDate = year === undefined ? text : `${year}-${pad2(month)}-${pad2(day)}`;
+  return LocalDate.safeParse(isoDate).data;
 };
 
-const two = (digits: string) => digits.padStart(2, "0");
+const pad2 = (digits: string) => digits.padStart(2, "0");
 
-/** Several things in one cell. */
-export const partsOf = (text: string): string[] =>
+/** Splits a semicolon-separated cell into trimmed, non-empty values. */
+export const splitCellList = (text: string): string[] =>
   text.split(";").flatMap((part) => (part.trim() === "" ? [] : [part.trim()]));

@@ -1,12 +1,18 @@
-import type { SheetCounts } from "../../../schemas/registry-sheet.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import type { RegistryImportCounts } from "../../../schemas/registry-sheet.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { SheetColumn, SheetProblem } from "./read-sheet.rules.ts";
 
-/** So many new officers are told by mail; the mail service takes a dozen a second, and others wait for theirs. */
-export const mostTold = 300;
+/**
+ * If an import adds more officers than this, none is emailed: the mail service sends about a dozen
+ * per second, and other emails would be delayed.
+ */
+export const maxOfficersNotified = 300;
 
-/** What the file itself says. Like papers and mails it is Vietnamese, whatever the language of the page. */
-export const sheetTexts = {
+/**
+ * Text of the cooperatives spreadsheet. Like documents and emails, it is in Vietnamese whatever the
+ * page language.
+ */
+export const cooperativeSheetText = {
   list: "Danh sách",
   guide: "Hướng dẫn",
   choices: "Danh mục",
@@ -41,8 +47,8 @@ export const sheetTexts = {
   },
 };
 
-/** Words of the pages on which the list of cooperatives goes out and comes in as a spreadsheet. */
-export const sheetWords = catalogue({
+/** Messages for the pages that export and import the list of cooperatives as a spreadsheet. */
+export const sheetMessages = defineMessages({
   vi: {
     title: "Danh sách bằng bảng tính",
     lead: "Tải danh sách về, sửa trong Excel, rồi gửi lại. Trước khi ghi, ông/bà xem từng thay đổi.",
@@ -98,16 +104,16 @@ export const sheetWords = catalogue({
       ended: "Đơn vị ngừng hoạt động",
       unchanged: "Đơn vị không đổi",
       officers: "Cán bộ lập hồ sơ mới",
-    } satisfies Readonly<Record<keyof SheetCounts, string>>,
+    } satisfies Readonly<Record<keyof RegistryImportCounts, string>>,
     ending: "Ngừng hoạt động",
     more: (count: number) => `và ${count} đơn vị khác`,
     unchanged: "Bảng giống hệt danh bạ, nên không có gì để ghi.",
-    tells: "Cán bộ mới nhận thư trong vòng một giờ, và đăng nhập được ngay.",
-    silent: (most: number) =>
-      `Có hơn ${most} cán bộ mới, nên hệ thống không gửi thư cho từng người. Họ đăng nhập được ngay bằng địa chỉ đã ghi; xin báo cho họ bằng công văn hoặc nhóm liên lạc của Liên minh.`,
+    officersNotified: "Cán bộ mới nhận thư trong vòng một giờ, và đăng nhập được ngay.",
+    officersNotNotified: (max: number) =>
+      `Có hơn ${max} cán bộ mới, nên hệ thống không gửi thư cho từng người. Họ đăng nhập được ngay bằng địa chỉ đã ghi; xin báo cho họ bằng công văn hoặc nhóm liên lạc của Liên minh.`,
     reason: "Lý do",
     reasonHint: "Ví dụ: rà soát danh sách hợp tác xã quý IV/2026. Lý do được ghi vào nhật ký.",
-    reasonWrong: "Ghi lý do, từ 5 đến 500 ký tự",
+    reasonError: "Ghi lý do, từ 5 đến 500 ký tự",
     write: "Ghi tất cả thay đổi",
     again: "Gửi bảng khác",
     staleTitle: "Danh bạ đã thay đổi từ lúc kiểm tra bảng",
@@ -115,60 +121,62 @@ export const sheetWords = catalogue({
     writing: "Đang ghi danh sách",
     writingNext: (percent: number) =>
       `Đã ghi ${percent} %. Trang này tự mở lại cho đến khi xong. Nếu ông/bà đóng trang, phần còn lại vẫn được ghi trong vòng một giờ.`,
-    look: "Xem đã ghi đến đâu",
+    checkProgress: "Xem đã ghi đến đâu",
     done: "Đã ghi danh sách",
     doneNext: "Thay đổi có hiệu lực ngay và được ghi vào nhật ký.",
   },
   en: {
     title: "The list as a spreadsheet",
-    lead: "Download the list, change it in Excel, and send it back. You see every change before it is written.",
+    lead: "Download the list, edit it in Excel, and upload it. You can review every change before it is saved.",
     download: "1. Download",
-    downloadLead: "The list has every active unit with its officers.",
+    downloadLead: "The list contains every active unit and its officers.",
     province: "Province",
     everywhere: "Everywhere",
     get: "Download the list",
-    empty: "Download an empty form",
-    upload: "2. Send it back",
+    empty: "Download an empty template",
+    upload: "2. Upload",
     uploadLead:
-      "Units that are not in the sheet stay as they are. Nothing is written before you confirm on the next page.",
+      "Units that are not in the sheet stay as they are. Nothing is saved until you confirm on the next page.",
     back: "Back to the units",
     unread: {
       "too-large":
-        "The file is too large: at most 4 MB and 60,000 rows. Send several, for example one for each province",
+        "The file is too large: the limit is 4 MB and 60,000 rows. Upload several files, for example one per province",
       "no-heads":
-        "The first sheet has no row of headings: it needs the columns Mã, Loại, Tên đơn vị and Tỉnh, thành phố, as the empty form has them",
+        "The first sheet has no header row: it needs the columns Mã, Loại, Tên đơn vị and Tỉnh, thành phố, as in the empty template",
       empty: "There is no unit below the headings",
     },
     problems: {
-      id: "No unit of your provinces has this code; leave it empty for a new one",
+      id: "No unit in your provinces has this code; leave it empty for a new unit",
       "id-twice": "A row above has this code; each unit has one row",
       kind: "Write one of: Hợp tác xã, Liên hiệp hợp tác xã, Quỹ tín dụng nhân dân",
-      "kind-fixed": "The kind of a known unit stays; leave it empty, or add a new unit",
-      name: "Give the name, 3 to 200 characters",
+      "kind-fixed": "An existing unit’s kind cannot change; leave it empty, or add a new unit",
+      name: "Enter a name of 3 to 200 characters",
       "name-taken":
-        "There is a unit of this name in the province; give its code in the column Mã, or another name",
+        "A unit with this name already exists in the province; enter its code in the column Mã, or use another name",
       "name-twice": "A row above has this name in the same province",
-      number: "Give the registration number of the certificate, for example 5900 123 456",
+      number: "Enter the registration number from the certificate, for example 5900 123 456",
       "number-taken":
-        "Another unit of the province has this number; give its code in the column Mã",
+        "Another unit in the province has this number; enter its code in the column Mã",
       "number-twice": "A row above has this number",
-      province: "Give one of your provinces as the sheet “Danh mục” has it",
-      "province-fixed": "The province of a known unit stays; leave it empty, or add a new unit",
-      place: "The address has more than 200 characters",
-      until: "Give the day as 31/12/2026",
-      "until-early": "This is before the unit was on record; give a later day",
-      busy: "Nominations of the unit are under way; remove this day, wait for them or withdraw them first",
+      province: "Enter one of your provinces as listed on the sheet “Danh mục”",
+      "province-fixed":
+        "An existing unit’s province cannot change; leave it empty, or add a new unit",
+      place: "The address is longer than 200 characters",
+      until: "Enter the date in the format 31/12/2026",
+      "until-early": "This is before the unit was added to the registry; enter a later date",
+      busy: "The unit has nominations in progress; remove this date, wait for them to finish or withdraw them first",
       officers:
-        "Each mail address needs a name of at most 120 characters, separated by semicolons; at most 10 people",
-      email: "Give a mail address, for example lan@lienminhhtx.vn",
+        "Each email address needs a name of at most 120 characters, separated by semicolons; at most 10 people",
+      email: "Enter an email address, for example lan@lienminhhtx.vn",
       "email-other":
-        "Somebody else on record has this address; give another, or that person’s name",
+        "Another person in the registry has this address; enter a different address, or that person’s name",
       "email-judges":
-        "This person reviews, votes or decides, and so cannot nominate for this unit; record somebody else",
-      "email-twice": "A row above has this address with another name; each person has an own one",
+        "This person reviews, votes or decides, and so cannot nominate for this unit; enter someone else",
+      "email-twice":
+        "A row above has this address with a different name; each person needs their own address",
     },
-    previewTitle: "Before it is written",
-    previewLead: "No cell of the sheet is wrong. Nothing has been written yet.",
+    previewTitle: "Review the changes",
+    previewLead: "The sheet has no errors. Nothing has been saved yet.",
     counts: {
       added: "New units",
       corrected: "Corrected units",
@@ -178,22 +186,23 @@ export const sheetWords = catalogue({
     },
     ending: "Ending",
     more: (count) => `and ${count} more`,
-    unchanged: "The sheet says what the registry says, so there is nothing to write.",
-    tells: "New officers are mailed within an hour, and can sign in at once.",
-    silent: (most) =>
-      `There are more than ${most} new officers, so nobody is mailed. They can sign in with their address at once; please tell them in a letter or group of the Alliance.`,
+    unchanged: "The sheet matches the registry, so there is nothing to save.",
+    officersNotified: "New officers are emailed within an hour and can sign in immediately.",
+    officersNotNotified: (max) =>
+      `There are more than ${max} new officers, so none will be emailed. They can sign in with their address immediately; please let them know by letter or through one of the Alliance’s groups.`,
     reason: "Reason",
-    reasonHint: "For example: review of all cooperatives, autumn 2026. It goes into the log.",
-    reasonWrong: "Give the reason, 5 to 500 characters",
-    write: "Write all changes",
-    again: "Send another sheet",
+    reasonHint:
+      "For example: review of all cooperatives, autumn 2026. This is recorded in the log.",
+    reasonError: "Enter a reason of 5 to 500 characters",
+    write: "Save all changes",
+    again: "Upload another sheet",
     staleTitle: "The registry has changed since the sheet was checked",
-    staleNext: "Nothing was written. Send the file again to see the changes as they are now.",
-    writing: "The list is being written",
+    staleNext: "Nothing was saved. Upload the file again to see the current changes.",
+    writing: "The list is being saved",
     writingNext: (percent) =>
-      `${percent} % are written. This page opens again until it is done. If you close it, the rest is written within an hour.`,
-    look: "See how far it is",
-    done: "The list was written",
-    doneNext: "The changes count from now, and stand in the log.",
+      `${percent}% saved. This page reloads until it is done. If you close it, the rest is saved within an hour.`,
+    checkProgress: "Check progress",
+    done: "The list was saved",
+    doneNext: "The changes take effect now and are recorded in the log.",
   },
 });

@@ -1,69 +1,79 @@
 import { Button } from "../../platform/components/button.tsx";
-import { ErrorSummary, HiddenNonce, SelectField } from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { SpreadsheetField, WrongCells } from "../../platform/components/spreadsheet.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { spreadsheetWords } from "../../platform/messages/spreadsheet.messages.ts";
-import type { WrongCell } from "./read-sheet.rules.ts";
-import { sheetWords } from "./sheet.messages.ts";
+import { SpreadsheetField, CellErrorTable } from "../../platform/components/spreadsheet.tsx";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
+import type { InvalidSheetCell } from "./read-sheet.rules.ts";
+import { sheetMessages } from "./sheet.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly provinces: readonly string[];
-  /** Why the file that was sent says nothing. */
+  /** Why the uploaded file could not be read. */
   readonly problem?:
-    | keyof (typeof spreadsheetWords)["vi"]["unread"]
-    | keyof (typeof sheetWords)["vi"]["unread"];
-  readonly wrong?: readonly WrongCell[];
+    | keyof (typeof spreadsheetMessages)["vi"]["unread"]
+    | keyof (typeof sheetMessages)["vi"]["unread"];
+  readonly invalidCells?: readonly InvalidSheetCell[];
 };
 
-/** Sends the list of cooperatives out as a spreadsheet, takes it back, and names every cell that is wrong. */
-export const TakeSheetPage = ({ frame, provinces, problem, wrong = [] }: Props) => {
-  const { language } = frame;
-  const words = sheetWords[language];
-  const kit = spreadsheetWords[language];
-  const unread = { ...kit.unread, ...words.unread };
-  const errors = problem === undefined ? [] : [{ field: "file", message: unread[problem] }];
+/**
+ * Renders the page that exports and uploads the cooperatives spreadsheet, listing any invalid
+ * cells.
+ */
+export const UploadSheetPage = ({ pageContext, provinces, problem, invalidCells = [] }: Props) => {
+  const { language } = pageContext;
+  const messages = sheetMessages[language];
+  const sharedMessages = spreadsheetMessages[language];
+  const fileErrors = { ...sharedMessages.unread, ...messages.unread };
+  const errors = problem === undefined ? [] : [{ field: "file", message: fileErrors[problem] }];
   return (
-    <Layout frame={frame} title={words.title} width={wrong.length > 0 ? "board" : "reading"}>
+    <Layout
+      pageContext={pageContext}
+      title={messages.title}
+      width={invalidCells.length > 0 ? "board" : "reading"}
+    >
       <ErrorSummary language={language} errors={errors} />
-      {wrong.length > 0 && (
-        <WrongCells
+      {invalidCells.length > 0 && (
+        <CellErrorTable
           language={language}
-          wrong={wrong.map((one) => ({ ...one, right: words.problems[one.problem] }))}
+          invalidCells={invalidCells.map((entry) => ({
+            ...entry,
+            right: messages.problems[entry.problem],
+          }))}
         />
       )}
-      <PageHead title={words.title} lead={words.lead} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="download">
-        <h2 id="download">{words.download}</h2>
-        <p>{words.downloadLead}</p>
+        <h2 id="download">{messages.download}</h2>
+        <p>{messages.downloadLead}</p>
         <form method="get" action="/registry/sheet.xlsx">
           {provinces.length > 1 && (
             <SelectField
               language={language}
               name="province"
-              label={words.province}
+              label={messages.province}
               options={[
-                { value: "", label: words.everywhere },
-                ...provinces.map((one) => ({ value: one, label: one })),
+                { value: "", label: messages.everywhere },
+                ...provinces.map((entry) => ({ value: entry, label: entry })),
               ]}
             />
           )}
           <div class="acts">
-            <Button kind="secondary">{words.get}</Button>
-            <a href="/registry/sheet.xlsx?empty">{words.empty}</a>
+            <Button kind="secondary">{messages.get}</Button>
+            <a href="/registry/sheet.xlsx?empty">{messages.empty}</a>
           </div>
         </form>
       </section>
       <section aria-labelledby="upload">
-        <h2 id="upload">{words.upload}</h2>
-        <p>{words.uploadLead}</p>
+        <h2 id="upload">{messages.upload}</h2>
+        <p>{messages.uploadLead}</p>
         <form method="post" enctype="multipart/form-data" action="/registry/sheet">
-          <HiddenNonce frame={frame} />
+          <CsrfField pageContext={pageContext} />
           <SpreadsheetField language={language} errors={errors} />
           <div class="acts">
-            <Button>{kit.send}</Button>
-            <a href="/registry/organisations">{words.back}</a>
+            <Button>{sharedMessages.send}</Button>
+            <a href="/registry/organisations">{messages.back}</a>
           </div>
         </form>
       </section>

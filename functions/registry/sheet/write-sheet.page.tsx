@@ -1,68 +1,74 @@
-import type { RegistrySheet } from "../../../schemas/registry-sheet.ts";
+import type { RegistryImport } from "../../../schemas/registry-sheet.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { mostTold, sheetWords } from "./sheet.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { maxOfficersNotified, sheetMessages } from "./sheet.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly sheet: RegistrySheet;
-  /** The reason as it was typed, where it does not do. */
+  readonly pageContext: PageContext;
+  readonly sheet: RegistryImport;
+  /** The entered reason; set only if it is invalid. */
   readonly reason?: string;
-  /** The registry has changed since the list was checked. */
+  /** True if the registry has changed since the spreadsheet was validated. */
   readonly stale?: boolean;
 };
 
-const counted = ["added", "corrected", "ended", "unchanged", "officers"] as const;
+const countKeys = ["added", "corrected", "ended", "unchanged", "officers"] as const;
 
-/** What a list will change, before it does, or has changed. */
-export const WriteSheetPage = ({ frame, sheet, reason, stale = false }: Props) => {
-  const { language } = frame;
-  const words = sheetWords[language];
+/** Renders the summary of a spreadsheet import, before or after it is committed. */
+export const CommitSheetPage = ({ pageContext, sheet, reason, stale = false }: Props) => {
+  const { language } = pageContext;
+  const messages = sheetMessages[language];
   const { counts, ending, tells } = sheet;
   const isDone = sheet.state === "counted";
-  const nothing = counts.added + counts.corrected + counts.ended === 0;
-  const errors = reason === undefined ? [] : [{ field: "reason", message: words.reasonWrong }];
-  const title = isDone ? words.done : words.previewTitle;
+  const hasNoChanges = counts.added + counts.corrected + counts.ended === 0;
+  const errors = reason === undefined ? [] : [{ field: "reason", message: messages.reasonError }];
+  const title = isDone ? messages.done : messages.previewTitle;
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <ErrorSummary language={language} errors={errors} />
       {stale && (
-        <Notice kind="warning" title={words.staleTitle}>
-          <p>{words.staleNext}</p>
+        <Notice kind="warning" title={messages.staleTitle}>
+          <p>{messages.staleNext}</p>
         </Notice>
       )}
-      <PageHead title={title} lead={isDone ? words.doneNext : words.previewLead} />
+      <PageHead title={title} lead={isDone ? messages.doneNext : messages.previewLead} />
       <SummaryList
         rows={[
-          ...counted.map((one) => ({ label: words.counts[one], value: counts[one] })),
-          ...(ending.length > 0 ? [{ label: words.ending, value: endingOf(sheet, language) }] : []),
+          ...countKeys.map((key) => ({ label: messages.counts[key], value: counts[key] })),
+          ...(ending.length > 0
+            ? [{ label: messages.ending, value: formatEndingUnits(sheet, language) }]
+            : []),
         ]}
       />
-      {counts.officers > 0 && <p>{tells ? words.tells : words.silent(mostTold)}</p>}
-      {nothing && <p>{words.unchanged}</p>}
-      {isDone || nothing || stale ? (
+      {counts.officers > 0 && (
+        <p>
+          {tells ? messages.officersNotified : messages.officersNotNotified(maxOfficersNotified)}
+        </p>
+      )}
+      {hasNoChanges && <p>{messages.unchanged}</p>}
+      {isDone || hasNoChanges || stale ? (
         <div class="acts">
           <ButtonLink href={isDone ? "/registry/organisations" : "/registry/sheet"}>
-            {isDone ? words.back : words.again}
+            {isDone ? messages.back : messages.again}
           </ButtonLink>
         </div>
       ) : (
         <ConfirmStep
-          frame={frame}
-          action={pathOf(frame)}
-          act={words.write}
-          back={{ href: "/registry/sheet", label: words.again }}
+          pageContext={pageContext}
+          action={pagePathname(pageContext)}
+          submitLabel={messages.write}
+          back={{ href: "/registry/sheet", label: messages.again }}
         >
           <TextField
             language={language}
             name="reason"
-            label={words.reason}
-            hint={words.reasonHint}
+            label={messages.reason}
+            hint={messages.reasonHint}
             value={reason}
             errors={errors}
             maxlength={500}
@@ -73,22 +79,28 @@ export const WriteSheetPage = ({ frame, sheet, reason, stale = false }: Props) =
   );
 };
 
-const endingOf = ({ ending, counts }: RegistrySheet, language: Frame["language"]): string => {
-  const more = counts.ended - ending.length;
-  return [...ending, ...(more > 0 ? [sheetWords[language].more(more)] : [])].join("\n");
+const formatEndingUnits = (
+  { ending, counts }: RegistryImport,
+  language: PageContext["language"],
+): string => {
+  const omittedCount = counts.ended - ending.length;
+  return [
+    ...ending,
+    ...(omittedCount > 0 ? [sheetMessages[language].more(omittedCount)] : []),
+  ].join("\n");
 };
 
-/** While a long list is written. */
-export const WritingSheetPage = ({
-  frame,
-  written,
-}: Pick<Props, "frame"> & { readonly written: number }) => {
-  const words = sheetWords[frame.language];
+/** Renders the progress of a long spreadsheet import. */
+export const SheetProgressPage = ({
+  pageContext,
+  progress,
+}: Pick<Props, "pageContext"> & { readonly progress: number }) => {
+  const messages = sheetMessages[pageContext.language];
   return (
-    <Layout frame={frame} title={words.writing}>
-      <PageHead title={words.writing} lead={words.writingNext(Math.floor(written * 100))} />
+    <Layout pageContext={pageContext} title={messages.writing}>
+      <PageHead title={messages.writing} lead={messages.writingNext(Math.floor(progress * 100))} />
       <p>
-        <a href={pathOf(frame)}>{words.look}</a>
+        <a href={pagePathname(pageContext)}>{messages.checkProgress}</a>
       </p>
     </Layout>
   );

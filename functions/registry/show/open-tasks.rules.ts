@@ -1,17 +1,27 @@
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
-import { type SetupFacts, type SetupTask, setupTasks } from "./setup.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { type SetupState, type SetupTask, buildSetupTasks } from "./setup.rules.ts";
 
-/** Whether somebody is shown what is left to do: an administrator, unless this is a demonstration. */
-export const seesSetup = ({ viewer, demoPeople = "" }: Frame): boolean =>
-  viewer !== undefined && seatOf(viewer, ["administrator"]) !== undefined && demoPeople === "";
+/**
+ * Returns whether the viewer is shown the setup checklist: only administrators are, and not in demo
+ * mode.
+ */
+export const canSeeSetupTasks = ({ viewer, demoPeople = "" }: PageContext): boolean =>
+  viewer !== undefined &&
+  findViewerSeat(viewer, ["administrator"]) !== undefined &&
+  demoPeople === "";
 
-/** What is still to be done; nothing once all is. */
-export const openTasks = (
-  { viewer, mock, helpLine }: Frame,
-  facts: Omit<SetupFacts, "helpLine" | "reader" | "sampleSeal">,
+/** Returns the setup checklist while any task is unfinished, otherwise an empty list. */
+export const pendingSetupChecklist = (
+  { viewer, mock, helpLine }: PageContext,
+  facts: Omit<SetupState, "helpLine" | "administrator" | "sampleSeal">,
 ): readonly SetupTask[] => {
   if (!viewer) return [];
-  const tasks = setupTasks({ ...facts, reader: viewer.person, helpLine, sampleSeal: mock });
+  const tasks = buildSetupTasks({
+    ...facts,
+    administrator: viewer.person,
+    helpLine,
+    sampleSeal: mock,
+  });
   return tasks.every(({ done }) => done) ? [] : tasks;
 };

@@ -1,7 +1,10 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Who can do what alone, and who cannot; and the changes of deciding roles that wait for a second person. */
-export const powerWords = catalogue({
+/**
+ * Messages for the registry page's sections on separation of duties and on proposals awaiting a
+ * second approval.
+ */
+export const authorityMessages = defineMessages({
   vi: {
     title: "Ai làm được gì một mình",
     deciding:
@@ -10,7 +13,8 @@ export const powerWords = catalogue({
       "Vai trò khác (cán bộ lập hồ sơ, người thẩm định của tỉnh): quản trị danh bạ bàn giao một mình. Thành viên của cụm thi đua do Ban Tổ chức cán bộ ghi, và giữ nguyên từ phiên bình xét đầu tiên trong năm.",
     rules:
       "Quy tắc bỏ phiếu (tỷ lệ đồng ý, số người phải bỏ phiếu, cách xử lý khi bằng phiếu): không ai đổi được một mình. Quản trị danh bạ hoặc Ban Tổ chức cán bộ ghi quy định mới; một người khác trong số đó phải đồng ý. Trước ngày có hiệu lực, một người rút lại được.",
-    told: "Lần nào người bàn giao và người nhận cũng được báo qua thư, và việc đó được ghi vào nhật ký; nhật ký bị sửa thì phát hiện được.",
+    notifications:
+      "Lần nào người bàn giao và người nhận cũng được báo qua thư, và việc đó được ghi vào nhật ký; nhật ký bị sửa thì phát hiện được.",
     operator:
       "Người vận hành máy chủ nạp được tệp danh bạ, nên ghi được ai giữ bất kỳ vai trò nào; lần nạp nào cũng có trong nhật ký.",
     reviews:
@@ -34,25 +38,26 @@ export const powerWords = catalogue({
   en: {
     title: "Who can do what alone",
     deciding:
-      "Roles that decide or vote (chairman who signs, appraisal desk, administrator, the council, who votes in a cluster): nobody can give or pass them on alone. An administrator proposes; the present holder, another holder of the role or another administrator has to agree. Neither the proposer nor the next person can.",
+      "Roles that decide or vote (the chairman who signs, the appraisal desk, administrators, the council, cluster voters): no one can assign or hand them over alone. An administrator proposes; the current holder, another holder of the role or another administrator must agree. Neither the proposer nor the successor can.",
     others:
-      "Other roles (officers who nominate, provincial reviewers): an administrator hands them over alone. The desk records who belongs to a cluster, which stays from its first vote of the year on.",
+      "Other roles (officers who nominate, provincial reviewers): an administrator can hand them over alone. The desk records a cluster’s members, which are fixed from its first vote of the year.",
     rules:
-      "Rules of votes (the share that must agree, the quorum, how ties are decided): nobody changes them alone. An administrator or the desk enters a new regulation; another one of them has to agree. Until it is in force, one person may withdraw it.",
-    told: "Each time both who leaves and who comes are told by mail, and it stands in a log in which a change is noticed.",
+      "Voting rules (the share that must agree, the quorum, how ties are decided): no one can change them alone. An administrator or the desk enters a new regulation, and another of them must agree. Until it is in force, one person may withdraw it.",
+    notifications:
+      "Both the outgoing and the incoming holder are always notified by email, and the change is recorded in a tamper-evident log.",
     operator:
-      "Whoever runs the server can load a registry file, and so record who holds any role; every loading is in the log.",
+      "The server’s operator can load a registry file and thereby set the holder of any role; every load is recorded in the log.",
     reviews:
-      "Reviews: nobody reviews a nomination of the own unit, one that he or she wrote, or one judged at an earlier stage. Another holder of the role is asked; where there is none, the desk gives it to somebody else.",
+      "Reviews: no one reviews a nomination from their own unit, one that they wrote, or one that they judged at an earlier stage. Another holder of the role is asked; if there is none, the desk assigns it to someone else.",
     signatures:
-      "Decisions: only the chairman’s seat signs. Where the list has the signer or a unit of the signer, somebody else has to sign.",
+      "Decisions: only the chairman’s seat signs. If the list includes the signer or one of the signer’s units, someone else must sign.",
     passkeys:
-      "Whoever has added a passkey signs decisions, and agrees to another holder of a deciding role, only with it. A lost one is removed with another one of the same person, or when a second person agrees.",
+      "Anyone who has added a passkey needs it to sign decisions and to approve a new holder of a decision-making role. A lost passkey is removed with another of the same person’s passkeys, or when a second person agrees.",
     log: "See the log of roles",
-    proposals: "Proposals that wait for a second person",
+    proposals: "Proposals waiting for a second person",
     proposed: "The proposal was sent",
     proposedNext: (names: string) =>
-      `Nothing has changed yet. These people were mailed and may answer: ${names}.`,
+      `Nothing has changed yet. These people were emailed and may answer: ${names}.`,
     change: "Change",
     by: "Proposed by",
     until: "Answer before",

@@ -3,33 +3,36 @@ import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { regulateWords } from "../regulate/regulate.messages.ts";
-import { changeLines } from "../regulate/regulation.rules.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { regulationMessages } from "../regulate/regulate.messages.ts";
+import { describeRuleChanges } from "../regulate/regulation.rules.ts";
 import { RulesInForce } from "./rules-in-force.page.tsx";
-import { registryWords } from "./registry.messages.ts";
+import { registryMessages } from "./registry.messages.ts";
 
 type Props = {
   readonly language: Language;
   readonly day: LocalDate;
-  /** Those that were entered by hand. */
+  /** Manually entered regulations. */
   readonly entered: readonly VoteRegulation[];
 };
 
-/** The regulations that dossiers and decisions cite: which are in force, and what replaced others. */
+/**
+ * Renders the regulations that dossiers and decisions cite, showing which are in force and what
+ * replaced the others.
+ */
 export const RegistryRegulations = ({ language, day, entered }: Props) => {
-  const all = registryWords[language];
-  const words = all.regulations;
+  const registryText = registryMessages[language];
+  const messages = registryText.regulations;
   return (
     <section aria-labelledby="regulations">
-      <h2 id="regulations">{words.title}</h2>
+      <h2 id="regulations">{messages.title}</h2>
       <DataTable
-        caption={words.title}
+        caption={messages.title}
         captionHidden
         columns={[
-          { key: "name", title: words.name },
-          { key: "issuer", title: words.issuer },
-          { key: "validity", title: all.validity },
+          { key: "name", title: messages.name },
+          { key: "issuer", title: messages.issuer },
+          { key: "validity", title: registryText.validity },
         ]}
         rows={[
           ...entered.map((regulation) => enteredRow(regulation, language, day)),
@@ -46,7 +49,9 @@ export const RegistryRegulations = ({ language, day, entered }: Props) => {
               <div>
                 <ValidityCell language={language} validity={regulation} day={day} />
                 {regulation.replacedBy !== undefined && (
-                  <span class="facts">{words.replacedBy(nameOf(regulation.replacedBy))}</span>
+                  <span class="facts">
+                    {messages.replacedBy(regulationName(regulation.replacedBy))}
+                  </span>
                 )}
               </div>
             ),
@@ -55,7 +60,7 @@ export const RegistryRegulations = ({ language, day, entered }: Props) => {
       />
       <RulesInForce language={language} day={day} regulations={entered} />
       <p>
-        <a href="/registry/regulations/new">{regulateWords[language].title}</a>
+        <a href="/registry/regulations/new">{regulationMessages[language].title}</a>
       </p>
     </section>
   );
@@ -65,14 +70,14 @@ const enteredRow = (regulation: VoteRegulation, language: Language, day: LocalDa
   name: (
     <div>
       <a href={`/registry/regulations/${regulation.id}`}>{regulation.number}</a>
-      <span class="facts">{changeLines(regulation, language).join(" ")}</span>
+      <span class="facts">{describeRuleChanges(regulation, language).join(" ")}</span>
     </div>
   ),
   issuer: <span lang="vi">{regulation.issuer}</span>,
   validity: <ValidityCell language={language} validity={regulation} day={day} />,
 });
 
-const nameOf = (id: Regulation["id"]): string => {
+const regulationName = (id: Regulation["id"]): string => {
   const found = regulations.find((regulation) => regulation.id === id);
   return found?.number ?? found?.title ?? "";
 };
@@ -83,34 +88,36 @@ type ValidityCellProps = {
   readonly validity: { readonly from?: string | undefined; readonly until?: string | undefined };
 };
 
-/** Whether something is in force on a day, and its own days. */
+/** Renders a table cell with a record's validity on `day` and its start and end dates. */
 export const ValidityCell = ({ language, day, validity }: ValidityCellProps) => {
-  const words = registryWords[language];
+  const messages = registryMessages[language];
   const { from, until } = validity;
   const days = [
-    from === undefined ? undefined : words.from(shortDate(from)),
-    until === undefined ? undefined : words.until(shortDate(until)),
+    from === undefined ? undefined : messages.from(formatShortDate(from)),
+    until === undefined ? undefined : messages.until(formatShortDate(until)),
   ].filter((part) => part !== undefined);
   return (
     <div>
-      {tag(validityOn(validity, day), words)}
+      {renderValidityTag(validityOn(validity, day), messages)}
       <span class="facts">{days.join(" ")}</span>
     </div>
   );
 };
 
-const tag = (state: ReturnType<typeof validityOn>, words: (typeof registryWords)[Language]) => {
+const renderValidityTag = (
+  state: ReturnType<typeof validityOn>,
+  messages: (typeof registryMessages)[Language],
+) => {
   switch (state) {
     case "in-force":
-      return <StateTag shape="tick" text={words.inForce} />;
+      return <StateTag shape="tick" text={messages.inForce} />;
     case "expired":
-      return <StateTag shape="cross" text={words.expired} />;
+      return <StateTag shape="cross" text={messages.expired} />;
     case "not-yet":
-      return <StateTag shape="ring" text={words.notYet} />;
+      return <StateTag shape="ring" text={messages.notYet} />;
   }
 };
 
-/** Whether something is in force on a day, was, or will be. */
 const validityOn = (
   validity: { readonly from?: string | undefined; readonly until?: string | undefined },
   day: LocalDate,

@@ -1,39 +1,42 @@
-import { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
 import { RoleName } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField, TextField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { ListedRole, RegistryView } from "./registry-view.rules.ts";
-import { registryWords } from "./registry.messages.ts";
+import { registryMessages } from "./registry.messages.ts";
 
-type Props = Pick<RegistryView, "frame" | "roles" | "moreRoles" | "filter" | "mayHandOver">;
+type Props = Pick<
+  RegistryView,
+  "pageContext" | "roles" | "hasMoreRoles" | "filter" | "canHandOver"
+>;
 
-/** So many are shown at once; searching finds the others. */
-const most = 100;
+/** Searching finds the rest. */
+const maxRolesShown = 100;
 
-/** Who holds which role today, found by the name of a body or person. */
+/** Renders the current role holders, searchable by organisation or person. */
 export const RegistryRoles = (props: Props) => {
-  const { roles, moreRoles, filter, mayHandOver } = props;
-  const { language } = props.frame;
-  const all = registryWords[language];
-  const words = all.roles;
-  const shown = roles.slice(0, most);
-  const isForgotten = filter.role === "officer" && filter.search === "";
+  const { roles, hasMoreRoles, filter, canHandOver } = props;
+  const { language } = props.pageContext;
+  const registryText = registryMessages[language];
+  const messages = registryText.roles;
+  const visibleRoles = roles.slice(0, maxRolesShown);
+  const needsSearchTerm = filter.role === "officer" && filter.search === "";
   return (
     <section aria-labelledby="roles">
-      <h2 id="roles">{words.title}</h2>
+      <h2 id="roles">{messages.title}</h2>
       <FilterRow
         language={language}
         action="/registry"
-        label={words.filter}
+        label={messages.filter}
         filtered={filter.search !== "" || filter.role !== ""}
       >
         <TextField
           language={language}
           name="q"
-          label={words.search}
-          hint={words.searchHint}
+          label={messages.search}
+          hint={messages.searchHint}
           type="search"
           value={filter.search}
           maxlength={80}
@@ -41,25 +44,28 @@ export const RegistryRoles = (props: Props) => {
         <SelectField
           language={language}
           name="role"
-          label={words.role}
+          label={messages.role}
           value={filter.role}
           options={[
-            { value: "", label: words.all },
-            ...RoleName.options.map((role) => ({ value: role, label: all.roleNames[role] })),
+            { value: "", label: messages.all },
+            ...RoleName.options.map((role) => ({
+              value: role,
+              label: registryText.roleNames[role],
+            })),
           ]}
         />
       </FilterRow>
-      {moreRoles && roles.length > 0 && <p role="status">{words.more}</p>}
+      {hasMoreRoles && roles.length > 0 && <p role="status">{messages.more}</p>}
       <DataTable
-        caption={words.count(shown.length, roles.length)}
+        caption={messages.count(visibleRoles.length, roles.length)}
         columns={[
-          { key: "organisation", title: words.organisation },
-          { key: "role", title: words.role },
-          { key: "person", title: words.person },
-          { key: "since", title: words.since },
-          ...(mayHandOver ? [{ key: "act" as const, title: words.act }] : []),
+          { key: "organisation", title: messages.organisation },
+          { key: "role", title: messages.role },
+          { key: "person", title: messages.person },
+          { key: "since", title: messages.since },
+          ...(canHandOver ? [{ key: "act" as const, title: messages.act }] : []),
         ]}
-        rows={shown.map((listed) => ({
+        rows={visibleRoles.map((listed) => ({
           organisation: listed.organisation,
           role: <RoleCell language={language} listed={listed} />,
           person: (
@@ -68,35 +74,37 @@ export const RegistryRoles = (props: Props) => {
               <span class="facts">{listed.email}</span>
             </div>
           ),
-          since: <span class="date">{shortDate(listed.from)}</span>,
-          act: <RoleActs language={language} listed={listed} />,
+          since: <span class="date">{formatShortDate(listed.from)}</span>,
+          act: <RoleActions language={language} listed={listed} />,
         }))}
-        empty={moreRoles ? words.more : isForgotten ? words.searchHint : words.none}
+        empty={hasMoreRoles ? messages.more : needsSearchTerm ? messages.searchHint : messages.none}
       />
     </section>
   );
 };
 
-type LinkProps = {
-  readonly language: RegistryView["frame"]["language"];
+type RoleCellProps = {
+  readonly language: RegistryView["pageContext"]["language"];
   readonly listed: ListedRole;
 };
 
-/** The role, and by what right it is held where that is not its own. */
-const RoleCell = ({ language, listed: { role, signsAs } }: LinkProps) => {
-  const { roleNames, signing } = registryWords[language];
-  const right = decisionForms.find((form) => form === signsAs && form !== "own");
+/**
+ * Renders a role's name and, for a holder who signs on another's behalf, their signing capacity.
+ */
+const RoleCell = ({ language, listed: { role, signsAs } }: RoleCellProps) => {
+  const { roleNames, signing } = registryMessages[language];
+  const capacity = decisionSigningCapacities.find((form) => form === signsAs && form !== "own");
   return (
     <div>
       {roleNames[role]}
-      {right && <span class="facts">{signing[right].label}</span>}
+      {capacity && <span class="facts">{signing[capacity].label}</span>}
     </div>
   );
 };
 
-const RoleActs = ({ language, listed }: LinkProps) => {
+const RoleActions = ({ language, listed }: RoleCellProps) => {
   const { role, organisationId, organisation, person, personId } = listed;
-  const { roles, roleNames } = registryWords[language];
+  const { roles, roleNames } = registryMessages[language];
   return (
     <div class="row-acts">
       <a href={`/registry/roles/${organisationId}/${role}`}>

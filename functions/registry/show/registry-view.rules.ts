@@ -1,4 +1,4 @@
-import type { SigningForm } from "../../../schemas/catalogue/signing-forms.ts";
+import type { SigningCapacity } from "../../../schemas/catalogue/signing-forms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import {
   type Campaign,
@@ -9,54 +9,60 @@ import {
 } from "../../../schemas/registry.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { bareName } from "../../../schemas/values/plain-text.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
 import type { SetupTask } from "./setup.rules.ts";
 
-/** What the registry shows on a day. */
+/** Data shown on the registry page for a given day. */
 export type RegistryView = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly day: LocalDate;
   readonly roles: readonly ListedRole[];
-  /** Others fit, too, and were not read. */
-  readonly moreRoles: boolean;
+  /** True if more roles match than were loaded. */
+  readonly hasMoreRoles: boolean;
   readonly filter: RoleFilter;
-  /** The viewer may hand roles over. */
-  readonly mayHandOver: boolean;
+  readonly canHandOver: boolean;
   readonly year: number;
   readonly years: readonly number[];
   readonly clusters: readonly Cluster[];
-  /** Those of the year before that the year lacks. */
-  readonly notYet: readonly Cluster[];
-  readonly bodies: readonly Organisation[];
+  /** The previous year's clusters that have not been set up for this year. */
+  readonly missingClusters: readonly Cluster[];
+  readonly alliances: readonly Organisation[];
   readonly seasons: readonly Season[];
   readonly campaigns: readonly Campaign[];
-  /** Those that were entered by hand. */
+  /** Manually entered regulations. */
   readonly regulations: readonly VoteRegulation[];
-  /** What an administrator still has to do in a new system. */
+  /** An administrator's checklist for setting up a new system. */
   readonly setup: readonly SetupTask[];
-  /** What has just been done. */
-  readonly said: "appointed" | "corrected" | "days" | "ended" | "season" | "withdrawn" | undefined;
-  /** A role has just been handed over. */
-  readonly handedOver: HandedOver | undefined;
-  /** Changes of deciding roles that wait for a second person. */
+  /** The action just completed, for the success notice. */
+  readonly notice:
+    | "appointed"
+    | "corrected"
+    | "days"
+    | "ended"
+    | "season"
+    | "withdrawn"
+    | undefined;
+  /** Set if a role has just been handed over. */
+  readonly handedOver: HandOverSummary | undefined;
+  /** Proposals awaiting a second approval. */
   readonly proposals: readonly {
     readonly proposal: SeatProposal;
     readonly fromName?: string | undefined;
   }[];
-  /** Who may agree to the one that was sent just now. */
-  readonly proposed: readonly string[] | undefined;
+  /** Names of the possible approvers of the proposal just sent. */
+  readonly proposalApprovers: readonly string[] | undefined;
 };
 
-/** To whom a role went, and what became of the work that waited for it. */
-export type HandedOver = {
+/** The successor of a role just handed over, and how much pending work was forwarded. */
+export type HandOverSummary = {
   readonly name: string;
-  /** How many nominations were mailed about, and how many were not. */
+  /** Number of pending items that the successor was emailed about; `left` counts the rest. */
   readonly asked: number;
   readonly left: number;
 };
 
-/** One seat as the registry lists it. */
+/** One row of the registry's list of roles. */
 export type ListedRole = {
   readonly role: RoleName;
   readonly organisationId: string;
@@ -65,22 +71,27 @@ export type ListedRole = {
   readonly person: string;
   readonly email: string;
   readonly from: string;
-  readonly signsAs?: SigningForm | undefined;
+  readonly signsAs?: SigningCapacity | undefined;
 };
 
-/** How the list of roles is narrowed; an empty text does not narrow. */
+/** Filter for the list of roles. An empty string matches everything. */
 export type RoleFilter = { readonly search: string; readonly role: RoleName | "" };
 
-/** Reads a filter from a query; what it does not know does not narrow. */
+/** Reads the role filter from a query string, ignoring an unknown role. */
 export const readRoleFilter = (query: URLSearchParams): RoleFilter => {
   const { data: role } = RoleName.safeParse(query.get("role"));
   return { search: (query.get("q") ?? "").slice(0, 80), role: role ?? "" };
 };
 
-/** Whether a seat is looked for, by its body or its holder, with or without marks. */
-export const fitsRoleFilter = (
+/**
+ * Returns whether a listed role matches a filter, by organisation, holder or email address,
+ * ignoring accents.
+ */
+export const matchesRoleFilter = (
   { role, organisation, person, email }: ListedRole,
   filter: RoleFilter,
 ): boolean =>
   (filter.role === "" || filter.role === role) &&
-  bareName(`${organisation} ${person} ${email}`).includes(bareName(filter.search));
+  normaliseUnitName(`${organisation} ${person} ${email}`).includes(
+    normaliseUnitName(filter.search),
+  );

@@ -1,16 +1,19 @@
-import type { decisionForms } from "../../../schemas/catalogue/signing-forms.ts";
+import type { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
 import type { OrganisationKind, RoleName, SeasonKind } from "../../../schemas/registry.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-type Words = {
+type RegistryMessages = {
   readonly title: string;
   readonly lead: string;
   readonly roleNames: Readonly<Record<RoleName, string>>;
   readonly kinds: Readonly<Record<OrganisationKind, string>>;
   readonly seasonKinds: Readonly<Record<SeasonKind, string>>;
-  /** By what right somebody holds the seat that signs, and how it is printed. */
+  /** The capacities in which the signing seat can be held, and how each is printed. */
   readonly signing: Readonly<
-    Record<(typeof decisionForms)[number], { readonly label: string; readonly hint: string }>
+    Record<
+      (typeof decisionSigningCapacities)[number],
+      { readonly label: string; readonly hint: string }
+    >
   >;
   readonly roles: {
     readonly title: string;
@@ -43,12 +46,12 @@ type Words = {
     readonly add: (year: number) => string;
     readonly next: (year: number) => string;
   };
-  /** Ways on, at the top of the page. */
+  /** Navigation links at the top of the page. */
   readonly organisations: { readonly title: string; readonly hint: string };
   readonly newSeason: { readonly title: string; readonly hint: string };
   readonly hooks: { readonly title: string; readonly hint: string };
-  /** What has just been done, and what comes of it. */
-  readonly said: Readonly<
+  /** Success notices, by the action just completed. */
+  readonly notices: Readonly<
     Record<
       "appointed" | "corrected" | "days" | "ended" | "season" | "withdrawn",
       { readonly title: string; readonly next: string }
@@ -62,7 +65,7 @@ type Words = {
     readonly campaign: string;
     readonly between: (from: string, until: string) => string;
     readonly again: string;
-    readonly otherDays: string;
+    readonly changeDates: string;
     readonly published: string;
     readonly none: string;
   };
@@ -82,7 +85,7 @@ type Words = {
   readonly handOver: {
     readonly title: string;
     readonly lead: (role: string, organisation: string) => string;
-    readonly nobodyNow: string;
+    readonly endWithoutSuccessor: string;
     readonly nobody: string;
     readonly nobodyNext: string;
     readonly from: string;
@@ -91,18 +94,18 @@ type Words = {
     readonly email: string;
     readonly emailHint: string;
     readonly signsAs: string;
-    readonly then: string;
+    readonly consequence: string;
     readonly act: string;
-    /** For roles that decide: only with a second person. */
+    /** Used for roles that need a second approval. */
     readonly reason: string;
     readonly reasonHint: string;
-    readonly thenProposed: (voices: string) => string;
+    readonly proposalConsequence: (approvers: string) => string;
     readonly propose: string;
     readonly alone: string;
     readonly aloneNext: string;
     readonly back: string;
     readonly doneTitle: (name: string) => string;
-    readonly done: (asked: number) => string;
+    readonly done: (count: number) => string;
     readonly later: (left: number) => string;
     readonly errors: {
       readonly from: string;
@@ -115,8 +118,8 @@ type Words = {
   };
 };
 
-/** Words of the registry: who holds which role, clusters, seasons, campaigns, regulations. */
-export const registryWords = catalogue<Words>({
+/** Messages for the registry: role holders, clusters, seasons, campaigns and regulations. */
+export const registryMessages = defineMessages<RegistryMessages>({
   vi: {
     title: "Danh bạ và vai trò",
     lead: "Ai đang giữ vai trò nào, cụm thi đua của năm, đợt xét và văn bản. Việc đi theo vai trò: khi bàn giao, hồ sơ đang chờ chuyển cả sang người mới.",
@@ -191,7 +194,7 @@ export const registryWords = catalogue<Words>({
       title: "Báo cho phần mềm khác",
       hint: "Phần mềm của cơ quan khác được báo khi một hồ sơ đi tiếp.",
     },
-    said: {
+    notices: {
       appointed: {
         title: "Đã ghi vai trò",
         next: "Người đó đã được gửi thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
@@ -225,7 +228,7 @@ export const registryWords = catalogue<Words>({
       campaign: "Phong trào",
       between: (from, until) => `${from} – ${until}`,
       again: "Mở lại cho năm sau",
-      otherDays: "Đổi ngày",
+      changeDates: "Đổi ngày",
       published: "Danh sách công khai",
       none: "Chưa có đợt xét nào.",
     },
@@ -245,7 +248,7 @@ export const registryWords = catalogue<Words>({
     handOver: {
       title: "Bàn giao vai trò",
       lead: (role, organisation) => `${role}, ${organisation}`,
-      nobodyNow: "Chưa có người thay: chỉ ghi thôi giữ vai trò",
+      endWithoutSuccessor: "Chưa có người thay: chỉ ghi thôi giữ vai trò",
       nobody: "Chưa có ai giữ vai trò này",
       nobodyNext: "Mở “Hợp tác xã và đơn vị”, chọn đơn vị này và bấm “Ghi thêm người”.",
       from: "Người bàn giao",
@@ -254,22 +257,23 @@ export const registryWords = catalogue<Words>({
       email: "Thư điện tử của người nhận",
       emailHint: "Ví dụ: lan@lienminhhtx.vn. Người nhận đăng nhập và nhận thư bằng địa chỉ này.",
       signsAs: "Người nhận ký với tư cách",
-      then: "Có hiệu lực ngay hôm nay. Người bàn giao không đăng nhập bằng vai trò này được nữa và các đường dẫn đã gửi cho họ hết dùng được. Người nhận được gửi thư về từng hồ sơ đang chờ.",
+      consequence:
+        "Có hiệu lực ngay hôm nay. Người bàn giao không đăng nhập bằng vai trò này được nữa và các đường dẫn đã gửi cho họ hết dùng được. Người nhận được gửi thư về từng hồ sơ đang chờ.",
       act: "Bàn giao vai trò",
       reason: "Lý do",
       reasonHint: "Ví dụ: ông Ký nghỉ hưu từ 01/11. Người được hỏi ý kiến đọc lý do này.",
-      thenProposed: (voices) =>
-        `Không ai thay được vai trò này một mình: đó là vai trò quyết định, hoặc là một ghế bỏ phiếu mà cùng với những ghế ông/bà vừa bàn giao đã đủ một nửa số phiếu, hoặc đang bỏ phiếu trong một phiên mở. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${voices}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
+      proposalConsequence: (approvers) =>
+        `Không ai thay được vai trò này một mình: đó là vai trò quyết định, hoặc là một ghế bỏ phiếu mà cùng với những ghế ông/bà vừa bàn giao đã đủ một nửa số phiếu, hoặc đang bỏ phiếu trong một phiên mở. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
       propose: "Gửi đề nghị",
       alone: "Không còn ai có thể đồng ý",
       aloneNext:
         "Vai trò quyết định chỉ chuyển khi có người thứ hai đồng ý, mà ngoài ông/bà và người nhận thì không còn ai có quyền đó. Xin nhờ người vận hành hệ thống nạp tệp danh bạ; việc nạp cũng được ghi vào nhật ký vai trò.",
       back: "Về danh bạ",
       doneTitle: (name) => `Đã bàn giao cho ${name}`,
-      done: (asked) =>
-        asked === 0
+      done: (count) =>
+        count === 0
           ? "Không có hồ sơ nào đang chờ vai trò này."
-          : `Đã gửi thư cho người nhận về ${asked} hồ sơ đang chờ.`,
+          : `Đã gửi thư cho người nhận về ${count} hồ sơ đang chờ.`,
       later: (left) =>
         `Còn ${left} hồ sơ nữa chưa gửi thư; chúng được nhắc khi gần đến hạn, hoặc bấm nhắc ở trang Ban Tổ chức cán bộ.`,
       errors: {
@@ -284,16 +288,16 @@ export const registryWords = catalogue<Words>({
   },
   en: {
     title: "People and roles",
-    lead: "Who holds which role, the clusters of the year, seasons and regulations. Work belongs to the role: it passes to the next person as a whole.",
+    lead: "Role holders, the year’s clusters, seasons and regulations. Work belongs to the role, and all of it passes to the successor.",
     roleNames: {
-      officer: "Officer who nominates",
+      officer: "Nominating officer",
       reviewer: "Provincial reviewer",
       "cluster-voter": "Member of the cluster",
       desk: "Appraisal desk",
       "council-member": "Member of the council",
       "council-chair": "Chair of the council",
-      chairman: "Chairman who signs",
-      administrator: "Administrator of the registry",
+      chairman: "Signing chairman",
+      administrator: "Registry administrator",
     },
     kinds: {
       cooperative: "Cooperative",
@@ -308,25 +312,25 @@ export const registryWords = catalogue<Words>({
       own: { label: "Chairman", hint: "Decisions say: CHỦ TỊCH." },
       deputy: {
         label: "Vice chairman, signing for the chairman",
-        hint: "Decisions say: KT. CHỦ TỊCH, PHÓ CHỦ TỊCH. Hand back the same way.",
+        hint: "Decisions say: KT. CHỦ TỊCH, PHÓ CHỦ TỊCH. Hand the role back the same way.",
       },
       acting: { label: "Acting chairman", hint: "Decisions say: Q. CHỦ TỊCH." },
     },
     roles: {
       title: "Roles",
       filter: "Find a role",
-      search: "Name of a body or person, or mail address",
+      search: "Name of an organisation or person, or email address",
       searchHint:
-        "Marks may be left out, for example: kon tum. Officers of cooperatives are shown only when searched for: type the name of the person or unit to its end.",
+        "Accents are optional, for example: kon tum. Officers of cooperatives are shown only in search results: include the end of the person’s or unit’s name.",
       role: "Role",
       all: "All",
       count: (shown, all) => (shown < all ? `${shown} of ${all} roles` : `${all} roles`),
-      none: "No role fits.",
-      more: "Other officers of this name are not listed here. Type more of the name, for example “Văn An” instead of “An”, or the mail address.",
-      organisation: "Body",
+      none: "No matching roles.",
+      more: "More officers match than are listed here. Type more of the name, for example “Văn An” instead of “An”, or the email address.",
+      organisation: "Organisation",
       person: "Held by",
       since: "Since",
-      act: "What you can do",
+      act: "Actions",
       handOver: "Hand over",
       correct: "Correct",
       end: "End",
@@ -340,43 +344,43 @@ export const registryWords = catalogue<Words>({
       members: "Members",
       none: "There are no clusters for this year.",
       otherYears: "Other years:",
-      again: (year) => `There in ${year}, and not yet set up again for this year:`,
+      again: (year) => `Clusters from ${year} that are not yet set up for this year:`,
       add: (year) => `Set up a new cluster for ${year}`,
-      next: (year) => `Next: take the clusters over into ${year}`,
+      next: (year) => `Next: carry the clusters over to ${year}`,
     },
     organisations: {
       title: "Cooperatives and units",
-      hint: "Add, correct and find them; record who holds a role there.",
+      hint: "Add, correct and find units, and record their role holders.",
     },
-    newSeason: { title: "Open a new season", hint: "Filled in like the last one, a year later." },
+    newSeason: { title: "Open a new season", hint: "Prefilled from the last one, a year later." },
     hooks: {
-      title: "Tell other systems",
-      hint: "Systems of other offices are told when a nomination moves on.",
+      title: "Notify other systems",
+      hint: "Other offices’ systems are notified when a nomination advances.",
     },
-    said: {
+    notices: {
       appointed: {
         title: "The role was recorded",
-        next: "The person was mailed, and can sign in with the address at once.",
+        next: "The person was notified by email and can sign in with that address immediately.",
       },
       corrected: {
         title: "The record was corrected",
-        next: "It counts from now. The person is told by mail, at the old address and the new one.",
+        next: "The change takes effect now. The person is notified by email at both the old and the new address.",
       },
       days: {
-        title: "The days were changed",
-        next: "They count from now; cooperatives see them on their pages.",
+        title: "The dates were changed",
+        next: "They take effect now; cooperatives see them on their pages.",
       },
       ended: {
-        title: "The role ends",
-        next: "The person was told by mail. Record whoever follows on the page of the unit.",
+        title: "The end of the role was recorded",
+        next: "The person was notified by email. Record the successor on the unit’s page.",
       },
       season: {
         title: "The season was opened",
-        next: "From its first day, everybody who nominates sees it on the own page.",
+        next: "From its first day, everyone who nominates sees it on their own page.",
       },
       withdrawn: {
         title: "The regulation was withdrawn",
-        next: "Sessions go on by the rule of today. Whoever proposed it, and whoever agreed, was told by mail.",
+        next: "Sessions continue under the current rule. The proposer and the approver were notified by email.",
       },
     },
     seasons: {
@@ -387,7 +391,7 @@ export const registryWords = catalogue<Words>({
       campaign: "Campaign",
       between: (from, until) => `${from} – ${until}`,
       again: "Open it for the next year",
-      otherDays: "Change its days",
+      changeDates: "Change its dates",
       published: "Published nominees",
       none: "There are no seasons yet.",
     },
@@ -407,40 +411,42 @@ export const registryWords = catalogue<Words>({
     handOver: {
       title: "Hand over a role",
       lead: (role, organisation) => `${role}, ${organisation}`,
-      nobodyNow: "Nobody follows yet: only end the role",
-      nobody: "Nobody holds this role",
-      nobodyNext: "Open “Cooperatives and units”, choose this one and press “Record a person”.",
+      endWithoutSuccessor: "No successor yet: just end the role",
+      nobody: "No one holds this role",
+      nobodyNext: "Open “Cooperatives and units”, choose this unit and press “Add a person”.",
       from: "Handed over by",
-      name: "Name of the next person",
+      name: "Successor’s name",
       nameHint: "For example: Nguyễn Thị Lan.",
-      email: "Mail address of the next person",
-      emailHint: "For example: lan@lienminhhtx.vn. It is used to sign in and for mails.",
-      signsAs: "The next person signs as",
-      then: "In force from today. The person before can no longer sign in to this role, and links sent to them stop working. The next person is mailed about every nomination that waits.",
+      email: "Successor’s email address",
+      emailHint: "For example: lan@lienminhhtx.vn. It is used for signing in and for emails.",
+      signsAs: "The successor signs as",
+      consequence:
+        "Effective today. The previous holder can no longer sign in with this role, and links sent to them stop working. The successor is emailed about every pending nomination.",
       act: "Hand over the role",
       reason: "Reason",
-      reasonHint: "For example: Mr Ký retires on 1 November. Whoever is asked to agree reads this.",
-      thenProposed: (voices) =>
-        `Nobody can pass this role on alone: it decides, or it votes and would make half of a body together with the seats that you have passed on of late, or is voting in an open session. Sending the proposal changes nothing yet: the present holder keeps the role until one of these people agrees by the link in a mail: ${voices}. Neither you nor the next person can agree. Both who leaves and who comes are told by mail, and everything goes into the log of roles.`,
+      reasonHint:
+        "For example: Mr Ký retires on 1 November. The people asked to agree will read this.",
+      proposalConsequence: (approvers) =>
+        `No one can hand over this role alone, because it decides or votes. Sending the proposal changes nothing yet: the current holder keeps the role until one of the following agrees using an emailed link: ${approvers}. Neither you nor the successor can agree. Both the outgoing and the incoming holder are notified by email, and everything is recorded in the log of roles.`,
       propose: "Send the proposal",
-      alone: "Nobody is left who could agree",
+      alone: "No one is available to agree",
       aloneNext:
-        "A role that decides passes only when a second person agrees, and there is nobody besides you and the next person who may. Ask whoever runs the system to load a registry file; that goes into the log of roles, too.",
+        "A decision-making role is handed over only when a second person agrees, and no one other than you and the successor is eligible. Ask the system operator to load a registry file; that is also recorded in the log of roles.",
       back: "Back to the registry",
       doneTitle: (name) => `Handed over to ${name}`,
-      done: (asked) =>
-        asked === 0
-          ? "Nothing waits for this role."
-          : `The next person was mailed about ${asked} waiting ${asked === 1 ? "nomination" : "nominations"}.`,
+      done: (count) =>
+        count === 0
+          ? "Nothing is pending for this role."
+          : `The successor was emailed about ${count} pending ${count === 1 ? "nomination" : "nominations"}.`,
       later: (left) =>
-        `${left} more were not mailed yet; they follow when nearly due, or remind from the desk.`,
+        `${left} more have not been emailed yet; they will be when nearly due, or you can send a reminder from the desk.`,
       errors: {
-        from: "Choose who hands over",
-        name: "Give the name of the next person, at most 120 characters",
-        email: "Give a mail address, for example lan@lienminhhtx.vn",
-        signsAs: "Choose as what the next person signs",
-        same: "This person holds the role already; give the address of the next person",
-        reason: "Give the reason, 5 to 500 characters",
+        from: "Choose who is handing over",
+        name: "Enter the successor’s name, in at most 120 characters",
+        email: "Enter an email address, for example lan@lienminhhtx.vn",
+        signsAs: "Choose the capacity in which the successor signs",
+        same: "This person already holds the role; enter the successor’s address",
+        reason: "Enter a reason of 5 to 500 characters",
       },
     },
   },

@@ -2,76 +2,83 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { mergeWords } from "../merge/merge.messages.ts";
-import { regulateWords } from "../regulate/regulate.messages.ts";
-import { scaleWords } from "../scale/scale.messages.ts";
-import { SetupList } from "./setup-list.page.tsx";
-import { ProposedNotice, RegistryPower } from "./registry-power.page.tsx";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { mergeMessages } from "../merge/merge.messages.ts";
+import { regulationMessages } from "../regulate/regulate.messages.ts";
+import { scaleMessages } from "../scale/scale.messages.ts";
+import { SetupChecklist } from "./setup-list.page.tsx";
+import { ProposalSentNotice, RegistryAuthority } from "./registry-power.page.tsx";
 import { RegistryRegulations, ValidityCell } from "./registry-regulations.page.tsx";
 import { RegistryRoles } from "./registry-roles.page.tsx";
 import type { RegistryView } from "./registry-view.rules.ts";
-import { registryWords } from "./registry.messages.ts";
+import { registryMessages } from "./registry.messages.ts";
 
-/** Who holds which role; clusters of the year; seasons, campaigns and regulations. */
+/**
+ * Renders the registry overview: role holders, the year's clusters, seasons, campaigns and
+ * regulations.
+ */
 export const RegistryPage = (props: RegistryView) => {
-  const { frame, handedOver } = props;
-  const words = registryWords[frame.language];
-  const { title, hint } = mergeWords[frame.language];
+  const { pageContext, handedOver } = props;
+  const messages = registryMessages[pageContext.language];
+  const { title, hint } = mergeMessages[pageContext.language];
   return (
-    <Layout frame={frame} title={words.title} width="board">
+    <Layout pageContext={pageContext} title={messages.title} width="board">
       {handedOver && (
-        <Notice kind="done" title={words.handOver.doneTitle(handedOver.name)}>
-          <p>{words.handOver.done(handedOver.asked)}</p>
-          {handedOver.left > 0 && <p>{words.handOver.later(handedOver.left)}</p>}
+        <Notice kind="done" title={messages.handOver.doneTitle(handedOver.name)}>
+          <p>{messages.handOver.done(handedOver.asked)}</p>
+          {handedOver.left > 0 && <p>{messages.handOver.later(handedOver.left)}</p>}
         </Notice>
       )}
-      <ProposedNotice {...props} />
-      {props.said && (
-        <Notice kind="done" title={words.said[props.said].title}>
-          <p>{words.said[props.said].next}</p>
-          {props.said === "season" && props.notYet.length > 0 && (
+      <ProposalSentNotice {...props} />
+      {props.notice && (
+        <Notice kind="done" title={messages.notices[props.notice].title}>
+          <p>{messages.notices[props.notice].next}</p>
+          {props.notice === "season" && props.missingClusters.length > 0 && (
             <p>
-              <a href="#clusters">{words.clusters.next(props.year)}</a>
+              <a href="#clusters">{messages.clusters.next(props.year)}</a>
             </p>
           )}
         </Notice>
       )}
-      <PageHead title={words.title} {...(props.setup.length === 0 && { lead: words.lead })} />
-      <SetupList language={frame.language} tasks={props.setup} />
+      <PageHead title={messages.title} {...(props.setup.length === 0 && { lead: messages.lead })} />
+      <SetupChecklist language={pageContext.language} tasks={props.setup} />
       <LinkList
         items={[
-          { href: "/registry/organisations", ...words.organisations },
-          { href: "/registry/seasons/new", ...words.newSeason },
+          { href: "/registry/organisations", ...messages.organisations },
+          { href: "/registry/seasons/new", ...messages.newSeason },
           {
             href: "/registry/regulations/new",
-            title: regulateWords[frame.language].title,
-            hint: regulateWords[frame.language].hint,
+            title: regulationMessages[pageContext.language].title,
+            hint: regulationMessages[pageContext.language].hint,
           },
-          ...(props.mayHandOver
+          ...(props.canHandOver
             ? [
                 { href: "/registry/mergers/new", title, hint },
-                { href: "/registry/hooks", ...words.hooks },
+                { href: "/registry/hooks", ...messages.hooks },
               ]
             : []),
         ]}
       />
       <RegistryRoles {...props} />
-      <RegistryPower {...props} />
+      <RegistryAuthority {...props} />
       <RegistryClusters {...props} />
       <RegistryCalendar {...props} />
-      <RegistryRegulations language={frame.language} day={props.day} entered={props.regulations} />
+      <RegistryRegulations
+        language={pageContext.language}
+        day={props.day}
+        entered={props.regulations}
+      />
     </Layout>
   );
 };
 
-/** Who holds the roles that were looked for, and nothing else. */
-export const FoundRolesPage = (
-  props: Pick<RegistryView, "frame" | "roles" | "moreRoles" | "filter" | "mayHandOver">,
+/** Renders only the results of a role search. */
+export const RoleSearchPage = (
+  props: Pick<RegistryView, "pageContext" | "roles" | "hasMoreRoles" | "filter" | "canHandOver">,
 ) => {
-  const { title } = registryWords[props.frame.language];
+  const { title } = registryMessages[props.pageContext.language];
   return (
-    <Layout frame={props.frame} title={title} width="board">
+    <Layout pageContext={props.pageContext} title={title} width="board">
       <PageHead title={title} />
       <RegistryRoles {...props} />
     </Layout>
@@ -80,33 +87,34 @@ export const FoundRolesPage = (
 
 type RegistryClustersProps = Pick<
   RegistryView,
-  "frame" | "year" | "years" | "clusters" | "notYet" | "bodies"
+  "pageContext" | "year" | "years" | "clusters" | "missingClusters" | "alliances"
 >;
 
-/** The clusters of one year, with who leads them. */
+/** Renders one year's clusters with their leaders and members. */
 const RegistryClusters = ({
-  frame: { language },
+  pageContext: { language },
   year,
   years,
   clusters,
-  notYet,
-  bodies,
+  missingClusters,
+  alliances,
 }: RegistryClustersProps) => {
-  const words = registryWords[language].clusters;
-  const nameOf = (id: string | undefined) => bodies.find((body) => body.id === id)?.name ?? "";
-  const deputies = clusters.some(({ deputy }) => deputy !== undefined);
-  const others = years.filter((other) => other !== year);
+  const messages = registryMessages[language].clusters;
+  const nameOf = (id: string | undefined) =>
+    alliances.find((alliance) => alliance.id === id)?.name ?? "";
+  const hasDeputies = clusters.some(({ deputy }) => deputy !== undefined);
+  const otherYears = years.filter((other) => other !== year);
   return (
     <section aria-labelledby="clusters">
-      <h2 id="clusters">{words.title(year)}</h2>
+      <h2 id="clusters">{messages.title(year)}</h2>
       <DataTable
-        caption={words.title(year)}
+        caption={messages.title(year)}
         captionHidden
         columns={[
-          { key: "name", title: words.name },
-          { key: "leader", title: words.leader },
-          ...(deputies ? [{ key: "deputy" as const, title: words.deputy }] : []),
-          { key: "members", title: words.members },
+          { key: "name", title: messages.name },
+          { key: "leader", title: messages.leader },
+          ...(hasDeputies ? [{ key: "deputy" as const, title: messages.deputy }] : []),
+          { key: "members", title: messages.members },
         ]}
         rows={clusters.map(({ id: cluster, name, leader, deputy, members }) => ({
           name: (
@@ -114,7 +122,7 @@ const RegistryClusters = ({
               <a href={`/registry/clusters/${year}/${cluster}`}>{name}</a>
               <br />
               <a href={`/registry/clusters/${year}/${cluster}/scale`}>
-                {scaleWords[language].title(year)}
+                {scaleMessages[language].title(year)}
               </a>
             </>
           ),
@@ -128,13 +136,13 @@ const RegistryClusters = ({
             </ul>
           ),
         }))}
-        empty={words.none}
+        empty={messages.none}
       />
-      {notYet.length > 0 && (
+      {missingClusters.length > 0 && (
         <>
-          <p>{words.again(year - 1)}</p>
+          <p>{messages.again(year - 1)}</p>
           <ul>
-            {notYet.map(({ id, name }) => (
+            {missingClusters.map(({ id, name }) => (
               <li>
                 <a href={`/registry/clusters/${year}/${id}`}>{name}</a>
               </li>
@@ -143,12 +151,12 @@ const RegistryClusters = ({
         </>
       )}
       <p>
-        <a href={`/registry/clusters/${year}/new`}>{words.add(year)}</a>
+        <a href={`/registry/clusters/${year}/new`}>{messages.add(year)}</a>
       </p>
-      {others.length > 0 && (
+      {otherYears.length > 0 && (
         <p>
-          {words.otherYears}{" "}
-          {others.map((other) => (
+          {messages.otherYears}{" "}
+          {otherYears.map((other) => (
             <>
               <a href={`/registry?year=${other}#clusters`}>{other}</a>{" "}
             </>
@@ -159,73 +167,73 @@ const RegistryClusters = ({
   );
 };
 
-type RegistryCalendarProps = Pick<RegistryView, "frame" | "day" | "seasons" | "campaigns">;
+type RegistryCalendarProps = Pick<RegistryView, "pageContext" | "day" | "seasons" | "campaigns">;
 
-/** Seasons with their days, and the campaigns that they belong to. */
+/** Renders the seasons with their dates, and their campaigns. */
 const RegistryCalendar = ({
-  frame: { language },
+  pageContext: { language },
   day,
   seasons,
   campaigns,
 }: RegistryCalendarProps) => {
-  const all = registryWords[language];
-  const words = all.seasons;
-  const campaignOf = (id: string) => campaigns.find((campaign) => campaign.id === id)?.name ?? "";
+  const registryText = registryMessages[language];
+  const messages = registryText.seasons;
+  const campaignName = (id: string) => campaigns.find((campaign) => campaign.id === id)?.name ?? "";
   return (
     <>
       <section aria-labelledby="seasons">
-        <h2 id="seasons">{words.title}</h2>
+        <h2 id="seasons">{messages.title}</h2>
         <DataTable
-          caption={words.title}
+          caption={messages.title}
           captionHidden
           columns={[
-            { key: "name", title: words.name },
-            { key: "kind", title: words.kind },
-            { key: "days", title: words.days },
-            { key: "campaign", title: words.campaign },
-            { key: "act", title: all.roles.act },
+            { key: "name", title: messages.name },
+            { key: "kind", title: messages.kind },
+            { key: "days", title: messages.days },
+            { key: "campaign", title: messages.campaign },
+            { key: "act", title: registryText.roles.act },
           ]}
           rows={seasons.map(({ id, name, kind, opens, closes, campaignId, daysPublished }) => ({
             name,
-            kind: all.seasonKinds[kind],
-            days: words.between(shortDate(opens), shortDate(closes)),
-            campaign: campaignOf(campaignId),
+            kind: registryText.seasonKinds[kind],
+            days: messages.between(formatShortDate(opens), formatShortDate(closes)),
+            campaign: campaignName(campaignId),
             act: (
               <div class="row-acts">
                 {daysPublished !== undefined && (
                   <a href={`/nominees#${id}`}>
-                    {words.published}
+                    {messages.published}
                     <span class="hidden"> – {name}</span>
                   </a>
                 )}
                 <a href={`/registry/seasons/${id}`}>
-                  {words.otherDays}
+                  {messages.changeDates}
                   <span class="hidden"> – {name}</span>
                 </a>
                 <a href={`/registry/seasons/new?like=${id}`}>
-                  {words.again}
+                  {messages.again}
                   <span class="hidden"> – {name}</span>
                 </a>
               </div>
             ),
           }))}
-          empty={words.none}
+          empty={messages.none}
         />
       </section>
       <section aria-labelledby="campaigns">
-        <h2 id="campaigns">{all.campaigns.title}</h2>
+        <h2 id="campaigns">{registryText.campaigns.title}</h2>
         <DataTable
-          caption={all.campaigns.title}
+          caption={registryText.campaigns.title}
           captionHidden
           columns={[
-            { key: "name", title: all.campaigns.name },
-            { key: "validity", title: all.validity },
+            { key: "name", title: registryText.campaigns.name },
+            { key: "validity", title: registryText.validity },
           ]}
           rows={campaigns.map((campaign) => ({
             name: campaign.name,
             validity: <ValidityCell language={language} validity={campaign} day={day} />,
           }))}
-          empty={all.campaigns.none}
+          empty={registryText.campaigns.none}
         />
       </section>
     </>

@@ -4,9 +4,9 @@ import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { ruleFor } from "../../votes/applicable-rule.rules.ts";
-import { describePassing, describeSource } from "../../votes/describe-rule.rules.ts";
-import { regulateWords } from "../regulate/regulate.messages.ts";
+import { resolveVoteRule } from "../../votes/applicable-rule.rules.ts";
+import { describePassingShare, describeRuleSource } from "../../votes/describe-rule.rules.ts";
+import { regulationMessages } from "../regulate/regulate.messages.ts";
 import { votingBodiesOf } from "../regulate/regulation.rules.ts";
 
 type Props = {
@@ -15,17 +15,20 @@ type Props = {
   readonly regulations: readonly VoteRegulation[];
 };
 
-/** The share that each body needs today, with the unconfirmed ones flagged. Awards with the same rule share a row. */
+/**
+ * Renders the share of votes that each body currently needs, flagging unconfirmed ones. Awards with
+ * the same rule share a row.
+ */
 export const RulesInForce = ({ language, day, regulations }: Props) => {
-  const { inForce: messages, bodyNames } = regulateWords[language];
+  const { inForce: messages, bodyNames } = regulationMessages[language];
   const rules = awardCodes.flatMap((award) =>
     votingBodiesOf(award).map((body) => {
-      const rule = ruleFor({ body }, award, day, regulations);
+      const rule = resolveVoteRule({ body }, award, day, regulations);
       return {
         award,
         body,
-        passing: describePassing(rule.passing, language),
-        source: describeSource(rule, language),
+        passing: describePassingShare(rule.passing, language),
+        source: describeRuleSource(rule, language),
         confirmed: rule.unconfirmed === undefined,
       };
     }),

@@ -1,19 +1,22 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-const listed = (names: readonly string[], others: (count: number) => string): string =>
+const formatNameList = (names: readonly string[], others: (count: number) => string): string =>
   names.length > 3
     ? `${names.slice(0, 3).join(", ")} ${others(names.length - 3)}`
     : names.join(", ");
 
-/** Words of the list that leads an administrator from an empty system to the first nomination. */
-export const setupWords = catalogue({
+/**
+ * Messages for the checklist that guides an administrator from an empty system to the first
+ * nomination.
+ */
+export const setupMessages = defineMessages({
   vi: {
     title: "Chuẩn bị nhận hồ sơ",
     lead: (done: number, all: number) =>
       `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này biến mất.`,
     done: "Đã xong",
     lacking: (names: readonly string[]) =>
-      `Còn thiếu người ở: ${listed(names, (count) => `và ${count} nơi khác`)}.`,
+      `Còn thiếu người ở: ${formatNameList(names, (count) => `và ${count} nơi khác`)}.`,
     missing: (people: number) => `Còn thiếu ${people} người.`,
     tasks: {
       "own-name": {
@@ -53,23 +56,23 @@ export const setupWords = catalogue({
     },
   },
   en: {
-    title: "Before nominations can come",
+    title: "Before nominations can be accepted",
     lead: (done: number, all: number) =>
-      `${done} of ${all} things are done. Go from top to bottom; each line changes by itself once it is on record. When all is done, this list goes away.`,
+      `${done} of ${all} tasks are done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
     done: "Done",
     lacking: (names: readonly string[]) =>
-      `People are missing at: ${listed(names, (count) => `and ${count} others`)}.`,
+      `Role holders are missing at: ${formatNameList(names, (count) => `and ${count} others`)}.`,
     missing: (people: number) => `${people} more ${people === 1 ? "person" : "people"}.`,
     tasks: {
       "own-name": {
-        title: "Give your name",
-        hint: "The registry only has your mail address; mails and the log need a name.",
+        title: "Enter your name",
+        hint: "The registry only has your email address; emails and the log need a name.",
       },
       desk: { title: "Appraisal desk", hint: "Appraises dossiers after the province has agreed." },
-      chairman: { title: "Chairman who signs", hint: "Signs by the link in a mail." },
+      chairman: { title: "Signing chairman", hint: "Signs using an emailed link." },
       council: {
         title: "Emulation and commendation council",
-        hint: "Its chair and two members at least: with fewer no vote is secret.",
+        hint: "At least a chair and two members: with fewer, votes cannot be secret.",
       },
       clusters: {
         title: "Clusters of the year",
@@ -81,7 +84,7 @@ export const setupWords = catalogue({
       },
       officers: {
         title: "The first cooperative and its officer",
-        hint: "Cooperatives can also register by themselves on the first page; the province’s reviewer confirms.",
+        hint: "Cooperatives can also register themselves from the home page; the province’s reviewer confirms them.",
       },
       seal: {
         title: "The Alliance’s own seal and signature",
@@ -89,11 +92,11 @@ export const setupWords = catalogue({
       },
       "help-line": {
         title: "Help line",
-        hint: "It is a sample. This number stands at the foot of every page and mail.",
+        hint: "This is a sample number. It appears at the bottom of every page and email.",
       },
       season: {
         title: "Open for nominations",
-        hint: "Open a season. From its first day, cooperatives can send in dossiers.",
+        hint: "Open a season. From its first day, cooperatives can submit dossiers.",
       },
     },
   },

@@ -10,25 +10,25 @@ import type {
   Season,
 } from "../../../schemas/registry.ts";
 
-/** What the records say of how far a new system is. */
-export type SetupFacts = {
+/** The registry data from which a new system's setup progress is derived. */
+export type SetupState = {
   readonly today: LocalDate;
-  /** Who holds a role today, for every role but the officer's: of those there are tens of thousands. */
+  /** Current holders of every role except officer, of which there are tens of thousands. */
   readonly holders: readonly { readonly role: PersonRole }[];
-  readonly anyOfficer: boolean;
-  /** The clusters of this year, or of the last one until there are new ones. */
+  readonly hasOfficer: boolean;
+  /** This year's clusters, or last year's until new ones exist. */
   readonly clusters: readonly Cluster[];
-  /** Their members. */
+  /** The members of those clusters. */
   readonly alliances: readonly Organisation[];
   readonly seasons: readonly Season[];
-  /** Whose list it is. */
-  readonly reader: Person;
+  /** The administrator viewing the checklist. */
+  readonly administrator: Person;
   readonly helpLine: string | undefined;
-  /** Decisions would carry the sample seal. */
+  /** True if decisions would carry the sample seal. */
   readonly sampleSeal: boolean;
 };
 
-/** A thing to be done before nominations can come and be decided on. */
+/** A setup task to complete before nominations can be accepted and decided. */
 export type SetupTask = {
   readonly name:
     | "own-name"
@@ -43,69 +43,78 @@ export type SetupTask = {
     | "season";
   readonly done: boolean;
   readonly href: string;
-  /** Where something is missing. */
+  /** Names of the alliances that lack a role holder. */
   readonly lacking?: readonly string[];
-  /** How many people are missing, where it takes several. */
+  /** Number of people still needed, for a task that needs several. */
   readonly missing?: number;
 };
 
-const appointing = (organisationId: string, ...roles: readonly RoleName[]): string =>
+const appointUrl = (organisationId: string, ...roles: readonly RoleName[]): string =>
   `/registry/organisations/${organisationId}/people?${roles.map((role) => `role=${role}`).join("&")}`;
 
-/** Every task in the order in which it is best done, each with where that is. */
-export const setupTasks = (facts: SetupFacts): readonly SetupTask[] => {
-  const { today, holders, clusters, alliances, seasons, reader } = facts;
-  const held = (role: RoleName, organisationId?: string) =>
+/** Returns every setup task in the recommended order, with its status and the URL of its page. */
+export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
+  const { today, holders, clusters, alliances, seasons, administrator } = state;
+  const countHolders = (role: RoleName, organisationId?: string) =>
     holders.filter(
       ({ role: seat }) =>
         seat.role === role &&
         (organisationId === undefined || seat.organisationId === organisationId),
     ).length;
-  const one = (name: "chairman" | "desk"): SetupTask => ({
+  const singleHolderTask = (name: "chairman" | "desk"): SetupTask => ({
     name,
-    done: held(name) > 0,
-    href: appointing(nationalAllianceId, name),
+    done: countHolders(name) > 0,
+    href: appointUrl(nationalAllianceId, name),
   });
-  const chaired = held("council-chair") > 0;
-  // Somebody who chairs and is a member as well has one ballot.
+  const hasChair = countHolders("council-chair") > 0;
+  // A chair who is also a member has only one ballot.
   const council = new Set(
     holders.flatMap(({ role: { role, personId } }) =>
       role === "council-chair" || role === "council-member" ? [personId] : [],
     ),
   );
-  const absent = Math.max(sessionRules.leastSecret - council.size, chaired ? 0 : 1);
-  const unmanned = alliances
+  const missingMembers = Math.max(
+    sessionRules.minVotersForSecrecy - council.size,
+    hasChair ? 0 : 1,
+  );
+  const unstaffed = alliances
     .map(({ id, name }) => ({
       id,
       name,
-      roles: (["reviewer", "cluster-voter"] as const).filter((role) => held(role, id) === 0),
+      roles: (["reviewer", "cluster-voter"] as const).filter(
+        (role) => countHolders(role, id) === 0,
+      ),
     }))
     .filter(({ roles }) => roles.length > 0);
   const year = today.slice(0, 4);
-  const [first] = unmanned;
+  const [first] = unstaffed;
   return [
-    // The first administrator comes in by an address, and is called by it until a name is given.
-    { name: "own-name", done: reader.name !== reader.email, href: `/registry/people/${reader.id}` },
-    one("desk"),
-    one("chairman"),
+    // The first administrator's name is their email address until they enter one.
+    {
+      name: "own-name",
+      done: administrator.name !== administrator.email,
+      href: `/registry/people/${administrator.id}`,
+    },
+    singleHolderTask("desk"),
+    singleHolderTask("chairman"),
     {
       name: "council",
-      done: absent === 0,
-      missing: absent,
-      href: appointing(nationalAllianceId, chaired ? "council-member" : "council-chair"),
+      done: missingMembers === 0,
+      missing: missingMembers,
+      href: appointUrl(nationalAllianceId, hasChair ? "council-member" : "council-chair"),
     },
     { name: "clusters", done: clusters.length > 0, href: `/registry/clusters/${year}/new` },
     {
       name: "alliances",
-      done: alliances.length > 0 && unmanned.length === 0,
-      href: first ? appointing(first.id, ...first.roles) : "/registry/organisations",
-      lacking: unmanned.map(({ name }) => name),
+      done: alliances.length > 0 && unstaffed.length === 0,
+      href: first ? appointUrl(first.id, ...first.roles) : "/registry/organisations",
+      lacking: unstaffed.map(({ name }) => name),
     },
-    { name: "officers", done: facts.anyOfficer, href: "/registry/organisations/new" },
-    { name: "seal", done: !facts.sampleSeal, href: "/registry/operation#seal" },
+    { name: "officers", done: state.hasOfficer, href: "/registry/organisations/new" },
+    { name: "seal", done: !state.sampleSeal, href: "/registry/operation#seal" },
     {
       name: "help-line",
-      done: !isSampleLine(facts.helpLine),
+      done: !isSampleHelpLine(state.helpLine),
       href: "/registry/operation#help-line",
     },
     {
@@ -116,6 +125,6 @@ export const setupTasks = (facts: SetupFacts): readonly SetupTask[] => {
   ];
 };
 
-/** Whether the help line is the one that a system has before it is given its own. */
-export const isSampleLine = (line: string | undefined): boolean =>
+/** Returns whether the help line is unset or still the sample number. */
+export const isSampleHelpLine = (line: string | undefined): boolean =>
   line === undefined || line.includes("(số mẫu)");

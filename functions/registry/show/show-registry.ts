@@ -3,125 +3,137 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import { type Organisation, RoleName } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { isListed } from "../../platform/pure/listed.ts";
-import { deskSeat, seatOf } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
+import { isListedOrganisation } from "../../platform/pure/listed.ts";
+import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import { filterOpenProposals } from "../proposal-state.ts";
-import { secondVoices } from "../second-word.ts";
-import { openTasks, seesSetup } from "./open-tasks.rules.ts";
+import { findSecondApprovers } from "../second-word.ts";
+import { pendingSetupChecklist, canSeeSetupTasks } from "./open-tasks.rules.ts";
 import {
-  fitsRoleFilter,
-  type HandedOver,
+  matchesRoleFilter,
+  type HandOverSummary,
   type ListedRole,
   readRoleFilter,
   type RegistryView,
   type RoleFilter,
 } from "./registry-view.rules.ts";
-import { FoundRolesPage, RegistryPage } from "./registry.page.tsx";
+import { RoleSearchPage, RegistryPage } from "./registry.page.tsx";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
 
-/** The registry as the desk reads it; an administrator also finds the way to hand roles over. */
+/** Shows the registry overview to the desk. Administrators also get links to hand roles over. */
 export const showRegistry =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
-    if (!deskSeat(viewer)) throw new Forbidden("desk");
-    const { registry, clock } = world;
-    const day = dayOf(clock.now());
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
+    if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may view the registry");
+    const { registry, clock } = deps;
+    const day = toLocalDate(clock.now());
     const filter = readRoleFilter(query);
-    const mayHandOver = seatOf(viewer, ["administrator"]) !== undefined;
+    const canHandOver = findViewerSeat(viewer, ["administrator"]) !== undefined;
     if (filter.search.trim() !== "" || filter.role !== "") {
-      const { roles, moreRoles } = await readRoles(registry, filter, day);
-      return show(FoundRolesPage({ frame, roles, moreRoles, filter, mayHandOver }));
+      const { roles, moreRoles: hasMoreRoles } = await loadRoles(registry, filter, day);
+      return htmlReply(RoleSearchPage({ pageContext, roles, hasMoreRoles, filter, canHandOver }));
     }
     const thisYear = Number(day.slice(0, 4));
     const year = /^20\d\d$/.test(query.get("year") ?? "") ? Number(query.get("year")) : thisYear;
-    const isBegun = year !== thisYear || !seesSetup(frame);
-    const [[seasons, campaigns], proposals, held, clusters, before, regulations, anyOfficer] =
-      await Promise.all([
-        seasonsOf(registry),
-        waitingProposals(world),
-        readRoles(registry, filter, day),
-        registry.clusters(year),
-        registry.clusters(year - 1),
-        registry.regulations(),
-        isBegun || registry.everHeld("officer"),
-      ]);
-    const { roles, moreRoles, office, bodies } = held;
-    // Units register for a year before it begins, and its clusters are asked.
-    const known = [thisYear + 1, thisYear, year, ...seasons.map((season) => season.year)];
-    const years = [...new Set(known)].toSorted((one, two) => two - one);
-    const notYet = before.filter(({ id }) => !clusters.some((cluster) => cluster.id === id));
-    const latest = clusters.length > 0 ? clusters : before;
+    const skipSetup = year !== thisYear || !canSeeSetupTasks(pageContext);
+    const [
+      [seasons, campaigns],
+      proposals,
+      roleList,
+      clusters,
+      previousClusters,
+      regulations,
+      hasOfficer,
+    ] = await Promise.all([
+      loadSeasonsAndCampaigns(registry),
+      loadPendingProposals(deps),
+      loadRoles(registry, filter, day),
+      registry.listClusters(year),
+      registry.listClusters(year - 1),
+      registry.listRegulations(),
+      skipSetup || registry.wasRoleEverHeld("officer"),
+    ]);
+    const { roles, moreRoles: hasMoreRoles, officeHolders, bodies: alliances } = roleList;
+    // Include next year: units register before it begins, and invitations go to its clusters.
+    const candidateYears = [thisYear + 1, thisYear, year, ...seasons.map((season) => season.year)];
+    const years = [...new Set(candidateYears)].toSorted((a, b) => b - a);
+    const missingClusters = previousClusters.filter(
+      ({ id }) => !clusters.some((cluster) => cluster.id === id),
+    );
+    const latest = clusters.length > 0 ? clusters : previousClusters;
     const members = latest.flatMap((cluster) => cluster.members);
-    const setup = isBegun
+    const setup = skipSetup
       ? []
-      : openTasks(frame, {
+      : pendingSetupChecklist(pageContext, {
           today: day,
-          holders: office,
-          anyOfficer,
+          holders: officeHolders,
+          hasOfficer,
           clusters: latest,
           seasons,
-          alliances: bodies.filter(({ id }) => members.includes(id)),
+          alliances: alliances.filter(({ id }) => members.includes(id)),
         });
-    return show(
+    return htmlReply(
       RegistryPage({
-        frame,
+        pageContext,
         day,
         roles,
-        moreRoles,
+        hasMoreRoles,
         filter,
-        mayHandOver,
+        canHandOver,
         year,
         years,
         clusters,
-        notYet,
-        bodies,
+        missingClusters,
+        alliances,
         seasons,
         campaigns,
         regulations,
         setup,
-        said: (["appointed", "corrected", "days", "ended", "season", "withdrawn"] as const).find(
-          (one) => one === query.get("said"),
+        notice: (["appointed", "corrected", "days", "ended", "season", "withdrawn"] as const).find(
+          (value) => value === query.get("said"),
         ),
-        handedOver: await handedOverIn(world, query),
+        handedOver: await loadHandOverSummary(deps, query),
         proposals,
-        proposed: await askedAbout(world, proposals, query.get("proposed")),
+        proposalApprovers: await loadApproverNames(deps, proposals, query.get("proposed")),
       }),
     );
   };
 
-/** What the address says of a hand-over just done; the name comes from the registry, not from it. */
-const handedOverIn = async (
-  { registry }: Pick<World, "registry">,
+/**
+ * Reads the summary of a completed hand-over from the query string. The name is loaded from the
+ * registry, never taken from the URL.
+ */
+const loadHandOverSummary = async (
+  { registry }: Pick<Deps, "registry">,
   query: URLSearchParams,
-): Promise<HandedOver | undefined> => {
+): Promise<HandOverSummary | undefined> => {
   const to = query.get("to");
-  const person = to === null ? undefined : await registry.person(to);
-  const count = (name: string) => {
+  const person = to === null ? undefined : await registry.findPerson(to);
+  const readCount = (name: string) => {
     const text = query.get(name) ?? "";
     return /^\d{1,4}$/.test(text) ? Number(text) : 0;
   };
   if (!person) return undefined;
-  return { name: person.name, asked: count("asked"), left: count("left") };
+  return { name: person.name, asked: readCount("asked"), left: readCount("left") };
 };
 
-const seasonsOf = async (registry: World["registry"]) => {
-  const seasons = await registry.seasons();
-  return [seasons, await registry.campaignsOf(seasons)] as const;
+const loadSeasonsAndCampaigns = async (registry: Deps["registry"]) => {
+  const seasons = await registry.listSeasons();
+  return [seasons, await registry.findCampaignsForSeasons(seasons)] as const;
 };
 
-const waitingProposals = async (
-  world: DepsFrom<typeof dependencies>,
+const loadPendingProposals = async (
+  deps: DepsFrom<typeof dependencies>,
 ): Promise<RegistryView["proposals"]> => {
-  const { registry, seatChanges } = world;
-  const open = await filterOpenProposals(world, await seatChanges.waiting());
-  const people = await registry.people(open.flatMap(({ from = [] }) => from));
+  const { registry, seatChanges } = deps;
+  const open = await filterOpenProposals(deps, await seatChanges.listPending());
+  const people = await registry.findPeople(open.flatMap(({ from = [] }) => from));
   return open.map((proposal) => {
     const { from } = proposal;
     const fromName = people.find(({ id }) => id === from)?.name ?? from;
@@ -129,51 +141,54 @@ const waitingProposals = async (
   });
 };
 
-/** Who may agree to the proposal that the address names. */
-const askedAbout = async (
-  world: Pick<World, "clock" | "registry">,
+/** Loads the names of the possible approvers of the pending proposal with the given id. */
+const loadApproverNames = async (
+  deps: Pick<Deps, "clock" | "registry">,
   proposals: RegistryView["proposals"],
   id: string | null,
 ): Promise<string[] | undefined> => {
-  const named = proposals.find(({ proposal }) => proposal.id === id);
-  if (!named) return undefined;
-  return (await secondVoices(world)(named.proposal)).map(({ person }) => person.name);
+  const match = proposals.find(({ proposal }) => proposal.id === id);
+  if (!match) return undefined;
+  return (await findSecondApprovers(deps)(match.proposal)).map(({ person }) => person.name);
 };
 
 /**
- * Who holds which role today, with the bodies where they do. Of officers there are tens of thousands: they are
- * found by a name.
+ * Loads the current role holders and their organisations. Officers number in the tens of thousands,
+ * so they are loaded only by name search.
  */
-const readRoles = async (registry: World["registry"], filter: RoleFilter, day: LocalDate) => {
+const loadRoles = async (registry: Deps["registry"], filter: RoleFilter, day: LocalDate) => {
   const { role, search } = filter;
-  const named = (role === "" || role === "officer") && search.trim() !== "";
-  const [office, officers, alliances, national] = await Promise.all([
-    role === "officer" ? [] : registry.holdersOfOffice(day),
-    named ? registry.officersNamed(search, day) : { found: [], more: false },
-    registry.alliances(),
-    registry.organisations([nationalAllianceId]),
+  const searchesOfficers = (role === "" || role === "officer") && search.trim() !== "";
+  const [officeHolders, officers, alliances, national] = await Promise.all([
+    role === "officer" ? [] : registry.listNonOfficerHolders(day),
+    searchesOfficers ? registry.searchOfficers(search, day) : { holders: [], hasMore: false },
+    registry.listAlliances(),
+    registry.findOrganisations([nationalAllianceId]),
   ]);
-  const holders = [...office, ...officers.found];
+  const holders = [...officeHolders, ...officers.holders];
   const known = [...alliances, ...national];
-  const others = holders
+  const missingIds = holders
     .map(({ role: { organisationId } }) => organisationId)
-    .filter((id) => !known.some((one) => one.id === id));
-  const more = others.length > 0 ? await registry.organisations(others) : [];
-  const bodies = [...known, ...more];
-  const roles = listedRoles(holders, bodies, filter);
-  return { office, bodies, roles, moreRoles: officers.more };
+    .filter((id) => !known.some((organisation) => organisation.id === id));
+  const extraOrganisations =
+    missingIds.length > 0 ? await registry.findOrganisations(missingIds) : [];
+  const bodies = [...known, ...extraOrganisations];
+  const roles = toListedRoles(holders, bodies, filter);
+  return { officeHolders, bodies, roles, moreRoles: officers.hasMore };
 };
 
-/** Who holds which role, in the order of roles, then of bodies. */
-const listedRoles = (
+/** Builds the filtered rows of the role list, sorted by role and then by organisation. */
+const toListedRoles = (
   holders: readonly SeatHolder[],
   bodies: readonly Organisation[],
   filter: RoleFilter,
 ): ListedRole[] => {
   const names = new Map(bodies.map(({ id, name }) => [id, name]));
-  const asking = new Set(bodies.filter((body) => !isListed(body)).map(({ id }) => id));
+  const unconfirmedIds = new Set(
+    bodies.filter((organisation) => !isListedOrganisation(organisation)).map(({ id }) => id),
+  );
   return holders
-    .filter(({ role }) => !asking.has(role.organisationId))
+    .filter(({ role }) => !unconfirmedIds.has(role.organisationId))
     .map(({ person, role }) => ({
       role: role.role,
       organisationId: role.organisationId,
@@ -184,11 +199,11 @@ const listedRoles = (
       from: role.from,
       signsAs: role.signsAs,
     }))
-    .filter((listed) => fitsRoleFilter(listed, filter))
+    .filter((listed) => matchesRoleFilter(listed, filter))
     .toSorted(
-      (one, two) =>
-        RoleName.options.indexOf(two.role) - RoleName.options.indexOf(one.role) ||
-        one.organisation.localeCompare(two.organisation, "vi"),
+      (a, b) =>
+        RoleName.options.indexOf(b.role) - RoleName.options.indexOf(a.role) ||
+        a.organisation.localeCompare(b.organisation, "vi"),
     );
 };
 

@@ -1,125 +1,132 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry.ts";
-import type { AwardSum, Comparison, NominationSum } from "../../../schemas/report-sums.ts";
-import { type OwnScores, ownScores } from "./own-scores.rules.ts";
-import { yearsOf, type Period } from "./period.rules.ts";
+import type { AwardSum, RankComparison, NominationSum } from "../../../schemas/report-sums.ts";
+import { type SelfScoreComparison, compareSelfScores } from "./own-scores.rules.ts";
+import { yearsInPeriod, type FairnessPeriod } from "./period.rules.ts";
 import {
-  type AllianceLine,
-  allianceLines,
-  type AllianceLines,
-  alphabetically,
-  provinces,
-  type Provinces,
+  type AllianceLineage,
+  resolveAllianceLineages,
+  type AllianceLineages,
+  compareVietnamese,
+  groupProvincesByResult,
+  type ProvinceGroups,
 } from "./provinces.rules.ts";
-import { rotation, type Rotation, type Win } from "./rotation.rules.ts";
-import { shares, type Shares } from "./shares.rules.ts";
-import { mostOppositeFirst } from "../../../schemas/rules/votes-and-scores.rules.ts";
+import { computeRotation, type RotationStats, type AwardWin } from "./rotation.rules.ts";
+import { computeShares, type NomineeShares } from "./shares.rules.ts";
+import { sortByDisagreement } from "../../../schemas/rules/votes-and-scores.rules.ts";
 
-/** All that a report is made of, as it was read. */
-export type Material = {
-  readonly period: Period;
+/** The raw data from which a fairness report is computed. */
+export type FairnessData = {
+  readonly period: FairnessPeriod;
   readonly today: LocalDate;
   readonly alliances: readonly Organisation[];
-  /** The clusters of the latest year of the period that has any. */
+  /** The clusters of the latest year in the period that has any. */
   readonly clusters: readonly Cluster[];
-  /** Those of the period's seasons. */
+  /** Nomination totals of the period's seasons. */
   readonly nominated: readonly NominationSum[];
-  /** Those of any year: the period is compared with the years before. */
+  /** Award totals of all years, since the period is compared with earlier years. */
   readonly awards: readonly AwardSum[];
-  readonly compared: readonly Comparison[];
-  /** Whether older sessions were not read, being too many. */
-  readonly unread: boolean;
+  readonly compared: readonly RankComparison[];
+  /** Whether older sessions were omitted because of the session limit. */
+  readonly sessionsOmitted: boolean;
 };
 
-/** How the awards of one cluster went round; without a name, the provinces that no cluster lists. */
-export type ClusterRotation = Rotation & {
+/**
+ * Award rotation within one cluster. The entry without a name covers the provinces that are in no
+ * cluster.
+ */
+export type ClusterRotation = RotationStats & {
   readonly name: string | undefined;
-  readonly lines: readonly AllianceLine[];
+  readonly lines: readonly AllianceLineage[];
 };
 
-/** Everything that the report says, before it is put into words. */
+/** The figures of the fairness report, before localisation. */
 export type FairnessReport = {
-  readonly period: Period;
+  readonly period: FairnessPeriod;
   readonly years: readonly number[];
-  /** Provinces are those of this day. */
+  /** The day whose province boundaries are used. */
   readonly asOf: LocalDate;
   readonly nominated: number;
   readonly awards: number;
-  /** Awards of bodies that belong to no province, such as units of the national alliance. */
+  /**
+   * Number of awards to organisations without a province, such as units of the national alliance.
+   */
   readonly withoutProvince: number;
   readonly rotations: readonly ClusterRotation[];
-  readonly comparisons: readonly Comparison[];
-  readonly unread: boolean;
-  readonly shares: Shares;
-  readonly provinces: Provinces;
-  readonly ownScores: readonly OwnScores[];
+  readonly comparisons: readonly RankComparison[];
+  readonly sessionsOmitted: boolean;
+  readonly shares: NomineeShares;
+  readonly provinces: ProvinceGroups;
+  readonly ownScores: readonly SelfScoreComparison[];
 };
 
-/** Makes the report. The order of what was read changes nothing in it. */
-export const fairnessReport = (material: Material): FairnessReport => {
-  const { period, today, alliances, compared, unread } = material;
-  const years = yearsOf(period);
+/** Computes the fairness report. The result does not depend on the order of the input. */
+export const buildFairnessReport = (data: FairnessData): FairnessReport => {
+  const { period, today, alliances, compared, sessionsOmitted } = data;
+  const years = yearsInPeriod(period);
   const endOfPeriod = `${period.to}-12-31`;
   const asOf = endOfPeriod < today ? endOfPeriod : today;
-  const lines = allianceLines(alliances, asOf);
-  const fits = (award: string) => period.award === undefined || award === period.award;
-  const nominated = material.nominated
-    .filter(({ award }) => fits(award))
-    .map((one) => ({ ...one, member: lines.become(one.allianceId) }));
-  const awards = material.awards.filter(({ award }) => fits(award));
-  const within = awards.filter(({ year }) => years.includes(year));
-  const wins = winsOf(awards, lines);
-  const winsWithin = wins.filter(({ year }) => years.includes(year));
+  const lines = resolveAllianceLineages(alliances, asOf);
+  const matchesAward = (award: string) => period.award === undefined || award === period.award;
+  const nominated = data.nominated
+    .filter(({ award }) => matchesAward(award))
+    .map((entry) => ({ ...entry, member: lines.currentIdOf(entry.allianceId) }));
+  const awards = data.awards.filter(({ award }) => matchesAward(award));
+  const periodAwards = awards.filter(({ year }) => years.includes(year));
+  const wins = expandWins(awards, lines);
+  const periodWins = wins.filter(({ year }) => years.includes(year));
   return {
     period,
     years,
     asOf,
-    nominated: sum(nominated.map((one) => one.nominated)),
-    awards: sum(within.map(({ awarded }) => awarded)),
-    withoutProvince: sum(within.map(({ awarded }) => awarded)) - winsWithin.length,
-    rotations: rotationsOf(material.clusters, lines, years, wins),
-    comparisons: mostOppositeFirst(compared.filter(({ award }) => fits(award))),
-    unread,
-    shares: shares(nominated),
-    provinces: provinces(lines.lines, nominated, winsWithin),
-    ownScores: ownScores(lines.lines, nominated),
+    nominated: sum(nominated.map((entry) => entry.nominated)),
+    awards: sum(periodAwards.map(({ awarded }) => awarded)),
+    withoutProvince: sum(periodAwards.map(({ awarded }) => awarded)) - periodWins.length,
+    rotations: buildClusterRotations(data.clusters, lines, years, wins),
+    comparisons: sortByDisagreement(compared.filter(({ award }) => matchesAward(award))),
+    sessionsOmitted,
+    shares: computeShares(nominated),
+    provinces: groupProvincesByResult(lines.lines, nominated, periodWins),
+    ownScores: compareSelfScores(lines.lines, nominated),
   };
 };
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-const winsOf = (awards: readonly AwardSum[], lines: AllianceLines): Win[] =>
+const expandWins = (awards: readonly AwardSum[], lines: AllianceLineages): AwardWin[] =>
   awards.flatMap(({ year, allianceId, province, awarded }) => {
     const member =
       allianceId === undefined
         ? province !== undefined && lines.ofProvince(province, year)
-        : lines.become(allianceId);
+        : lines.currentIdOf(allianceId);
     return member ? Array.from({ length: awarded }, () => ({ year, member })) : [];
   });
 
-const rotationsOf = (
+const buildClusterRotations = (
   clusters: readonly Cluster[],
-  { lines, become }: AllianceLines,
+  { lines, currentIdOf }: AllianceLineages,
   years: readonly number[],
-  wins: readonly Win[],
+  wins: readonly AwardWin[],
 ): ClusterRotation[] => {
   const listed = clusters
-    .toSorted((one, two) => alphabetically(one.name, two.name))
-    .map(({ name, members }) => ({ name, members: new Set(members.map(become)) }));
+    .toSorted((a, b) => compareVietnamese(a.name, b.name))
+    .map(({ name, members }) => ({ name, members: new Set(members.map(currentIdOf)) }));
   const inCluster = (id: string) => listed.some(({ members }) => members.has(id));
-  const won = new Set(wins.filter(({ year }) => years.includes(year)).map(({ member }) => member));
+  const winners = new Set(
+    wins.filter(({ year }) => years.includes(year)).map(({ member }) => member),
+  );
   const groups = [
     ...listed.map(({ name, members }) => ({
       name,
       lines: lines.filter(({ id }) => members.has(id)),
     })),
-    { name: undefined, lines: lines.filter(({ id }) => won.has(id) && !inCluster(id)) },
+    { name: undefined, lines: lines.filter(({ id }) => winners.has(id) && !inCluster(id)) },
   ];
   return groups
     .filter((group) => group.lines.length > 0)
     .map((group) => {
-      const named = group.lines.toSorted((one, two) => alphabetically(one.province, two.province));
-      const members = named.map(({ id }) => id);
-      return { ...rotation(members, years, wins), name: group.name, lines: named };
+      const sortedLines = group.lines.toSorted((a, b) => compareVietnamese(a.province, b.province));
+      const members = sortedLines.map(({ id }) => id);
+      return { ...computeRotation(members, years, wins), name: group.name, lines: sortedLines };
     });
 };

@@ -1,9 +1,9 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 type Part = { readonly count: number; readonly of: number };
 
-/** Words of the fairness report: its page and its sheet. */
-export const fairnessWords = catalogue({
+/** Messages for the fairness report's page and spreadsheet. */
+export const fairnessMessages = defineMessages({
   vi: {
     title: "Báo cáo công bằng",
     lead: "Khen thưởng có luân phiên không, phiếu bầu có theo điểm thẩm định không, ai chưa từng được chọn. Báo cáo chỉ đếm; nhận xét là việc của người đọc.",
@@ -60,8 +60,8 @@ export const fairnessWords = catalogue({
           : strict
             ? `Đúng như theo lượt: trong ${of} năm so được, không tỉnh nào được lần nữa khi còn tỉnh chưa được. Nên đối chiếu với điểm thẩm định.`
             : `Không theo lượt chặt chẽ: ${count} trên ${of} năm so được là giữ lượt.`,
-      how: (rest: number, least: number) =>
-        `Cách tính: một khen thưởng chỉ được so khi trong ${rest} năm trước đó cả cụm có ít nhất một khen thưởng đã ghi. Một năm giữ lượt khi không tỉnh nào được lần nữa trong lúc còn tỉnh khác chưa được; cần ít nhất ${least} năm có khen thưởng.`,
+      how: (restYears: number, minimum: number) =>
+        `Cách tính: một khen thưởng chỉ được so khi trong ${restYears} năm trước đó cả cụm có ít nhất một khen thưởng đã ghi. Một năm giữ lượt khi không tỉnh nào được lần nữa trong lúc còn tỉnh khác chưa được; cần ít nhất ${minimum} năm có khen thưởng.`,
       measure: "Điều đo được",
       figure: "Kết quả",
     },
@@ -89,8 +89,8 @@ export const fairnessWords = catalogue({
       outcome: "Kết quả",
       more: (left: number) => `Còn ${left} đối tượng lệch ít hơn, có đủ trong bảng tính.`,
       unread: "Các phiên cũ hơn không nằm trong bảng này. Xin chọn giai đoạn sớm hơn để xem.",
-      how: (least: number) =>
-        `Cách tính: lấy vòng một; người bằng nhau cùng hạng; thành viên không được bỏ phiếu cho một đối tượng thì không tính vào đối tượng ấy. Báo cáo không nêu số phiếu, và bỏ qua đối tượng có ít hơn ${least} phiếu trả lời.`,
+      how: (minimum: number) =>
+        `Cách tính: lấy vòng một; người bằng nhau cùng hạng; thành viên không được bỏ phiếu cho một đối tượng thì không tính vào đối tượng ấy. Báo cáo không nêu số phiếu, và bỏ qua đối tượng có ít hơn ${minimum} phiếu trả lời.`,
       session: "Phiên",
       body: "Nơi bỏ phiếu",
       closed: "Ngày đóng",
@@ -165,7 +165,7 @@ export const fairnessWords = catalogue({
   },
   en: {
     title: "Fairness report",
-    lead: "Whether awards take turns, whether votes follow the appraised score, who was never chosen. The report only counts; judging is for whoever reads it.",
+    lead: "Shows whether awards rotate, whether votes follow the appraised scores, and which provinces were never chosen. The report gives figures only; interpretation is up to the reader.",
     over: (award, from, to) => (from === to ? `${award}, ${from}` : `${award}, ${from}–${to}`),
     allAwards: "All awards",
     filter: { label: "Choose years and award", from: "From year", to: "To year", award: "Award" },
@@ -175,15 +175,15 @@ export const fairnessWords = catalogue({
         `More were chosen, so the latest of them are shown: ${from}–${to}. Choose other years to see earlier ones.`,
     },
     basis: (nominated, awards, day) =>
-      `${nominated} dossiers sent in and ${awards} awards on record in these years. Provinces are those of ${day}; one that merged counts for the new one.`,
+      `${nominated} dossiers submitted and ${awards} awards on record in these years. Provinces are as of ${day}; a merged province counts towards its successor.`,
     nothing: {
       title: "There is nothing to count in these years",
-      next: "No dossier was sent in and no award is on record for this choice. Choose other years or another award.",
+      next: "No dossiers were submitted and no awards are on record for this selection. Choose other years or another award.",
     },
     withoutProvince: (count) =>
       `${count} awards went to units that belong to no province, and are in no table by province.`,
     download: "Download the sheet (.xlsx)",
-    other: "Results of half a year or a whole one",
+    other: "Half-year and annual results",
     sheetFile: (from, to) => `fairness-report-${from}-${to}.xlsx`,
     province: "Province",
     joined: (names) => `with ${names}`,
@@ -193,7 +193,7 @@ export const fairnessWords = catalogue({
     unknown: "no figures yet",
     rotation: {
       title: "Rotation",
-      lead: "Each cell is the number of awards that bodies and people of a province got in a year.",
+      lead: "Each cell is the number of awards that a province’s organisations and individuals received in a year.",
       none: "No award of a province is on record in these years.",
       noCluster: "Provinces outside the clusters of the registry",
       nothingHere: "This cluster has no award in these years.",
@@ -211,38 +211,39 @@ export const fairnessWords = catalogue({
         strict === undefined
           ? "Too few years to say whether turns were taken."
           : strict
-            ? `Exactly as if in turns: in ${of} years that can be compared, no province got another one while some had none. Compare with the appraised scores.`
-            : `No strict turns: ${count} of ${of} years that can be compared keep to them.`,
-      how: (rest, least) =>
-        `How it is counted: an award is compared only when the cluster has one on record in the ${rest} years before. A year keeps to turns when no province gets another one while some have none; at least ${least} years with awards are needed.`,
+            ? `Consistent with strict turns: in ${of} comparable years, no province got a second award while others had none. Compare with the appraised scores.`
+            : `No strict turns: ${count} of ${of} comparable years follow them.`,
+      how: (restYears, minimum) =>
+        `How it is counted: an award is compared only when the cluster has one on record in the previous ${restYears} years. A year follows turns when no province gets a second award while others have none; at least ${minimum} years with awards are needed.`,
       measure: "Measure",
       figure: "Finding",
     },
     votes: {
       title: "Votes and appraised scores",
-      lead: "Every announced session is ranked twice: by the share that agreed and by the appraised score that voters saw. The one that differs most comes first.",
+      lead: "Every announced session is ranked twice: by the share of votes in favour and by the appraised score that voters saw. The session that differs most comes first.",
       none: "No announced session has two nominees with an appraised score yet.",
       over: (body, day) => `${body}, closed on ${day}`,
       pairs: (all, opposite, level) =>
         all === 0
           ? "All have the same score, so there is no pair to compare."
-          : `Of ${all} pairs with different scores, the lower score had more votes in ${opposite}, and as many in ${level}.`,
+          : `Of ${all} pairs with different scores, the lower score had more votes in ${opposite} and equal votes in ${level}.`,
       agree: "The place by votes and the place by score are the same for everyone.",
       nominee: "Nominee",
       score: "Score",
       byScore: "Place by score",
       byVotes: "Place by votes",
-      gap: "Apart",
+      gap: "Difference",
       chart: "Both places on one line",
       chartName: (score, votes, of) => `Place ${score} by score, place ${votes} by votes, of ${of}`,
       key: "The ring is the place by score, the dot the place by votes; the first place is on the left.",
       chosen: "chosen",
       notChosen: "not chosen",
       outcome: "Outcome",
-      more: (left) => `${left} more nominees are less far apart; the sheet has all of them.`,
+      more: (left) =>
+        `${left} more nominees have smaller differences; the spreadsheet lists all of them.`,
       unread: "Older sessions are not in this table. Choose earlier years to see them.",
-      how: (least) =>
-        `How it is counted: the first round; equals share a place; a member who may not vote on a nominee does not count for that nominee. No numbers of votes are told, and a nominee with fewer than ${least} answers is left out.`,
+      how: (minimum) =>
+        `How it is counted: only the first round is used; ties share a place; a member who may not vote on a nominee does not count for that nominee. Vote counts are not shown, and a nominee with fewer than ${minimum} answers is left out.`,
       session: "Session",
       body: "Who voted",
       closed: "Closed",
@@ -250,10 +251,10 @@ export const fairnessWords = catalogue({
     },
     shares: {
       title: "First time, and cooperatives",
-      lead: "Dossiers that were sent in, beside those with a decision.",
-      none: "No dossier was sent in in these years.",
+      lead: "Submitted dossiers, compared with those that received an award.",
+      none: "No dossiers were submitted in these years.",
       measure: "Share",
-      nominated: "Of dossiers sent in",
+      nominated: "Of dossiers submitted",
       chosen: "Of dossiers honoured",
       firstTime: "Nominated for the first time",
       cooperative: "Cooperatives",
@@ -263,7 +264,7 @@ export const fairnessWords = catalogue({
       firstTimeMeans: (years) =>
         `First time: nothing on record for the nominee, under any earlier name, in the ${years} years before.`,
       cooperativeMeans:
-        "Cooperatives: cooperatives, their unions, people’s credit funds, and whoever works there.",
+        "Cooperatives: cooperatives, their unions, people’s credit funds, and their staff.",
       compared: (more, part, percent) =>
         more === undefined
           ? `No dossier was honoured yet that could be compared with the share of over ${percent}%.`
@@ -271,27 +272,27 @@ export const fairnessWords = catalogue({
             ? `${part.count} of ${part.of} awards are of cooperatives: over ${percent}%, as the report below says.`
             : `${part.count} of ${part.of} awards are of cooperatives: not over ${percent}% as the report below says.`,
       source: (source, quoted) => `Where the share comes from: ${source}: “${quoted}”.`,
-      sourceAll: "It is said of all awards together; look at it with “All awards”.",
-      mark: (percent) => `The upright line is at ${percent}%.`,
+      sourceAll: "That figure covers all awards together; choose “All awards” to compare.",
+      mark: (percent) => `The vertical line is at ${percent}%.`,
     },
     provinces: {
       title: "Never chosen",
-      lead: "Provinces whose dossiers came to an end without an award, and those that sent in none.",
+      lead: "Provinces whose dossiers ended without an award, and those that submitted none.",
       neverChosen: (count) => `${count} provinces had dossiers, and no award`,
       neverChosenNone: "There is no province whose dossiers all came to an end without an award.",
-      neverNominated: (count) => `${count} provinces sent in nothing and have no award`,
+      neverNominated: (count) => `${count} provinces submitted nothing and have no award`,
       neverNominatedNone: "Every province has a dossier or an award.",
       others: "The other provinces",
       othersNone: "There are no others yet.",
-      nominated: "Sent in",
-      ended: "Came to an end",
+      nominated: "Submitted",
+      ended: "Ended",
       won: "Awards on record",
       chart: "Chart",
-      key: "The upper bar is the dossiers sent in, the lower one the awards on record.",
-      how: "How it is counted: a dossier still on its way is not called never chosen. Awards on record include years before this system, where they were entered, and may therefore be more than the dossiers.",
+      key: "The upper bar shows dossiers submitted, the lower one awards on record.",
+      how: "How it is counted: a dossier still in progress does not count as never chosen. Awards on record include any entered for years before this system, so they may outnumber the dossiers.",
     },
     granted: {
-      title: "Figures printed of these years",
+      title: "Published figures for these years",
       lead: (source) =>
         `${source}. It has figures and no names, so the tables above cannot count them.`,
       award: "Award",
@@ -308,10 +309,10 @@ export const fairnessWords = catalogue({
       group: "Group",
       groups: {
         neverChosen: "Never chosen",
-        neverNominated: "Sent in nothing",
+        neverNominated: "Submitted nothing",
         others: "Other",
       },
-      madeOn: (day) => `Made on ${day} from what the system holds.`,
+      madeOn: (day) => `Generated on ${day} from the system’s records.`,
     },
   },
 });

@@ -1,50 +1,59 @@
 import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Comparison } from "../../../schemas/report-sums.ts";
+import type { RankComparison } from "../../../schemas/report-sums.ts";
 import type { ClusterRotation } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.messages.ts";
-import { exceeds, type Shares } from "./shares.rules.ts";
+import { fairnessMessages } from "./fairness.messages.ts";
+import { exceedsShare, type NomineeShares } from "./shares.rules.ts";
 
-/** What the figures of one cluster say, a sentence each; the page and the sheet say the same. */
+/**
+ * Returns the localised findings about one cluster's award rotation, shared by the page and the
+ * spreadsheet.
+ */
 export const rotationFindings = (cluster: ClusterRotation, language: Language): string[] => {
-  const words = fairnessWords[language].rotation;
+  const messages = fairnessMessages[language].rotation;
   const { awards, rested, longestRun, turns, lines, name } = cluster;
-  if (awards === 0) return [words.nothingHere];
+  if (awards === 0) return [messages.nothingHere];
   const provinces = longestRun.members
     .map((member) => lines.find(({ id }) => id === member)?.province ?? member)
     .join(", ");
   return [
-    words.rested(rested, fairnessRules.restYears),
-    words.run(longestRun.years, provinces),
-    // Provinces that share no cluster share no turn either.
-    ...(name === undefined ? [] : [words.turns(turns.strict, turns)]),
+    messages.rested(rested, fairnessRules.restYears),
+    messages.run(longestRun.years, provinces),
+    // Turns apply only within a cluster.
+    ...(name === undefined ? [] : [messages.turns(turns.strict, turns)]),
   ];
 };
 
-/** What the pairs of one comparison say. */
+/** Returns the localised findings of one comparison between votes and scores. */
 export const comparisonFindings = (
-  { pairs, nominees }: Comparison,
+  { pairs, nominees }: RankComparison,
   language: Language,
 ): string[] => {
-  const words = fairnessWords[language].votes;
-  const same = nominees.every(({ byScore, byVotes }) => byScore === byVotes);
+  const messages = fairnessMessages[language].votes;
+  const ranksAgree = nominees.every(({ byScore, byVotes }) => byScore === byVotes);
   return [
-    words.pairs(pairs.all, pairs.opposite, pairs.level),
-    ...(same && pairs.all > 0 ? [words.agree] : []),
+    messages.pairs(pairs.all, pairs.opposite, pairs.level),
+    ...(ranksAgree && pairs.all > 0 ? [messages.agree] : []),
   ];
 };
 
-/** What the shares say beside the one that a source names. */
+/**
+ * Returns the localised findings that compare the cooperatives' share with the published benchmark.
+ */
 export const shareFindings = (
-  { cooperative }: Shares,
+  { cooperative }: NomineeShares,
   allAwards: boolean,
   language: Language,
 ): string[] => {
-  const words = fairnessWords[language].shares;
+  const messages = fairnessMessages[language].shares;
   const { percent, source, quoted } = cooperativeShare;
   return [
-    words.compared(exceeds(cooperative.chosen, cooperativeShare), cooperative.chosen, percent),
-    words.source(source, quoted),
-    ...(allAwards ? [] : [words.sourceAll]),
+    messages.compared(
+      exceedsShare(cooperative.chosen, cooperativeShare),
+      cooperative.chosen,
+      percent,
+    ),
+    messages.source(source, quoted),
+    ...(allAwards ? [] : [messages.sourceAll]),
   ];
 };

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the part of the fairness report on who overrates themselves. */
-export const ownScoresWords = catalogue({
+/** Messages for the fairness report's section on self-assessed and appraised scores. */
+export const selfScoreMessages = defineMessages({
   vi: {
     title: "Tự chấm và thẩm định",
     lead: "Điểm trung bình mà các đơn vị của một tỉnh tự chấm, bên cạnh điểm người thẩm định cho. Tỉnh tự chấm cao hơn nhiều nhất đứng trước.",
@@ -12,9 +12,9 @@ export const ownScoresWords = catalogue({
     over: "Chênh",
   },
   en: {
-    title: "Own points and appraised points",
-    lead: "What the units of a province give themselves on average, beside what the appraisers gave them. Those who overrate themselves most come first.",
-    none: "No nomination of this period was scored both by its unit, by the scale of a cluster, and by an appraiser.",
+    title: "Self-assessed and appraised scores",
+    lead: "The average score that a province’s units give themselves, compared with the appraisers’ score. Those that overrate themselves most come first.",
+    none: "No nomination in this period has both a self-assessed score on a cluster’s scale and an appraised score.",
     scored: "Nominations",
     own: "Own",
     appraised: "Appraised",

@@ -1,33 +1,36 @@
 import type { NominationSum } from "../../../schemas/report-sums.ts";
-import { type AllianceLine, alphabetically } from "./provinces.rules.ts";
+import { type AllianceLineage, compareVietnamese } from "./provinces.rules.ts";
 
-/** How a province's units score themselves, beside what the appraisers gave them: averages with one decimal. */
-export type OwnScores = {
-  readonly line: AllianceLine;
+/** A province's average self-assessed and appraised scores, to one decimal place. */
+export type SelfScoreComparison = {
+  readonly line: AllianceLineage;
   readonly scored: number;
   readonly own: number;
   readonly appraised: number;
-  /** Above 0 where they gave themselves more. */
+  /** Self-assessed minus appraised; positive if the units rated themselves higher. */
   readonly over: number;
 };
 
-type Summed = Pick<NominationSum, "appraisedPoints" | "ownPoints" | "scored"> & {
+type ScoreTotals = Pick<NominationSum, "appraisedPoints" | "ownPoints" | "scored"> & {
   readonly member: string | undefined;
 };
 
-/** Provinces that had a nomination scored by themselves and by an appraiser, those who overrate themselves most first. */
-export const ownScores = (
-  lines: readonly AllianceLine[],
-  sums: readonly Summed[],
-): readonly OwnScores[] =>
+/**
+ * Compares self-assessed with appraised scores for each province that has both, sorted by largest
+ * overrating first.
+ */
+export const compareSelfScores = (
+  lines: readonly AllianceLineage[],
+  sums: readonly ScoreTotals[],
+): readonly SelfScoreComparison[] =>
   lines
-    .flatMap((line): OwnScores[] => {
-      const mine = sums.filter(({ member }) => member === line.id);
-      const all = (name: "appraisedPoints" | "ownPoints" | "scored") =>
-        mine.reduce((total, sum) => total + sum[name], 0);
-      const scored = all("scored");
+    .flatMap((line): SelfScoreComparison[] => {
+      const provinceSums = sums.filter(({ member }) => member === line.id);
+      const sumOf = (name: "appraisedPoints" | "ownPoints" | "scored") =>
+        provinceSums.reduce((total, sum) => total + sum[name], 0);
+      const scored = sumOf("scored");
       const average = (points: number) => Math.round((10 * points) / scored) / 10;
-      const [own, appraised] = [all("ownPoints"), all("appraisedPoints")];
+      const [own, appraised] = [sumOf("ownPoints"), sumOf("appraisedPoints")];
       return scored === 0
         ? []
         : [
@@ -40,6 +43,4 @@ export const ownScores = (
             },
           ];
     })
-    .toSorted(
-      (one, two) => two.over - one.over || alphabetically(one.line.province, two.line.province),
-    );
+    .toSorted((a, b) => b.over - a.over || compareVietnamese(a.line.province, b.line.province));

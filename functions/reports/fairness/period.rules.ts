@@ -1,37 +1,38 @@
 import { isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 
-/** What a report is about: whole years, both included, and one award or all of them. */
-export type Period = {
+/** The scope of a fairness report: an inclusive range of years, and one award or all. */
+export type FairnessPeriod = {
   readonly from: number;
   readonly to: number;
   readonly award?: AwardCode;
-  /** The years asked for were more than one report may span. */
+  /** The requested range exceeded the maximum and was shortened. */
   readonly shortened: boolean;
 };
 
-const { firstYear, longestPeriod, usualPeriod } = fairnessRules;
+const { firstYear, maxPeriodYears, defaultPeriodYears } = fairnessRules;
 
-/** The years that can be chosen, the latest first. */
-export const yearsUpTo = (thisYear: number): number[] =>
-  Array.from({ length: Math.max(1, thisYear - firstYear + 1) }, (_, at) => thisYear - at);
+/** Returns the selectable report years, latest first. */
+export const selectableYears = (thisYear: number): number[] =>
+  Array.from({ length: Math.max(1, thisYear - firstYear + 1) }, (_, offset) => thisYear - offset);
 
-/** The years of a period, the earliest first. */
-export const yearsOf = ({ from, to }: Pick<Period, "from" | "to">): number[] =>
-  Array.from({ length: to - from + 1 }, (_, at) => from + at);
+/** Returns the years of a period, earliest first. */
+export const yearsInPeriod = ({ from, to }: Pick<FairnessPeriod, "from" | "to">): number[] =>
+  Array.from({ length: to - from + 1 }, (_, offset) => from + offset);
 
 /**
- * Reads what was chosen. Years that nobody could choose count as not chosen, years in the wrong
- * order are put right, and of too many the latest stay. Flags are what it is about at first.
+ * Parses the fairness report's period from a query string. Invalid years get defaults, a reversed
+ * range is swapped, and an overlong one keeps its latest years. The default award is the Alliance's
+ * flag.
  */
-export const readPeriod = (query: URLSearchParams, thisYear: number): Period => {
-  const years = yearsUpTo(thisYear);
-  const chosen = (name: string) => years.find((year) => String(year) === query.get(name));
-  const to = chosen("to") ?? thisYear;
-  const from = chosen("from") ?? Math.max(years.at(-1) ?? to, to - usualPeriod + 1);
+export const parseFairnessPeriod = (query: URLSearchParams, thisYear: number): FairnessPeriod => {
+  const years = selectableYears(thisYear);
+  const yearParam = (name: string) => years.find((year) => String(year) === query.get(name));
+  const to = yearParam("to") ?? thisYear;
+  const from = yearParam("from") ?? Math.max(years.at(-1) ?? to, to - defaultPeriodYears + 1);
   const [first, last] = from <= to ? [from, to] : [to, from];
-  const earliest = Math.max(first, last - longestPeriod + 1);
-  const award = awardIn(query.get("award"));
+  const earliest = Math.max(first, last - maxPeriodYears + 1);
+  const award = parseAward(query.get("award"));
   return {
     from: earliest,
     to: last,
@@ -40,14 +41,14 @@ export const readPeriod = (query: URLSearchParams, thisYear: number): Period => 
   };
 };
 
-/** Where a report stands, and its sheet. */
-export const periodQuery = ({ from, to, award }: Period): string =>
+/** Serialises a fairness report's period as a query string. */
+export const fairnessPeriodQuery = ({ from, to, award }: FairnessPeriod): string =>
   new URLSearchParams({ from: String(from), to: String(to), award: award ?? "all" }).toString();
 
-const awardIn = (text: string | null): AwardCode | undefined => {
+const parseAward = (text: string | null): AwardCode | undefined => {
   if (text === "all") return undefined;
-  return text !== null && isAwardCode(text) ? text : usualAward;
+  return text !== null && isAwardCode(text) ? text : defaultAward;
 };
 
-/** The award that the sources say goes round by turns. */
-const usualAward: AwardCode = "FLAG_VCA";
+/** The award that, according to the sources, rotates by turns. */
+const defaultAward: AwardCode = "FLAG_VCA";

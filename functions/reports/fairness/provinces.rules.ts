@@ -1,116 +1,128 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import type { NominationSum } from "../../../schemas/report-sums.ts";
-import { inForce } from "../../../schemas/values/dates.ts";
-import { heirsOn } from "../../../schemas/rules/successors.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
+import { successorsOn } from "../../../schemas/rules/successors.rules.ts";
 
-/** How one province fared: dossiers sent in, those of them that came to an end, awards on record. */
-export type ProvinceStanding = AllianceLine & {
+/** A province's counts of submitted dossiers, ended dossiers and awards on record. */
+export type ProvinceResult = AllianceLineage & {
   readonly nominated: number;
   readonly ended: number;
   readonly won: number;
 };
 
-/** Provinces by how they fared. */
-export type Provinces = {
-  /** Sent in and came to an end, and won nothing; the most dossiers first. */
-  readonly neverChosen: readonly ProvinceStanding[];
-  /** Sent in nothing and won nothing. */
-  readonly neverNominated: readonly ProvinceStanding[];
-  /** Everyone who sent something in or won something, those with most awards first. */
-  readonly others: readonly ProvinceStanding[];
+/** Provinces grouped by their results. */
+export type ProvinceGroups = {
+  /** Have ended dossiers but no award; most dossiers first. */
+  readonly neverChosen: readonly ProvinceResult[];
+  /** Have neither dossiers nor awards. */
+  readonly neverNominated: readonly ProvinceResult[];
+  /** All remaining provinces, most awards first. */
+  readonly others: readonly ProvinceResult[];
 };
 
-/** Sorts provinces, each named by the alliance that stands for it. What is still on its way is no loss. */
-export const provinces = (
-  lines: readonly AllianceLine[],
+/**
+ * Groups provinces into never chosen, never nominated and others. A dossier still in progress does
+ * not count as a loss.
+ */
+export const groupProvincesByResult = (
+  lines: readonly AllianceLineage[],
   nominated: readonly (Pick<NominationSum, "ended" | "nominated"> & {
     readonly member: string | undefined;
   })[],
   wins: readonly { readonly member: string }[],
-): Provinces => {
-  const standings = lines.map((line): ProvinceStanding => {
-    const own = nominated.filter(({ member }) => member === line.id);
+): ProvinceGroups => {
+  const results = lines.map((line): ProvinceResult => {
+    const provinceSums = nominated.filter(({ member }) => member === line.id);
     return {
       ...line,
-      nominated: own.reduce((all, one) => all + one.nominated, 0),
-      ended: own.reduce((all, one) => all + one.ended, 0),
+      nominated: provinceSums.reduce((total, a) => total + a.nominated, 0),
+      ended: provinceSums.reduce((total, a) => total + a.ended, 0),
       won: wins.filter(({ member }) => member === line.id).length,
     };
   });
-  const byName = (one: ProvinceStanding, two: ProvinceStanding) =>
-    alphabetically(one.province, two.province);
-  const lost = ({ ended, won }: ProvinceStanding) => ended > 0 && won === 0;
-  const absent = (one: ProvinceStanding) => one.nominated === 0 && one.won === 0;
+  const byName = (a: ProvinceResult, b: ProvinceResult) =>
+    compareVietnamese(a.province, b.province);
+  const isNeverChosen = ({ ended, won }: ProvinceResult) => ended > 0 && won === 0;
+  const isNeverNominated = (a: ProvinceResult) => a.nominated === 0 && a.won === 0;
   return {
-    neverChosen: standings
-      .filter(lost)
-      .sort((one, two) => two.nominated - one.nominated || byName(one, two)),
-    neverNominated: standings.filter(absent).sort(byName),
-    others: standings
-      .filter((one) => !lost(one) && !absent(one))
-      .sort((one, two) => two.won - one.won || two.nominated - one.nominated || byName(one, two)),
+    neverChosen: results
+      .filter(isNeverChosen)
+      .sort((a, b) => b.nominated - a.nominated || byName(a, b)),
+    neverNominated: results.filter(isNeverNominated).sort(byName),
+    others: results
+      .filter((a) => !isNeverChosen(a) && !isNeverNominated(a))
+      .sort((a, b) => b.won - a.won || b.nominated - a.nominated || byName(a, b)),
   };
 };
 
 const { compare } = new Intl.Collator("vi");
 
-/** The order of the Vietnamese alphabet, in which Đ follows D. */
-export const alphabetically = (one: string, two: string): number => compare(one, two);
+/** Compares strings in Vietnamese alphabetical order, in which Đ follows D. */
+export const compareVietnamese = (a: string, b: string): number => compare(a, b);
 
-/** An alliance of the day, with the provinces that came into it. */
-export type AllianceLine = {
+/** An alliance that exists on the report's day, with the provinces merged into it. */
+export type AllianceLineage = {
   readonly id: string;
   readonly province: string;
-  /** Provinces under another name that it took in, in alphabetical order. */
+  /** Names of the other provinces merged into it, in alphabetical order. */
   readonly joined: readonly string[];
 };
 
-/** The alliances of a day, and the way from any earlier one to them. */
-export type AllianceLines = {
-  readonly lines: readonly AllianceLine[];
-  /** The alliance that an alliance of whatever time has become; undefined for none of ours. */
-  readonly become: (allianceId: string) => string | undefined;
-  /** The alliance that a province, as it was called in a year, has become. */
+/** The alliances that exist on a day, with lookups from earlier alliances and provinces. */
+export type AllianceLineages = {
+  readonly lines: readonly AllianceLineage[];
+  /** Returns the id of an alliance's current successor, or its own id; undefined if unknown. */
+  readonly currentIdOf: (allianceId: string) => string | undefined;
+  /** Returns the id of the current alliance for a province as it was named in `year`. */
   readonly ofProvince: (province: string, year: number) => string | undefined;
 };
 
-/** Follows every alliance through mergers to the one that stands for it on a day. */
-export const allianceLines = (
+/** Resolves every alliance through its mergers to the one that exists on `day`. */
+export const resolveAllianceLineages = (
   alliances: readonly Organisation[],
   day: LocalDate,
-): AllianceLines => {
-  const known = alliances.toSorted((one, two) => (one.id < two.id ? -1 : 1));
-  const heirs = heirsOn(known, day);
-  const standing = new Set(known.filter((one) => inForce(one, day)).map(({ id }) => id));
-  const byProvince = Map.groupBy(known, ({ province }) => province);
-  const become = (id: string): string | undefined => (standing.has(id) ? id : heirs.get(id)?.id);
+): AllianceLineages => {
+  const sorted = alliances.toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  const successors = successorsOn(sorted, day);
+  const activeIds = new Set(sorted.filter((a) => isInForce(a, day)).map(({ id }) => id));
+  const byProvince = Map.groupBy(sorted, ({ province }) => province);
+  const currentIdOf = (id: string): string | undefined =>
+    activeIds.has(id) ? id : successors.get(id)?.id;
   return {
-    lines: known
-      .filter((one) => inForce(one, day))
-      .map(({ id, province }) => ({ id, province, joined: joinedIn(known, become, id, province) })),
-    become,
+    lines: sorted
+      .filter((a) => isInForce(a, day))
+      .map(({ id, province }) => ({
+        id,
+        province,
+        joined: mergedProvinceNames(sorted, currentIdOf, id, province),
+      })),
+    currentIdOf,
     ofProvince: (province, year) => {
-      const called = byProvince.get(province) ?? [];
-      // A name may outlive its province in the registry of cooperatives: then its last bearer counts.
-      const bearer =
-        called.find((one) => inForce(one, `${year}-01-01`)) ??
-        called.toSorted((one, two) => (one.from < two.from ? 1 : -1)).at(0);
-      return bearer && become(bearer.id);
+      const namesakes = byProvince.get(province) ?? [];
+      // The registry may still use the name of a dissolved province; then use the last alliance
+      // with that name.
+      const match =
+        namesakes.find((a) => isInForce(a, `${year}-01-01`)) ??
+        namesakes.toSorted((a, b) => (a.from < b.from ? 1 : -1)).at(0);
+      return match && currentIdOf(match.id);
     },
   };
 };
 
-const joinedIn = (
-  known: readonly Organisation[],
-  become: AllianceLines["become"],
+const mergedProvinceNames = (
+  alliances: readonly Organisation[],
+  become: AllianceLineages["currentIdOf"],
   id: string,
   province: string,
 ): string[] =>
   [
     ...new Set(
-      known
-        .filter((one) => one.id !== id && one.province !== province && become(one.id) === id)
-        .map((one) => one.province),
+      alliances
+        .filter(
+          (alliance) =>
+            alliance.id !== id && alliance.province !== province && become(alliance.id) === id,
+        )
+        .map((alliance) => alliance.province),
     ),
-  ].sort(alphabetically);
+  ].sort(compareVietnamese);

@@ -1,6 +1,6 @@
-import { awardOf, awards } from "../../../schemas/catalogue/awards.ts";
+import { getAward, awards } from "../../../schemas/catalogue/awards.ts";
 import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
-import { grantedFigures } from "../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
@@ -8,91 +8,101 @@ import { SelectField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.messages.ts";
+import { fairnessMessages } from "./fairness.messages.ts";
 import { shareFindings } from "./findings.rules.ts";
-import { periodQuery } from "./period.rules.ts";
-import { ReportOwnScores } from "./report-own-scores.page.tsx";
-import { ReportProvinces, ReportRotation, ShareBar } from "./report-provinces.page.tsx";
-import { ReportVotes } from "./report-votes.page.tsx";
+import { fairnessPeriodQuery } from "./period.rules.ts";
+import { SelfScoresSection } from "./report-own-scores.page.tsx";
+import { ProvincesSection, RotationSection, ShareBar } from "./report-provinces.page.tsx";
+import { VotesSection } from "./report-votes.page.tsx";
 import { shareRows } from "./shares.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly report: FairnessReport;
-  /** The years that can be chosen. */
+  /** The selectable years. */
   readonly years: readonly number[];
 };
 
-/** Who is honoured, how often, and whether votes follow scores: figures, each with what it means. */
-export const ReportFairnessPage = ({ frame, report, years }: Props) => {
-  const { language } = frame;
-  const words = fairnessWords[language];
+/**
+ * Renders the fairness report: award rotation, votes against scores, shares and results by
+ * province.
+ */
+export const FairnessReportPage = ({ pageContext, report, years }: Props) => {
+  const { language } = pageContext;
+  const messages = fairnessMessages[language];
   const { period, nominated, asOf, withoutProvince } = report;
   const { from, to, award } = period;
-  const about = award === undefined ? words.allAwards : awardOf(award).name[language];
-  const nothing = nominated === 0 && report.awards === 0;
+  const awardLabel = award === undefined ? messages.allAwards : getAward(award).name[language];
+  const isEmpty = nominated === 0 && report.awards === 0;
   return (
-    <Layout frame={frame} title={words.title} width="board">
+    <Layout pageContext={pageContext} title={messages.title} width="board">
       {period.shortened && (
-        <Notice kind="info" title={words.shortened.title(fairnessRules.longestPeriod)}>
-          <p>{words.shortened.next(from, to)}</p>
+        <Notice kind="info" title={messages.shortened.title(fairnessRules.maxPeriodYears)}>
+          <p>{messages.shortened.next(from, to)}</p>
         </Notice>
       )}
-      <PageHead title={words.title} over={words.over(about, from, to)} lead={words.lead} />
-      <Filter frame={frame} report={report} years={years} />
-      {nothing && (
-        <Notice kind="info" title={words.nothing.title}>
-          <p>{words.nothing.next}</p>
+      <PageHead
+        title={messages.title}
+        caption={messages.over(awardLabel, from, to)}
+        lead={messages.lead}
+      />
+      <PeriodFilter pageContext={pageContext} report={report} years={years} />
+      {isEmpty && (
+        <Notice kind="info" title={messages.nothing.title}>
+          <p>{messages.nothing.next}</p>
         </Notice>
       )}
-      <p>{words.basis(nominated, report.awards, shortDate(asOf))}</p>
-      {withoutProvince > 0 && <p>{words.withoutProvince(withoutProvince)}</p>}
+      <p>{messages.basis(nominated, report.awards, formatShortDate(asOf))}</p>
+      {withoutProvince > 0 && <p>{messages.withoutProvince(withoutProvince)}</p>}
       <p class="acts">
-        <ButtonLink kind="secondary" href={`/reports/fairness/sheet.xlsx?${periodQuery(period)}`}>
-          {words.download}
+        <ButtonLink
+          kind="secondary"
+          href={`/reports/fairness/sheet.xlsx?${fairnessPeriodQuery(period)}`}
+        >
+          {messages.download}
         </ButtonLink>
-        <a href="/reports/results">{words.other}</a>
+        <a href="/reports/results">{messages.other}</a>
       </p>
-      {!nothing && (
+      {!isEmpty && (
         <>
-          <ReportRotation language={language} report={report} />
-          <ReportVotes language={language} report={report} />
-          <ReportOwnScores language={language} report={report} />
-          <ReportShares language={language} report={report} />
-          <ReportProvinces language={language} report={report} />
+          <RotationSection language={language} report={report} />
+          <VotesSection language={language} report={report} />
+          <SelfScoresSection language={language} report={report} />
+          <SharesSection language={language} report={report} />
+          <ProvincesSection language={language} report={report} />
         </>
       )}
-      <ReportGranted language={language} years={report.years} />
+      <PublishedFiguresSection language={language} years={report.years} />
     </Layout>
   );
 };
 
-const Filter = ({ frame: { language }, report: { period }, years }: Props) => {
-  const { filter: words, allAwards } = fairnessWords[language];
+const PeriodFilter = ({ pageContext: { language }, report: { period }, years }: Props) => {
+  const { filter: messages, allAwards } = fairnessMessages[language];
   const yearOptions = years.map((year) => ({ value: String(year), label: String(year) }));
   return (
-    <FilterRow language={language} action="/reports/fairness" label={words.label}>
+    <FilterRow language={language} action="/reports/fairness" label={messages.label}>
       <SelectField
         language={language}
         name="from"
-        label={words.from}
+        label={messages.from}
         value={String(period.from)}
         options={yearOptions}
       />
       <SelectField
         language={language}
         name="to"
-        label={words.to}
+        label={messages.to}
         value={String(period.to)}
         options={yearOptions}
       />
       <SelectField
         language={language}
         name="award"
-        label={words.award}
+        label={messages.award}
         value={period.award ?? "all"}
         options={[
           { value: "all", label: allAwards },
@@ -103,37 +113,39 @@ const Filter = ({ frame: { language }, report: { period }, years }: Props) => {
   );
 };
 
-type ReportGrantedProps = { readonly language: Language; readonly years: readonly number[] };
+type PublishedFiguresProps = { readonly language: Language; readonly years: readonly number[] };
 
-/** What a report of the time printed of these years; nothing where none is known. */
-const ReportGranted = ({ language, years }: ReportGrantedProps) => {
-  const { all, granted: words } = fairnessWords[language];
-  const known = grantedFigures.filter(({ year }) => years.includes(year));
-  if (known.length === 0) return null;
+/**
+ * Renders the award figures that contemporary reports published for these years, if any are known.
+ */
+const PublishedFiguresSection = ({ language, years }: PublishedFiguresProps) => {
+  const { all, granted: messages } = fairnessMessages[language];
+  const figures = publishedAwardCounts.filter(({ year }) => years.includes(year));
+  if (figures.length === 0) return null;
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   return (
     <section aria-labelledby="granted">
-      <h2 id="granted">{words.title}</h2>
-      {known.map(({ source, granted }) => {
-        const collectives = sum(granted.map((one) => one.collectives));
-        const individuals = sum(granted.map((one) => one.individuals));
+      <h2 id="granted">{messages.title}</h2>
+      {figures.map(({ source, granted }) => {
+        const collectives = sum(granted.map((entry) => entry.collectives));
+        const individuals = sum(granted.map((entry) => entry.individuals));
         return (
           <>
-            <p>{words.lead(source)}</p>
+            <p>{messages.lead(source)}</p>
             <DataTable
               caption={source}
               captionHidden
               columns={[
-                { key: "award", title: words.award },
-                { key: "collectives", title: words.collectives, numeric: true },
-                { key: "individuals", title: words.individuals, numeric: true },
+                { key: "award", title: messages.award },
+                { key: "collectives", title: messages.collectives, numeric: true },
+                { key: "individuals", title: messages.individuals, numeric: true },
                 { key: "all", title: all, numeric: true },
               ]}
-              rows={granted.map((one) => ({
-                award: awardOf(one.award).name[language],
-                collectives: one.collectives,
-                individuals: one.individuals,
-                all: one.collectives + one.individuals,
+              rows={granted.map((entry) => ({
+                award: getAward(entry.award).name[language],
+                collectives: entry.collectives,
+                individuals: entry.individuals,
+                all: entry.collectives + entry.individuals,
               }))}
               total={{ award: all, collectives, individuals, all: collectives + individuals }}
             />
@@ -144,28 +156,30 @@ const ReportGranted = ({ language, years }: ReportGrantedProps) => {
   );
 };
 
-type ReportSharesProps = { readonly language: Language; readonly report: FairnessReport };
+type SharesSectionProps = { readonly language: Language; readonly report: FairnessReport };
 
-/** First-time nominees and cooperatives, among the dossiers sent in and those honoured. */
-const ReportShares = ({ language, report }: ReportSharesProps) => {
-  const { partOf, percent: inPercent, unknown, shares: words } = fairnessWords[language];
+/**
+ * Renders the shares of first-time nominees and cooperatives among submitted and awarded dossiers.
+ */
+const SharesSection = ({ language, report }: SharesSectionProps) => {
+  const { partOf, percent: inPercent, unknown, shares: messages } = fairnessMessages[language];
   const findings = shareFindings(report.shares, report.period.award === undefined, language);
   return (
     <section aria-labelledby="shares">
-      <h2 id="shares">{words.title}</h2>
-      <p>{words.lead}</p>
+      <h2 id="shares">{messages.title}</h2>
+      <p>{messages.lead}</p>
       {report.nominated === 0 ? (
-        <p class="empty">{words.none}</p>
+        <p class="empty">{messages.none}</p>
       ) : (
         <>
           <DataTable
-            caption={words.title}
+            caption={messages.title}
             captionHidden
             columns={[
-              { key: "measure", title: words.measure },
-              { key: "part", title: words.figure, numeric: true },
-              { key: "percent", title: words.percent, numeric: true },
-              { key: "chart", title: words.chart },
+              { key: "measure", title: messages.measure },
+              { key: "part", title: messages.figure, numeric: true },
+              { key: "percent", title: messages.percent, numeric: true },
+              { key: "chart", title: messages.chart },
             ]}
             rows={shareRows(report.shares, language).map(
               ({ measure, part, percent, compared }) => ({
@@ -182,7 +196,7 @@ const ReportShares = ({ language, report }: ReportSharesProps) => {
               }),
             )}
           />
-          <p>{words.mark(cooperativeShare.percent)}</p>
+          <p>{messages.mark(cooperativeShare.percent)}</p>
           <ul>
             {findings.map((finding) => (
               <li>{finding}</li>
@@ -191,7 +205,7 @@ const ReportShares = ({ language, report }: ReportSharesProps) => {
         </>
       )}
       <p class="hint">
-        {words.firstTimeMeans(fairnessRules.firstTimeYears)} {words.cooperativeMeans}
+        {messages.firstTimeMeans(fairnessRules.firstTimeYears)} {messages.cooperativeMeans}
       </p>
     </section>
   );

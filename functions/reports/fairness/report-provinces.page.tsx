@@ -2,37 +2,37 @@ import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import type { ClusterRotation, FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.messages.ts";
+import { fairnessMessages } from "./fairness.messages.ts";
 import { rotationFindings } from "./findings.rules.ts";
-import type { AllianceLine, ProvinceStanding } from "./provinces.rules.ts";
+import type { AllianceLineage, ProvinceResult } from "./provinces.rules.ts";
 
 type Props = { readonly language: Language; readonly report: FairnessReport };
 
-/** Provinces that were nominated and never chosen, those that never were, and the others. */
-export const ReportProvinces = ({ language, report }: Props) => {
-  const words = fairnessWords[language].provinces;
+/** Renders the provinces in three groups: never chosen, never nominated and others. */
+export const ProvincesSection = ({ language, report }: Props) => {
+  const messages = fairnessMessages[language].provinces;
   const { neverChosen, neverNominated, others } = report.provinces;
   const most = Math.max(
     1,
-    ...[...neverChosen, ...others].flatMap((one) => [one.nominated, one.won]),
+    ...[...neverChosen, ...others].flatMap((entry) => [entry.nominated, entry.won]),
   );
   return (
     <section aria-labelledby="provinces">
-      <h2 id="provinces">{words.title}</h2>
+      <h2 id="provinces">{messages.title}</h2>
       <p>
-        {words.lead} {words.key}
+        {messages.lead} {messages.key}
       </p>
-      <h3>{words.neverChosen(neverChosen.length)}</h3>
-      <Standings
+      <h3>{messages.neverChosen(neverChosen.length)}</h3>
+      <ProvinceTable
         language={language}
-        caption={words.neverChosen(neverChosen.length)}
+        caption={messages.neverChosen(neverChosen.length)}
         standings={neverChosen}
-        most={most}
-        empty={words.neverChosenNone}
+        maxCount={most}
+        empty={messages.neverChosenNone}
       />
-      <h3>{words.neverNominated(neverNominated.length)}</h3>
+      <h3>{messages.neverNominated(neverNominated.length)}</h3>
       {neverNominated.length === 0 ? (
-        <p class="empty">{words.neverNominatedNone}</p>
+        <p class="empty">{messages.neverNominatedNone}</p>
       ) : (
         <ul class="columns">
           {neverNominated.map((line) => (
@@ -42,32 +42,32 @@ export const ReportProvinces = ({ language, report }: Props) => {
           ))}
         </ul>
       )}
-      <h3>{words.others}</h3>
-      <Standings
+      <h3>{messages.others}</h3>
+      <ProvinceTable
         language={language}
-        caption={words.others}
+        caption={messages.others}
         standings={others}
-        most={most}
-        empty={words.othersNone}
+        maxCount={most}
+        empty={messages.othersNone}
       />
-      <p class="hint">{words.how}</p>
+      <p class="hint">{messages.how}</p>
     </section>
   );
 };
 
-type StandingsProps = {
+type ProvinceTableProps = {
   readonly language: Language;
   readonly caption: string;
-  readonly standings: readonly ProvinceStanding[];
-  /** The longest bar there is. */
-  readonly most: number;
+  readonly standings: readonly ProvinceResult[];
+  /** The count that corresponds to a full-length bar. */
+  readonly maxCount: number;
   readonly empty: string;
 };
 
-const Standings = ({ language, caption, standings, most, empty }: StandingsProps) => {
-  const { province, provinces: words } = fairnessWords[language];
+const ProvinceTable = ({ language, caption, standings, maxCount, empty }: ProvinceTableProps) => {
+  const { province, provinces: messages } = fairnessMessages[language];
   const bar = (count: number, title: string) => (
-    <ShareBar percent={Math.round((100 * count) / most)} label={`${title}: ${count}`} />
+    <ShareBar percent={Math.round((100 * count) / maxCount)} label={`${title}: ${count}`} />
   );
   return (
     <DataTable
@@ -75,10 +75,10 @@ const Standings = ({ language, caption, standings, most, empty }: StandingsProps
       captionHidden
       columns={[
         { key: "province", title: province },
-        { key: "nominated", title: words.nominated, numeric: true },
-        { key: "ended", title: words.ended, numeric: true },
-        { key: "won", title: words.won, numeric: true },
-        { key: "chart", title: words.chart },
+        { key: "nominated", title: messages.nominated, numeric: true },
+        { key: "ended", title: messages.ended, numeric: true },
+        { key: "won", title: messages.won, numeric: true },
+        { key: "chart", title: messages.chart },
       ]}
       rows={standings.map((line) => ({
         province: <ProvinceName language={language} line={line} />,
@@ -87,8 +87,8 @@ const Standings = ({ language, caption, standings, most, empty }: StandingsProps
         won: line.won,
         chart: (
           <div class="bars">
-            {bar(line.nominated, words.nominated)}
-            {bar(line.won, words.won)}
+            {bar(line.nominated, messages.nominated)}
+            {bar(line.won, messages.won)}
           </div>
         ),
       }))}
@@ -97,28 +97,34 @@ const Standings = ({ language, caption, standings, most, empty }: StandingsProps
   );
 };
 
-type ProvinceNameProps = { readonly language: Language; readonly line: AllianceLine | undefined };
+type ProvinceNameProps = {
+  readonly language: Language;
+  readonly line: AllianceLineage | undefined;
+};
 
-/** A province, and below it the names of those that it took in. */
+/** Renders a province's name, with those of the provinces merged into it. */
 const ProvinceName = ({ language, line }: ProvinceNameProps) => (
   <>
     {line?.province}
     {line !== undefined && line.joined.length > 0 && (
-      <span class="facts">{fairnessWords[language].joined(line.joined.join(", "))}</span>
+      <span class="facts">{fairnessMessages[language].joined(line.joined.join(", "))}</span>
     )}
   </>
 );
 
 type ShareBarProps = {
-  /** Of a hundred. */
+  /** From 0 to 100. */
   readonly percent: number;
-  /** Says the same in words. */
+  /** Accessible text alternative. */
   readonly label: string;
-  /** A share to compare with, as an upright line. */
+  /** A benchmark percentage, drawn as a vertical line. */
   readonly mark?: number;
 };
 
-/** A bar of a table's row. Lengths are attributes, because pages allow no styles in their markup. */
+/**
+ * Renders a percentage bar for a table row. It uses SVG attributes, because the content security
+ * policy forbids inline styles.
+ */
 export const ShareBar = ({ percent, label, mark }: ShareBarProps) => (
   <svg
     class="bar-chart"
@@ -133,20 +139,20 @@ export const ShareBar = ({ percent, label, mark }: ShareBarProps) => (
   </svg>
 );
 
-type ReportRotationProps = { readonly language: Language; readonly report: FairnessReport };
+type RotationSectionProps = { readonly language: Language; readonly report: FairnessReport };
 
-/** How awards went round in each cluster: sentences, and a grid of provinces and years. */
-export const ReportRotation = ({ language, report }: ReportRotationProps) => {
-  const words = fairnessWords[language].rotation;
+/** Renders each cluster's award rotation as findings and a grid of provinces by year. */
+export const RotationSection = ({ language, report }: RotationSectionProps) => {
+  const messages = fairnessMessages[language].rotation;
   return (
     <section aria-labelledby="rotation">
-      <h2 id="rotation">{words.title}</h2>
-      <p>{words.lead}</p>
-      {report.rotations.length === 0 && <p class="empty">{words.none}</p>}
+      <h2 id="rotation">{messages.title}</h2>
+      <p>{messages.lead}</p>
+      {report.rotations.length === 0 && <p class="empty">{messages.none}</p>}
       {report.rotations.map((cluster) => (
         <ClusterGrid language={language} cluster={cluster} years={report.years} />
       ))}
-      <p class="hint">{words.how(fairnessRules.restYears, fairnessRules.leastTurnYears)}</p>
+      <p class="hint">{messages.how(fairnessRules.restYears, fairnessRules.minRotationYears)}</p>
     </section>
   );
 };
@@ -158,8 +164,8 @@ type GridProps = {
 };
 
 const ClusterGrid = ({ language, cluster, years }: GridProps) => {
-  const { all, province, rotation: words } = fairnessWords[language];
-  const name = cluster.name ?? words.noCluster;
+  const { all, province, rotation: messages } = fairnessMessages[language];
+  const name = cluster.name ?? messages.noCluster;
   return (
     <>
       <h3>{name}</h3>
@@ -169,9 +175,9 @@ const ClusterGrid = ({ language, cluster, years }: GridProps) => {
         ))}
       </ul>
       {cluster.awards > 0 && (
-        <div class="scroll" role="region" aria-label={words.scroll(name)} tabindex={0}>
+        <div class="scroll" role="region" aria-label={messages.scroll(name)} tabindex={0}>
           <table class="grid">
-            <caption class="hidden">{words.caption(name)}</caption>
+            <caption class="hidden">{messages.caption(name)}</caption>
             <thead>
               <tr>
                 <th scope="col">{province}</th>

@@ -1,17 +1,19 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Sheet, SheetCell, Workbook } from "../../../schemas/papers/workbook.ts";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.messages.ts";
+import { fairnessMessages } from "./fairness.messages.ts";
 import { comparisonFindings, rotationFindings, shareFindings } from "./findings.rules.ts";
-import { ownScoresWords } from "./own-scores.messages.ts";
+import { selfScoreMessages } from "./own-scores.messages.ts";
 import { shareRows } from "./shares.rules.ts";
 
-/** The report as tables, every row of it, each table with the sentences that say how it is counted. */
-export const reportWorkbook = (
+/**
+ * Builds the fairness report as a workbook with all rows and notes on how each sheet is counted.
+ */
+export const buildFairnessWorkbook = (
   report: FairnessReport,
   today: LocalDate,
   language: Language,
@@ -20,35 +22,41 @@ export const reportWorkbook = (
     summarySheet(report, today, language),
     rotationSheet(report, language),
     votesSheet(report, language),
-    ownScoresSheet(report, language),
+    selfScoresSheet(report, language),
     sharesSheet(report, language),
     provincesSheet(report, language),
   ],
 });
 
 const summarySheet = (report: FairnessReport, today: LocalDate, language: Language): Sheet => {
-  const words = fairnessWords[language];
+  const messages = fairnessMessages[language];
   const { period, nominated, awards, asOf, withoutProvince, rotations, comparisons } = report;
-  const about = period.award === undefined ? words.allAwards : awardOf(period.award).name[language];
-  const found = (subject: string, findings: readonly string[]) =>
+  const awardLabel =
+    period.award === undefined ? messages.allAwards : getAward(period.award).name[language];
+  const findingRows = (subject: string, findings: readonly string[]) =>
     findings.map((finding) => [subject, finding]);
   return {
-    name: words.sheets.summary,
+    name: messages.sheets.summary,
     notes: [
-      words.title,
-      words.over(about, period.from, period.to),
-      words.sheets.madeOn(shortDate(today)),
-      words.basis(nominated, awards, shortDate(asOf)),
-      ...(withoutProvince > 0 ? [words.withoutProvince(withoutProvince)] : []),
+      messages.title,
+      messages.over(awardLabel, period.from, period.to),
+      messages.sheets.madeOn(formatShortDate(today)),
+      messages.basis(nominated, awards, formatShortDate(asOf)),
+      ...(withoutProvince > 0 ? [messages.withoutProvince(withoutProvince)] : []),
     ],
-    columns: [words.rotation.measure, words.rotation.figure],
+    columns: [messages.rotation.measure, messages.rotation.figure],
     rows: [
       ...rotations.flatMap((cluster) =>
-        found(cluster.name ?? words.rotation.noCluster, rotationFindings(cluster, language)),
+        findingRows(
+          cluster.name ?? messages.rotation.noCluster,
+          rotationFindings(cluster, language),
+        ),
       ),
-      ...comparisons.flatMap((one) => found(one.title, comparisonFindings(one, language))),
-      ...found(
-        words.shares.title,
+      ...comparisons.flatMap((comparison) =>
+        findingRows(comparison.title, comparisonFindings(comparison, language)),
+      ),
+      ...findingRows(
+        messages.shares.title,
         shareFindings(report.shares, period.award === undefined, language),
       ),
     ],
@@ -56,17 +64,17 @@ const summarySheet = (report: FairnessReport, today: LocalDate, language: Langua
 };
 
 const rotationSheet = ({ rotations, years }: FairnessReport, language: Language): Sheet => {
-  const words = fairnessWords[language];
+  const messages = fairnessMessages[language];
   return {
-    name: words.sheets.rotation,
+    name: messages.sheets.rotation,
     notes: [
-      words.rotation.lead,
-      words.rotation.how(fairnessRules.restYears, fairnessRules.leastTurnYears),
+      messages.rotation.lead,
+      messages.rotation.how(fairnessRules.restYears, fairnessRules.minRotationYears),
     ],
-    columns: [words.sheets.cluster, words.province, ...years.map(String), words.all],
+    columns: [messages.sheets.cluster, messages.province, ...years.map(String), messages.all],
     rows: rotations.flatMap(({ name, rows, lines }) =>
       rows.map(({ member, counts }): SheetCell[] => [
-        name ?? words.rotation.noCluster,
+        name ?? messages.rotation.noCluster,
         lines.find(({ id }) => id === member)?.province ?? member,
         ...counts,
         counts.reduce((sum, count) => sum + count, 0),
@@ -76,50 +84,50 @@ const rotationSheet = ({ rotations, years }: FairnessReport, language: Language)
 };
 
 const votesSheet = ({ comparisons }: FairnessReport, language: Language): Sheet => {
-  const { sheets, votes: words } = fairnessWords[language];
+  const { sheets, votes: messages } = fairnessMessages[language];
   return {
     name: sheets.votes,
-    notes: [words.lead, words.how(sessionRules.leastSecret)],
+    notes: [messages.lead, messages.how(sessionRules.minVotersForSecrecy)],
     columns: [
-      words.session,
-      words.body,
-      words.closed,
-      words.award,
-      words.nominee,
-      words.score,
-      words.byScore,
-      words.byVotes,
-      words.gap,
-      words.outcome,
+      messages.session,
+      messages.body,
+      messages.closed,
+      messages.award,
+      messages.nominee,
+      messages.score,
+      messages.byScore,
+      messages.byVotes,
+      messages.gap,
+      messages.outcome,
     ],
     rows: comparisons.flatMap(({ title, bodyName, closedAt, award, nominees }) =>
       nominees.map(({ name, score, byScore, byVotes, chosen }) => [
         title,
         bodyName,
-        { day: dayOf(closedAt) },
-        awardOf(award).name[language],
+        { day: toLocalDate(closedAt) },
+        getAward(award).name[language],
         name,
         score,
         byScore,
         byVotes,
         Math.abs(byScore - byVotes),
-        chosen ? words.chosen : words.notChosen,
+        chosen ? messages.chosen : messages.notChosen,
       ]),
     ),
   };
 };
 
-const ownScoresSheet = ({ ownScores }: FairnessReport, language: Language): Sheet => {
-  const words = ownScoresWords[language];
+const selfScoresSheet = ({ ownScores }: FairnessReport, language: Language): Sheet => {
+  const messages = selfScoreMessages[language];
   return {
-    name: words.title,
-    notes: [words.lead],
+    name: messages.title,
+    notes: [messages.lead],
     columns: [
-      fairnessWords[language].province,
-      words.scored,
-      words.own,
-      words.appraised,
-      words.over,
+      fairnessMessages[language].province,
+      messages.scored,
+      messages.own,
+      messages.appraised,
+      messages.over,
     ],
     rows: ownScores.map(({ line, scored, own, appraised, over }) => [
       line.province,
@@ -132,11 +140,15 @@ const ownScoresSheet = ({ ownScores }: FairnessReport, language: Language): Shee
 };
 
 const sharesSheet = ({ shares }: FairnessReport, language: Language): Sheet => {
-  const { all, sheets, shares: words } = fairnessWords[language];
+  const { all, sheets, shares: messages } = fairnessMessages[language];
   return {
     name: sheets.shares,
-    notes: [words.lead, words.firstTimeMeans(fairnessRules.firstTimeYears), words.cooperativeMeans],
-    columns: [words.measure, words.figure, all, words.percent],
+    notes: [
+      messages.lead,
+      messages.firstTimeMeans(fairnessRules.firstTimeYears),
+      messages.cooperativeMeans,
+    ],
+    columns: [messages.measure, messages.figure, all, messages.percent],
     rows: shareRows(shares, language).map(({ measure, part, percent }) => [
       measure,
       part.count,
@@ -147,12 +159,12 @@ const sharesSheet = ({ shares }: FairnessReport, language: Language): Sheet => {
 };
 
 const provincesSheet = ({ provinces }: FairnessReport, language: Language): Sheet => {
-  const { joined, province, sheets, provinces: words } = fairnessWords[language];
+  const { joined, province, sheets, provinces: messages } = fairnessMessages[language];
   const groups = ["neverChosen", "neverNominated", "others"] as const;
   return {
     name: sheets.provinces,
-    notes: [words.lead, words.how],
-    columns: [sheets.group, province, words.nominated, words.ended, words.won],
+    notes: [messages.lead, messages.how],
+    columns: [sheets.group, province, messages.nominated, messages.ended, messages.won],
     rows: groups.flatMap((group) =>
       provinces[group].map((line): SheetCell[] => [
         sheets.groups[group],

@@ -1,38 +1,40 @@
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 
-/** One award of a year to a member: a province of a cluster, by the alliance that stands for it. */
-export type Win = { readonly year: number; readonly member: string };
+/** One award in one year. `member` is the id of the winning province's alliance. */
+export type AwardWin = { readonly year: number; readonly member: string };
 
-/** So many of so many. */
-export type Part = { readonly count: number; readonly of: number };
+/** A fraction: `count` out of `of`. */
+export type Fraction = { readonly count: number; readonly of: number };
 
-/** How awards went round among the members over the years. */
-export type Rotation = {
-  /** For each member, in the order given, how many awards in each year. */
+/** Statistics on how awards rotated among a cluster's members over the years. */
+export type RotationStats = {
+  /** Awards per year for each member, in the given member order. */
   readonly rows: readonly { readonly member: string; readonly counts: readonly number[] }[];
-  /** All awards of the period. */
+  /** Total awards in the period. */
   readonly awards: number;
   /**
-   * Awards that went to a member without one in the years before, of those that can be compared:
-   * in a year before which something is on record.
+   * Awards to a member that had none in the preceding years, out of the comparable awards: those
+   * with any award on record in the preceding years.
    */
-  readonly rested: Part;
-  /** Most years in a row with an award for one member, and which members had that. */
+  readonly rested: Fraction;
+  /** The longest streak of consecutive years with an award, and the members that achieved it. */
   readonly longestRun: { readonly years: number; readonly members: readonly string[] };
   /**
-   * Years, after the first with an award, in which nobody had another one while somebody was still
-   * without. `strict` when that holds for all of them; undefined below the least number of years.
+   * Award years after the first in which no member won again while another still had none. `strict`
+   * is true if that holds for all of them, and undefined if there are too few years or members.
    */
-  readonly turns: Part & { readonly strict: boolean | undefined };
+  readonly turns: Fraction & { readonly strict: boolean | undefined };
 };
 
-/** Counts how awards went round. `wins` may reach back before the period; those are only compared with. */
-export const rotation = (
+/**
+ * Computes rotation statistics for a cluster. Wins before the period are used only for comparison.
+ */
+export const computeRotation = (
   members: readonly string[],
   years: readonly number[],
-  wins: readonly Win[],
-): Rotation => {
-  const won = countsOf(members, wins);
+  wins: readonly AwardWin[],
+): RotationStats => {
+  const won = countWins(members, wins);
   const wonIn = (member: string, year: number) => won.get(member)?.get(year) ?? 0;
   const rows = members.map((member) => ({
     member,
@@ -41,9 +43,9 @@ export const rotation = (
   return {
     rows,
     awards: sum(rows.flatMap(({ counts }) => counts)),
-    rested: restedPart(members, years, wonIn),
-    longestRun: longestRun(members, years, wonIn),
-    turns: turnsOf(
+    rested: restedFraction(members, years, wonIn),
+    longestRun: findLongestRun(members, years, wonIn),
+    turns: analyseTurns(
       members,
       years.map((year) => new Set(members.filter((member) => wonIn(member, year) > 0))),
     ),
@@ -52,7 +54,7 @@ export const rotation = (
 
 type WonIn = (member: string, year: number) => number;
 
-const countsOf = (members: readonly string[], wins: readonly Win[]) => {
+const countWins = (members: readonly string[], wins: readonly AwardWin[]) => {
   const won = new Map(members.map((member) => [member, new Map<number, number>()]));
   for (const { member, year } of wins) {
     const counts = won.get(member);
@@ -63,26 +65,30 @@ const countsOf = (members: readonly string[], wins: readonly Win[]) => {
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-const restedPart = (members: readonly string[], years: readonly number[], wonIn: WonIn): Part => {
-  const before = (year: number) =>
-    Array.from({ length: fairnessRules.restYears }, (_, at) => year - 1 - at);
-  const without = (member: string, year: number) =>
-    before(year).every((earlier) => wonIn(member, earlier) === 0);
-  const comparable = years.filter((year) => !members.every((member) => without(member, year)));
-  const awarded = (fits: (member: string, year: number) => boolean) =>
-    sum(
-      comparable.flatMap((year) =>
-        members.filter((member) => fits(member, year)).map((member) => wonIn(member, year)),
-      ),
-    );
-  return { count: awarded(without), of: awarded(() => true) };
-};
-
-const longestRun = (
+const restedFraction = (
   members: readonly string[],
   years: readonly number[],
   wonIn: WonIn,
-): Rotation["longestRun"] => {
+): Fraction => {
+  const precedingYears = (year: number) =>
+    Array.from({ length: fairnessRules.restYears }, (_, offset) => year - 1 - offset);
+  const isRested = (member: string, year: number) =>
+    precedingYears(year).every((earlier) => wonIn(member, earlier) === 0);
+  const comparable = years.filter((year) => !members.every((member) => isRested(member, year)));
+  const countAwards = (predicate: (member: string, year: number) => boolean) =>
+    sum(
+      comparable.flatMap((year) =>
+        members.filter((member) => predicate(member, year)).map((member) => wonIn(member, year)),
+      ),
+    );
+  return { count: countAwards(isRested), of: countAwards(() => true) };
+};
+
+const findLongestRun = (
+  members: readonly string[],
+  years: readonly number[],
+  wonIn: WonIn,
+): RotationStats["longestRun"] => {
   const runs = members.map((member) => {
     let longest = 0;
     let running = 0;
@@ -92,30 +98,35 @@ const longestRun = (
     }
     return { member, longest };
   });
-  const most = Math.max(0, ...runs.map(({ longest }) => longest));
+  const maxYears = Math.max(0, ...runs.map(({ longest }) => longest));
   return {
-    years: most,
-    members: runs.filter(({ longest }) => most > 0 && longest === most).map((run) => run.member),
+    years: maxYears,
+    members: runs
+      .filter(({ longest }) => maxYears > 0 && longest === maxYears)
+      .map((run) => run.member),
   };
 };
 
-const turnsOf = (
+const analyseTurns = (
   members: readonly string[],
   byYear: readonly ReadonlySet<string>[],
-): Rotation["turns"] => {
+): RotationStats["turns"] => {
   const awarded = byYear.filter((winners) => winners.size > 0);
-  let had: ReadonlySet<string> = new Set();
-  let kept = 0;
-  for (const [at, winners] of awarded.entries()) {
-    const again = [...winners].filter((member) => had.has(member));
-    const without = members.filter((member) => !had.has(member));
-    // Whoever wins again begins the next turn, provided that this year ends the last one.
-    const fits = again.length === 0 || without.every((member) => winners.has(member));
-    if (fits && at > 0) kept += 1;
-    const now = fits ? new Set([...had, ...winners]) : winners;
-    had = members.every((member) => now.has(member)) ? new Set(fits ? again : []) : now;
+  let roundWinners: ReadonlySet<string> = new Set();
+  let conformingYears = 0;
+  for (const [index, winners] of awarded.entries()) {
+    const repeatWinners = [...winners].filter((member) => roundWinners.has(member));
+    const stillWaiting = members.filter((member) => !roundWinners.has(member));
+    // A repeat winner starts the next round, provided that this year completes the current one.
+    const conforms =
+      repeatWinners.length === 0 || stillWaiting.every((member) => winners.has(member));
+    if (conforms && index > 0) conformingYears += 1;
+    const updatedWinners = conforms ? new Set([...roundWinners, ...winners]) : winners;
+    roundWinners = members.every((member) => updatedWinners.has(member))
+      ? new Set(conforms ? repeatWinners : [])
+      : updatedWinners;
   }
   const of = Math.max(0, awarded.length - 1);
-  const enough = awarded.length >= fairnessRules.leastTurnYears && members.length > 1;
-  return { count: kept, of, strict: enough ? kept === of : undefined };
+  const hasEnoughData = awarded.length >= fairnessRules.minRotationYears && members.length > 1;
+  return { count: conformingYears, of, strict: hasEnoughData ? conformingYears === of : undefined };
 };

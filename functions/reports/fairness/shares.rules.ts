@@ -1,62 +1,73 @@
-import type { NamedShare } from "../../../schemas/catalogue/fairness-rules.ts";
+import type { BenchmarkShare } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { NominationSum } from "../../../schemas/report-sums.ts";
-import { fairnessWords } from "./fairness.messages.ts";
-import type { Part } from "./rotation.rules.ts";
+import { fairnessMessages } from "./fairness.messages.ts";
+import type { Fraction } from "./rotation.rules.ts";
 
-/** Parts of those who were nominated, and of those of them who were chosen. */
-export type Shares = {
-  readonly firstTime: { readonly nominated: Part; readonly chosen: Part };
-  readonly cooperative: { readonly nominated: Part; readonly chosen: Part };
+/**
+ * The shares of first-time nominees and of cooperatives, among all nominated and among those
+ * chosen.
+ */
+export type NomineeShares = {
+  readonly firstTime: { readonly nominated: Fraction; readonly chosen: Fraction };
+  readonly cooperative: { readonly nominated: Fraction; readonly chosen: Fraction };
 };
 
-/** Adds up first-time nominees and cooperatives, people who work in one included. */
-export const shares = (sums: readonly NominationSum[]): Shares => {
-  const all = (name: Exclude<keyof NominationSum, "allianceId" | "award" | "seasonId">) =>
+/** Computes the shares of first-time nominees and of cooperatives, including their staff. */
+export const computeShares = (sums: readonly NominationSum[]): NomineeShares => {
+  const sumOf = (name: Exclude<keyof NominationSum, "allianceId" | "award" | "seasonId">) =>
     sums.reduce((total, sum) => total + sum[name], 0);
-  const [nominated, chosen] = [all("nominated"), all("chosen")];
+  const [nominated, chosen] = [sumOf("nominated"), sumOf("chosen")];
   return {
     firstTime: {
-      nominated: { count: all("firstTime"), of: nominated },
-      chosen: { count: all("chosenFirstTime"), of: chosen },
+      nominated: { count: sumOf("firstTime"), of: nominated },
+      chosen: { count: sumOf("chosenFirstTime"), of: chosen },
     },
     cooperative: {
-      nominated: { count: all("cooperative"), of: nominated },
-      chosen: { count: all("chosenCooperative"), of: chosen },
+      nominated: { count: sumOf("cooperative"), of: nominated },
+      chosen: { count: sumOf("chosenCooperative"), of: chosen },
     },
   };
 };
 
-/** Whole percent, halves up; undefined of nothing. For reading only: comparing is done in counts. */
-export const percentOf = ({ count, of }: Part): number | undefined =>
+/**
+ * Returns a fraction as a whole percentage, rounded half up; undefined if the total is 0. For
+ * display only: comparisons use the counts.
+ */
+export const toRoundedPercent = ({ count, of }: Fraction): number | undefined =>
   of === 0 ? undefined : Math.floor((200 * count + of) / (2 * of));
 
-/** Whether a part is strictly more than a named share; undefined of nothing. */
-export const exceeds = ({ count, of }: Part, { percent }: NamedShare): boolean | undefined =>
-  of === 0 ? undefined : count * 100 > percent * of;
+/** Returns whether a fraction is strictly above a benchmark share; undefined if the total is 0. */
+export const exceedsShare = (
+  { count, of }: Fraction,
+  { percent }: BenchmarkShare,
+): boolean | undefined => (of === 0 ? undefined : count * 100 > percent * of);
 
-/** One share as it is shown. */
+/** One row of the shares table. */
 type ShareRow = {
   readonly measure: string;
-  readonly part: Part;
+  readonly part: Fraction;
   readonly percent: number | undefined;
-  /** Cooperatives are compared with a named share; first-time nominees with nothing. */
+  /** Whether the row has a benchmark. Only the cooperative rows do. */
   readonly compared: boolean;
 };
 
-/** The four shares, each named by what it is a share of. */
-export const shareRows = ({ firstTime, cooperative }: Shares, language: Language): ShareRow[] => {
-  const words = fairnessWords[language].shares;
-  const row = (what: string, of: string, part: Part, compared: boolean): ShareRow => ({
-    measure: `${what} – ${of}`,
+/** Returns the four localised rows of the shares table. */
+export const shareRows = (
+  { firstTime, cooperative }: NomineeShares,
+  language: Language,
+): ShareRow[] => {
+  const messages = fairnessMessages[language].shares;
+  const row = (group: string, of: string, part: Fraction, compared: boolean): ShareRow => ({
+    measure: `${group} – ${of}`,
     part,
-    percent: percentOf(part),
+    percent: toRoundedPercent(part),
     compared,
   });
   return [
-    row(words.firstTime, words.nominated, firstTime.nominated, false),
-    row(words.firstTime, words.chosen, firstTime.chosen, false),
-    row(words.cooperative, words.nominated, cooperative.nominated, true),
-    row(words.cooperative, words.chosen, cooperative.chosen, true),
+    row(messages.firstTime, messages.nominated, firstTime.nominated, false),
+    row(messages.firstTime, messages.chosen, firstTime.chosen, false),
+    row(messages.cooperative, messages.nominated, cooperative.nominated, true),
+    row(messages.cooperative, messages.chosen, cooperative.chosen, true),
   ];
 };

@@ -2,19 +2,24 @@ import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { reportSeat } from "../../platform/pure/permissions.ts";
-import { show, spreadsheet, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { fairnessReport, type Material } from "./fairness-report.rules.ts";
-import { fairnessWords } from "./fairness.messages.ts";
-import { type Period, readPeriod, yearsOf, yearsUpTo } from "./period.rules.ts";
-import { ReportFairnessPage } from "./report-fairness.page.tsx";
-import { reportWorkbook } from "./report-workbook.rules.ts";
+import { findReportSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildFairnessReport, type FairnessData } from "./fairness-report.rules.ts";
+import { fairnessMessages } from "./fairness.messages.ts";
+import {
+  type FairnessPeriod,
+  parseFairnessPeriod,
+  yearsInPeriod,
+  selectableYears,
+} from "./period.rules.ts";
+import { FairnessReportPage } from "./report-fairness.page.tsx";
+import { buildFairnessWorkbook } from "./report-workbook.rules.ts";
 
-type ReportVisit = Pick<SignedInVisit, "frame" | "viewer" | "query" | "path">;
+type ReportRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query" | "path">;
 
 const dependencies = [
   providers.clock,
@@ -23,62 +28,65 @@ const dependencies = [
   providers.reportSums,
 ];
 
-/** The fairness report as a page, or all its tables as one sheet to download. */
-export const showReport =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query, path }: ReportVisit): Promise<Reply> => {
-    if (!reportSeat(viewer)) throw new Forbidden("desk");
-    const today = dayOf(world.clock.now());
+/** Serves the fairness report as a page or as a spreadsheet download. */
+export const showFairnessReport =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query, path }: ReportRequest): Promise<Reply> => {
+    if (!findReportSeat(viewer))
+      throw new Forbidden("The viewer has no seat that may read reports");
+    const today = toLocalDate(deps.clock.now());
     const thisYear = Number(today.slice(0, 4));
-    const period = readPeriod(query, thisYear);
-    const report = fairnessReport(await gatherFairness(world)(period));
+    const period = parseFairnessPeriod(query, thisYear);
+    const report = buildFairnessReport(await loadFairnessData(deps)(period));
     if (path.split("?")[0]?.endsWith("/sheet.xlsx")) {
-      const { language } = frame;
-      const bytes = await world.makeWorkbook(reportWorkbook(report, today, language));
-      const name = fairnessWords[language].sheetFile(period.from, period.to);
-      return spreadsheet(bytes, name);
+      const { language } = pageContext;
+      const bytes = await deps.makeWorkbook(buildFairnessWorkbook(report, today, language));
+      const name = fairnessMessages[language].sheetFile(period.from, period.to);
+      return xlsxReply(bytes, name);
     }
-    return show(ReportFairnessPage({ frame, report, years: yearsUpTo(thisYear) }));
+    return htmlReply(FairnessReportPage({ pageContext, report, years: selectableYears(thisYear) }));
   };
 
 /**
- * Reads what a fairness report is made of: sums that were added up when they were written, so that it takes as few
- * requests however many nominations and awards there are.
+ * Loads the data for a fairness report. It reads totals aggregated at write time, so the number of
+ * requests does not grow with the nominations and awards.
  */
-export const gatherFairness =
-  (world: Pick<World, "clock" | "registry" | "reportSums">) =>
-  async (period: Period): Promise<Material> => {
-    const { registry, reportSums, clock } = world;
-    const { mostSessions } = fairnessRules;
-    const years = yearsOf(period);
+export const loadFairnessData =
+  (deps: Pick<Deps, "clock" | "registry" | "reportSums">) =>
+  async (period: FairnessPeriod): Promise<FairnessData> => {
+    const { registry, reportSums, clock } = deps;
+    const { maxSessions } = fairnessRules;
+    const years = yearsInPeriod(period);
     const [seasons, alliances, clusters, nominated, awards, sessions] = await Promise.all([
-      registry.seasons(),
-      registry.alliances(),
-      latestClusters(world, years),
-      reportSums.nominations(),
-      reportSums.awards(),
-      reportSums.compared(period.to, mostSessions),
+      registry.listSeasons(),
+      registry.listAlliances(),
+      loadLatestClusters(deps, years),
+      reportSums.listNominationSums(),
+      reportSums.listAwardSums(),
+      reportSums.listComparedSessions(period.to, maxSessions),
     ]);
-    const within = new Set(seasons.filter(({ year }) => years.includes(year)).map(({ id }) => id));
-    const inPeriod = ({ seasonId }: { readonly seasonId: string }) => within.has(seasonId);
+    const seasonIds = new Set(
+      seasons.filter(({ year }) => years.includes(year)).map(({ id }) => id),
+    );
+    const inPeriod = ({ seasonId }: { readonly seasonId: string }) => seasonIds.has(seasonId);
     return {
       period,
-      today: dayOf(clock.now()),
+      today: toLocalDate(clock.now()),
       alliances,
       clusters,
       awards,
       nominated: nominated.filter(inPeriod),
       compared: sessions.filter(inPeriod).flatMap(({ comparisons }) => comparisons),
-      unread: sessions.length === mostSessions && sessions.slice(-1).some(inPeriod),
+      sessionsOmitted: sessions.length === maxSessions && sessions.slice(-1).some(inPeriod),
     };
   };
 
-const latestClusters = async (
-  { registry }: Pick<World, "registry">,
+const loadLatestClusters = async (
+  { registry }: Pick<Deps, "registry">,
   years: readonly number[],
 ): Promise<Cluster[]> => {
   for (const year of years.toReversed()) {
-    const clusters = await registry.clusters(year);
+    const clusters = await registry.listClusters(year);
     if (clusters.length > 0) return clusters;
   }
   return [];
@@ -87,5 +95,5 @@ const latestClusters = async (
 export const handler = page({
   name: "show-report",
   for: "signed-in",
-  run: inject(dependencies, showReport),
+  run: inject(dependencies, showFairnessReport),
 });

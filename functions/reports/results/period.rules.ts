@@ -1,36 +1,41 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { yearsUpTo } from "../fairness/period.rules.ts";
+import { selectableYears } from "../fairness/period.rules.ts";
 
-/** The parts of a year that a report may tell of. */
-export const parts = ["H1", "H2", "year"] as const;
-type Part = (typeof parts)[number];
+/** The parts of a year that a results report can cover. */
+export const yearParts = ["H1", "H2", "year"] as const;
+type YearPart = (typeof yearParts)[number];
 
-/** Half a year, or a whole one. */
-export type Period = { readonly year: number; readonly part: Part };
+/** The half-year or full year that a results report covers. */
+export type ResultsPeriod = { readonly year: number; readonly part: YearPart };
 
-/** Reads what was chosen; what nobody could choose counts as not chosen, and then it is the running half. */
-export const readPeriod = (query: URLSearchParams, today: LocalDate): Period => {
+/**
+ * Parses the results report's period from a query string, ignoring invalid values. Defaults to the
+ * current half-year, or to the full year if only a year is given.
+ */
+export const parseResultsPeriod = (query: URLSearchParams, today: LocalDate): ResultsPeriod => {
   const thisYear = Number(today.slice(0, 4));
-  const year = yearsUpTo(thisYear).find((one) => String(one) === query.get("year"));
-  const part = parts.find((one) => one === query.get("part"));
-  const running = Number(today.slice(5, 7)) <= 6 ? "H1" : "H2";
-  return { year: year ?? thisYear, part: part ?? (year === undefined ? running : "year") };
+  const year = selectableYears(thisYear).find(
+    (candidate) => String(candidate) === query.get("year"),
+  );
+  const part = yearParts.find((candidate) => candidate === query.get("part"));
+  const currentHalf = Number(today.slice(5, 7)) <= 6 ? "H1" : "H2";
+  return { year: year ?? thisYear, part: part ?? (year === undefined ? currentHalf : "year") };
 };
 
-/** Where a report stands, and its files. */
-export const periodQuery = ({ year, part }: Period): string =>
+/** Serialises a results report's period as a query string. */
+export const resultsPeriodQuery = ({ year, part }: ResultsPeriod): string =>
   new URLSearchParams({ year: String(year), part }).toString();
 
-/** What the sums of a period begin with: `2021-H1`, or `2021` for both halves. */
-export const sumsOf = ({ year, part }: Period): string =>
+/** Returns the key prefix of a period's stored totals: `2021-H1`, or `2021` for both halves. */
+export const periodKeyPrefix = ({ year, part }: ResultsPeriod): string =>
   part === "year" ? String(year) : `${year}-${part}`;
 
-/** The last day of a period. */
-export const lastDayOf = ({ year, part }: Period): LocalDate =>
+/** Returns the last day of a results report's period. */
+export const lastDayOfPeriod = ({ year, part }: ResultsPeriod): LocalDate =>
   part === "H1" ? `${year}-06-30` : `${year}-12-31`;
 
-/** The period after, whose tasks a report goes on to. */
-export const nextPeriod = ({ year, part }: Period): Period => {
+/** Returns the following period of the same length, for the report's section on upcoming tasks. */
+export const nextPeriod = ({ year, part }: ResultsPeriod): ResultsPeriod => {
   switch (part) {
     case "H1":
       return { year, part: "H2" };
@@ -41,8 +46,8 @@ export const nextPeriod = ({ year, part }: Period): Period => {
   }
 };
 
-/** A period as papers name it. */
-export const inPapers = ({ year, part }: Period): string =>
+/** Formats a period in Vietnamese as official documents do, such as `6 tháng đầu năm 2021`. */
+export const formatPeriodInVietnamese = ({ year, part }: ResultsPeriod): string =>
   ({
     H1: `6 tháng đầu năm ${year}`,
     H2: `6 tháng cuối năm ${year}`,

@@ -1,19 +1,22 @@
 import type { WordDocument, WordParagraph } from "../../../schemas/papers/word-document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { inPapers, nextPeriod } from "./period.rules.ts";
-import type { Results } from "./results.rules.ts";
-import { resultTables } from "./result-tables.rules.ts";
-import { writtenOut } from "./written-out.rules.ts";
+import { formatPeriodInVietnamese, nextPeriod } from "./period.rules.ts";
+import type { ResultsReport } from "./results.rules.ts";
+import { buildResultTables } from "./result-tables.rules.ts";
+import { formatResultsProse } from "./written-out.rules.ts";
 
 /**
- * The report to be edited, with the outline of the Alliance's own (report of 18/6/2021): the results of awards are
- * written out, whatever no record tells is left open and marked.
+ * Builds the editable Word report, following the outline of the Alliance's report of 18/6/2021. The
+ * award results are written out; sections without data get marked placeholders.
  */
-export const reportDocument = (results: Results, today: LocalDate): WordDocument => {
+export const buildResultsDocument = (results: ResultsReport, today: LocalDate): WordDocument => {
   const { period } = results;
-  const [now, next] = [inPapers(period), inPapers(nextPeriod(period))];
-  const whole = period.part === "year";
-  const tasks = whole ? "phương hướng, nhiệm vụ" : "nhiệm vụ công tác";
+  const [current, next] = [
+    formatPeriodInVietnamese(period),
+    formatPeriodInVietnamese(nextPeriod(period)),
+  ];
+  const isFullYear = period.part === "year";
+  const tasks = isFullYear ? "phương hướng, nhiệm vụ" : "nhiệm vụ công tác";
   return {
     issuer: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
     code: "BC-LMHTXVN",
@@ -21,23 +24,25 @@ export const reportDocument = (results: Results, today: LocalDate): WordDocument
     year: Number(today.slice(0, 4)),
     kind: "BÁO CÁO",
     subject: [
-      `${whole ? "Tổng kết" : "Sơ kết"} công tác thi đua, khen thưởng ${now},`,
+      `${isFullYear ? "Tổng kết" : "Sơ kết"} công tác thi đua, khen thưởng ${current},`,
       `${tasks} ${next}`,
     ],
     body: [
-      title("Phần I", `KẾT QUẢ CÔNG TÁC THI ĐUA, KHEN THƯỞNG ${now.toUpperCase()}`),
+      title("Phần I", `KẾT QUẢ CÔNG TÁC THI ĐUA, KHEN THƯỞNG ${current.toUpperCase()}`),
       heading("I. Công tác chỉ đạo, triển khai"),
-      gap("văn bản đã ban hành, phong trào đã phát động, giao ước đã ký"),
+      placeholder("văn bản đã ban hành, phong trào đã phát động, giao ước đã ký"),
       heading("II. Kết quả công tác thi đua, khen thưởng"),
       heading("1. Kết quả tổ chức phong trào thi đua"),
-      gap("kết quả từng phong trào"),
+      placeholder("kết quả từng phong trào"),
       heading("2. Kết quả công tác khen thưởng"),
-      ...writtenOut(results).map((text): WordParagraph => ({ text, as: "text" })),
-      gap("khen thưởng cấp Nhà nước: Huân chương, Cờ thi đua và Bằng khen của Thủ tướng Chính phủ"),
+      ...formatResultsProse(results).map((text): WordParagraph => ({ text, as: "text" })),
+      placeholder(
+        "khen thưởng cấp Nhà nước: Huân chương, Cờ thi đua và Bằng khen của Thủ tướng Chính phủ",
+      ),
       heading("III. Đánh giá chung"),
-      gap("kết quả đạt được; tồn tại, hạn chế; nguyên nhân"),
+      placeholder("kết quả đạt được; tồn tại, hạn chế; nguyên nhân"),
       title("Phần II", `${tasks.toUpperCase()} ${next.toUpperCase()}`),
-      gap("nhiệm vụ trọng tâm; biện pháp tổ chức thực hiện"),
+      placeholder("nhiệm vụ trọng tâm; biện pháp tổ chức thực hiện"),
     ].flat(),
     recipients: [
       "Thường trực LMHTXVN (b/c)",
@@ -46,11 +51,14 @@ export const reportDocument = (results: Results, today: LocalDate): WordDocument
       "Lưu: VT, TCCB",
     ],
     signature: ["CHỦ TỊCH"],
-    appendix: resultTables(results, "vi").filter(({ rows }) => rows.length > 0),
+    appendix: buildResultTables(results, "vi").filter(({ rows }) => rows.length > 0),
   };
 };
 
 const title = (...lines: readonly string[]): WordParagraph[] =>
   lines.map((text) => ({ text, as: "title" }));
 const heading = (text: string): WordParagraph => ({ text, as: "heading" });
-const gap = (what: string): WordParagraph => ({ text: `[Viết tiếp: ${what}.]`, as: "gap" });
+const placeholder = (topic: string): WordParagraph => ({
+  text: `[Viết tiếp: ${topic}.]`,
+  as: "gap",
+});

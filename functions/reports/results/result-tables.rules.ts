@@ -1,62 +1,73 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Workbook } from "../../../schemas/papers/workbook.ts";
 import type { WordTable } from "../../../schemas/papers/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import { lastDayOf } from "./period.rules.ts";
-import { allOf, type Granted, grantedIn, type Results } from "./results.rules.ts";
-import { resultsWords } from "./results.messages.ts";
-import { statisticalSheets } from "./statistical-form.rules.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { lastDayOfPeriod } from "./period.rules.ts";
+import {
+  totalGranted,
+  type GrantCounts,
+  sumSeasonGrants,
+  type ResultsReport,
+} from "./results.rules.ts";
+import { resultsMessages } from "./results.messages.ts";
+import { buildStatisticalSheets } from "./statistical-form.rules.ts";
 
-/** Every table of the report, for the page, the sheet and the Word file alike; empty ones too. */
-export const resultTables = (results: Results, language: Language): WordTable[] => {
-  const words = resultsWords[language];
-  const { byAward, bySeason, byKind, byStage, lacking } = words;
-  const counted = [words.collectives, words.individuals, words.all];
-  const total = countsOf(results.all);
+/**
+ * Builds all tables of the results report, including empty ones. The page, the spreadsheet and the
+ * Word file share them.
+ */
+export const buildResultTables = (results: ResultsReport, language: Language): WordTable[] => {
+  const messages = resultsMessages[language];
+  const { byAward, bySeason, byKind, byStage, lacking } = messages;
+  const countColumns = [messages.collectives, messages.individuals, messages.all];
+  const total = countCells(results.all);
   return [
     {
       caption: byAward.title,
-      columns: [byAward.award, ...counted],
-      rows: results.awards.map((one) => [awardOf(one.award).name[language], ...countsOf(one)]),
-      total: [words.all, ...total],
+      columns: [byAward.award, ...countColumns],
+      rows: results.awards.map((entry) => [
+        getAward(entry.award).name[language],
+        ...countCells(entry),
+      ]),
+      total: [messages.all, ...total],
     },
     {
       caption: bySeason.title,
-      columns: [bySeason.season, bySeason.kind, ...counted],
+      columns: [bySeason.season, bySeason.kind, ...countColumns],
       rows: results.seasons.map((season) => [
         season.name,
-        words.seasonKinds[season.kind],
-        ...countsOf(grantedIn([season])),
+        messages.seasonKinds[season.kind],
+        ...countCells(sumSeasonGrants([season])),
       ]),
-      total: [words.all, "", ...total],
+      total: [messages.all, "", ...total],
     },
     ...(["clusters", "provinces"] as const).map((places) => ({
-      caption: words[places].title,
-      columns: [words[places].name, ...counted],
+      caption: messages[places].title,
+      columns: [messages[places].name, ...countColumns],
       rows: results[places].map(({ name, ...granted }) => [
-        name ?? words[places].others,
-        ...countsOf(granted),
+        name ?? messages[places].others,
+        ...countCells(granted),
       ]),
-      total: [words.all, ...total],
+      total: [messages.all, ...total],
     })),
     {
       caption: byKind.title,
-      columns: [byKind.kind, words.count, byKind.share],
+      columns: [byKind.kind, messages.count, byKind.share],
       rows: results.kinds.map(({ kind, count }) => [
-        words.kinds[kind],
+        messages.kinds[kind],
         count,
-        Math.round((count * 1000) / allOf(results.all)) / 10,
+        Math.round((count * 1000) / totalGranted(results.all)) / 10,
       ]),
     },
     {
       caption: byStage.title,
       columns: [byStage.stage, byStage.dealtWith, byStage.returned, byStage.late, byStage.days],
       rows: results.stages.map(({ stage, dealtWith, returned, late, days }) => [
-        stage === "revision" ? byStage.revision : stageOf(stage).title[language],
+        stage === "revision" ? byStage.revision : getStageRule(stage).title[language],
         dealtWith,
         returned,
         late,
@@ -74,30 +85,31 @@ export const resultTables = (results: Results, language: Language): WordTable[] 
   ];
 };
 
-/** The tables as sheets, and the sector's statistical forms behind them. */
-export const resultsWorkbook = (
-  results: Results,
+/** Builds the results workbook: the report's tables, followed by the sector's statistical forms. */
+export const buildResultsWorkbook = (
+  results: ResultsReport,
   campaigns: readonly Campaign[],
   language: Language,
 ): Workbook => {
-  const words = resultsWords[language];
+  const messages = resultsMessages[language];
   const { asOf, period } = results;
-  const running = asOf < lastDayOf(period) ? [words.running(shortDate(asOf))] : [];
+  const runningNote =
+    asOf < lastDayOfPeriod(period) ? [messages.running(formatShortDate(asOf))] : [];
   return {
     sheets: [
-      ...resultTables(results, language).map(({ caption, columns, rows, total }) => ({
+      ...buildResultTables(results, language).map(({ caption, columns, rows, total }) => ({
         name: caption,
         columns,
         rows: total ? [...rows, total] : rows,
-        notes: [`${words.title}: ${words.period(period)}`, ...running],
+        notes: [`${messages.title}: ${messages.period(period)}`, ...runningNote],
       })),
-      ...statisticalSheets(results, campaigns),
+      ...buildStatisticalSheets(results, campaigns),
     ],
   };
 };
 
-const countsOf = (granted: Granted): number[] => [
+const countCells = (granted: GrantCounts): number[] => [
   granted.collectives,
   granted.individuals,
-  allOf(granted),
+  totalGranted(granted),
 ];

@@ -1,6 +1,6 @@
 import type { OrganisationKind, SeasonKind } from "../../../schemas/registry.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
-import type { Period } from "./period.rules.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+import type { ResultsPeriod } from "./period.rules.ts";
 
 const inVietnamese = {
   kinds: {
@@ -18,13 +18,13 @@ const inVietnamese = {
   } satisfies Readonly<Record<SeasonKind, string>>,
 };
 
-/** Words of the half-year and yearly report: its page, its sheet and the tables of its Word file. */
-export const resultsWords = catalogue({
+/** Messages for the half-year and annual results report: page, spreadsheet and Word tables. */
+export const resultsMessages = defineMessages({
   vi: {
     ...inVietnamese,
     title: "Kết quả khen thưởng",
     lead: "Số liệu của báo cáo sơ kết sáu tháng và tổng kết năm, tính theo ngày ký quyết định. Phần kết quả đã viết sẵn trong tệp Word; phần còn lại Ban Tổ chức cán bộ viết tiếp.",
-    period: ({ year, part }: Period) =>
+    period: ({ year, part }: ResultsPeriod) =>
       part === "year" ? `Cả năm ${year}` : `6 tháng ${part === "H1" ? "đầu" : "cuối"} năm ${year}`,
     filter: { label: "Chọn kỳ báo cáo", year: "Năm", part: "Kỳ" },
     parts: { H1: "6 tháng đầu năm", H2: "6 tháng cuối năm", year: "Cả năm" },
@@ -77,17 +77,17 @@ export const resultsWords = catalogue({
       "provincial-alliance": "Provincial alliance",
       "national-alliance": "Vietnam Cooperative Alliance",
     },
-    seasonKinds: { annual: "Annual", thematic: "Thematic", "ad-hoc": "For a single deed" },
-    title: "Results of awards",
-    lead: "The figures of the half-year and yearly reports, by the day on which decisions were signed. The Word file has the section on results written out; the desk goes on from there.",
-    period: ({ year, part }: Period) =>
+    seasonKinds: { annual: "Annual", thematic: "Thematic", "ad-hoc": "Ad hoc" },
+    title: "Award results",
+    lead: "Figures for the half-year and annual reports, by the date on which decisions were signed. The Word file has the results section already written; the desk completes the rest.",
+    period: ({ year, part }: ResultsPeriod) =>
       part === "year" ? `All of ${year}` : `${part === "H1" ? "First" : "Second"} half of ${year}`,
     filter: { label: "Choose a period", year: "Year", part: "Period" },
     parts: { H1: "First half", H2: "Second half", year: "Whole year" },
     running: (day: string) => `This period has not ended: figures are those up to ${day}.`,
     word: "Download as Word (.docx)",
     sheet: "Download as a spreadsheet (.xlsx)",
-    other: "Fairness report: turns, votes and scores",
+    other: "Fairness report: rotation, votes and scores",
     writtenOut: "Written out",
     count: "Number",
     collectives: "Collectives",
@@ -109,7 +109,7 @@ export const resultsWords = catalogue({
     byStage: {
       title: "Stages",
       stage: "Stage",
-      revision: "The unit’s answer to a return",
+      revision: "Revision by the unit",
       dealtWith: "Dossiers",
       returned: "Returned",
       late: "Late",

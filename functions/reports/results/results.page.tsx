@@ -6,66 +6,68 @@ import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { seasonWords } from "../season/season.messages.ts";
-import { lastDayOf, parts, periodQuery } from "./period.rules.ts";
-import type { Results } from "./results.rules.ts";
-import { resultsWords } from "./results.messages.ts";
-import { resultTables } from "./result-tables.rules.ts";
-import { writtenOut } from "./written-out.rules.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { seasonMessages } from "../season/season.messages.ts";
+import { lastDayOfPeriod, yearParts, resultsPeriodQuery } from "./period.rules.ts";
+import type { ResultsReport } from "./results.rules.ts";
+import { resultsMessages } from "./results.messages.ts";
+import { buildResultTables } from "./result-tables.rules.ts";
+import { formatResultsProse } from "./written-out.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly results: Results;
-  /** The years that can be chosen. */
+  readonly pageContext: PageContext;
+  readonly results: ResultsReport;
+  /** The selectable years. */
   readonly years: readonly number[];
 };
 
-/** What was granted in half a year or a whole one, written out as in the report and as tables. */
-export const ResultsPage = ({ frame, results, years }: Props) => {
-  const { language } = frame;
-  const words = resultsWords[language];
+/** Renders the awards granted in a half-year or year, as report prose and as tables. */
+export const ResultsPage = ({ pageContext, results, years }: Props) => {
+  const { language } = pageContext;
+  const messages = resultsMessages[language];
   const { period, asOf } = results;
-  const query = periodQuery(period);
+  const query = resultsPeriodQuery(period);
   return (
-    <Layout frame={frame} title={words.title} width="board">
-      <PageHead title={words.title} over={words.period(period)} lead={words.lead} />
-      <FilterRow language={language} action="/reports/results" label={words.filter.label}>
+    <Layout pageContext={pageContext} title={messages.title} width="board">
+      <PageHead title={messages.title} caption={messages.period(period)} lead={messages.lead} />
+      <FilterRow language={language} action="/reports/results" label={messages.filter.label}>
         <SelectField
           language={language}
           name="year"
-          label={words.filter.year}
+          label={messages.filter.year}
           value={String(period.year)}
           options={years.map((year) => ({ value: String(year), label: String(year) }))}
         />
         <SelectField
           language={language}
           name="part"
-          label={words.filter.part}
+          label={messages.filter.part}
           value={period.part}
-          options={parts.map((part) => ({ value: part, label: words.parts[part] }))}
+          options={yearParts.map((part) => ({ value: part, label: messages.parts[part] }))}
         />
       </FilterRow>
       <p class="acts">
-        <ButtonLink href={`/reports/results/report.docx?${query}`}>{words.word}</ButtonLink>
+        <ButtonLink href={`/reports/results/report.docx?${query}`}>{messages.word}</ButtonLink>
         <ButtonLink kind="secondary" href={`/reports/results/sheet.xlsx?${query}`}>
-          {words.sheet}
+          {messages.sheet}
         </ButtonLink>
-        <a href="/reports/fairness">{words.other}</a>
-        <a href="/desk/season">{seasonWords[language].title}</a>
+        <a href="/reports/fairness">{messages.other}</a>
+        <a href="/desk/season">{seasonMessages[language].title}</a>
       </p>
-      {asOf < lastDayOf(period) && <p class="hint">{words.running(shortDate(asOf))}</p>}
+      {asOf < lastDayOfPeriod(period) && (
+        <p class="hint">{messages.running(formatShortDate(asOf))}</p>
+      )}
       <section aria-labelledby="written-out">
-        <h2 id="written-out">{words.writtenOut}</h2>
+        <h2 id="written-out">{messages.writtenOut}</h2>
         <div class="paper" lang="vi">
-          {writtenOut(results).map((sentence) => (
+          {formatResultsProse(results).map((sentence) => (
             <p>{sentence}</p>
           ))}
         </div>
       </section>
-      {resultTables(results, language).map((table, at) => (
-        <ResultTable language={language} table={table} id={`table-${at + 1}`} />
+      {buildResultTables(results, language).map((table, index) => (
+        <ResultTable language={language} table={table} id={`table-${index + 1}`} />
       ))}
     </Layout>
   );
@@ -78,28 +80,28 @@ type TableProps = {
 };
 
 const ResultTable = ({ language, table: { caption, columns, rows, total }, id }: TableProps) => {
-  const shown = (row: readonly SheetCell[]) =>
-    Object.fromEntries(row.map((cell, at) => [String(at), inWords(cell, language)]));
+  const formatRow = (row: readonly SheetCell[]) =>
+    Object.fromEntries(row.map((cell, index) => [String(index), formatCell(cell, language)]));
   const table = (
     <DataTable
       caption={caption}
       captionHidden
-      columns={columns.map((title, at) => ({
-        key: String(at),
+      columns={columns.map((title, index) => ({
+        key: String(index),
         title,
-        numeric: rows.every((row) => typeof row[at] === "number"),
+        numeric: rows.every((row) => typeof row[index] === "number"),
       }))}
-      rows={rows.map(shown)}
-      total={total && shown(total)}
-      empty={resultsWords[language].none}
+      rows={rows.map(formatRow)}
+      total={total && formatRow(total)}
+      empty={resultsMessages[language].none}
     />
   );
   return (
     <section aria-labelledby={id}>
       <h2 id={id}>{caption}</h2>
-      {rows.length > longest ? (
+      {rows.length > maxExpandedRows ? (
         <details>
-          <summary>{resultsWords[language].showAll(rows.length)}</summary>
+          <summary>{resultsMessages[language].showAll(rows.length)}</summary>
           {table}
         </details>
       ) : (
@@ -109,10 +111,10 @@ const ResultTable = ({ language, table: { caption, columns, rows, total }, id }:
   );
 };
 
-/** Rows that a phone can pass by. */
-const longest = 15;
+/** Longer tables are collapsed, so that they are easy to scroll past on a phone. */
+const maxExpandedRows = 15;
 
-const inWords = (cell: SheetCell, language: Language): string =>
+const formatCell = (cell: SheetCell, language: Language): string =>
   typeof cell === "number"
     ? cell.toLocaleString(language === "vi" ? "vi-VN" : "en-GB")
     : (cell ?? "");

@@ -10,33 +10,39 @@ import {
   SeasonKind,
 } from "../../../schemas/registry.ts";
 import type { GrantSum, StageSum } from "../../../schemas/report-sums.ts";
-import { allianceLines, alphabetically } from "../fairness/provinces.rules.ts";
-import { lastDayOf, type Period } from "./period.rules.ts";
+import { resolveAllianceLineages, compareVietnamese } from "../fairness/provinces.rules.ts";
+import { lastDayOfPeriod, type ResultsPeriod } from "./period.rules.ts";
 
-/** All that a report on a period is made of, as it was read. */
-type Material = {
-  readonly period: Period;
+/** The raw data from which a results report is computed. */
+type ResultsData = {
+  readonly period: ResultsPeriod;
   readonly today: LocalDate;
   readonly alliances: readonly Organisation[];
-  /** Those of the year. */
+  /** The clusters of the period's year. */
   readonly clusters: readonly Cluster[];
   readonly seasons: readonly Season[];
   readonly granted: readonly GrantSum[];
   readonly dealtWith: readonly StageSum[];
 };
 
-/** How often something was granted. */
-export type Granted = { readonly collectives: number; readonly individuals: number };
+/** Numbers of awards granted to collectives and to individuals. */
+export type GrantCounts = { readonly collectives: number; readonly individuals: number };
 
-/** One award in one season; `ofUnits` when it went to units of the national alliance alone. */
-export type GrantedAward = Granted & { readonly award: AwardCode; readonly ofUnits: boolean };
+/**
+ * The counts of one award in one season. `ofUnits` is true if all went to units of the national
+ * alliance.
+ */
+export type GrantedAward = GrantCounts & { readonly award: AwardCode; readonly ofUnits: boolean };
 
-/** What one season came to, its awards in the order in which it names them. */
+/** The awards granted in one season, in the season's own order. */
 export type GrantedSeason = Pick<Season, "kind" | "name"> & {
   readonly awards: readonly GrantedAward[];
 };
 
-/** How a stage went: what became of its dossiers, how many came late, and working days on average. */
+/**
+ * Statistics of one stage: dossiers processed, returned and late, and the average working days
+ * taken.
+ */
 export type StageResult = {
   readonly stage: StageSum["stage"];
   readonly dealtWith: number;
@@ -45,62 +51,69 @@ export type StageResult = {
   readonly days: number;
 };
 
-/** Where awards went: to a province or a cluster; without a name, to those that have none. */
-type GrantedPlace = Granted & { readonly name: string | undefined };
+/**
+ * The counts of one province or cluster. The entry without a name covers recipients that belong to
+ * none.
+ */
+type GrantedPlace = GrantCounts & { readonly name: string | undefined };
 
-/** Everything that the report says, before it is put into words. */
-export type Results = {
-  readonly period: Period;
-  /** The last day that counts: the period's own, or today while it runs. */
+/** The figures of the results report, before localisation. */
+export type ResultsReport = {
+  readonly period: ResultsPeriod;
+  /** The last day covered: the period's end, or today if the period is still running. */
   readonly asOf: LocalDate;
-  readonly all: Granted;
+  readonly all: GrantCounts;
   readonly seasons: readonly GrantedSeason[];
-  readonly awards: readonly (Granted & { readonly award: AwardCode })[];
+  readonly awards: readonly (GrantCounts & { readonly award: AwardCode })[];
   readonly kinds: readonly { readonly kind: OrganisationKind; readonly count: number }[];
-  /** Of cooperatives, their unions and credit funds, and of the people who work in them. */
+  /** Number of awards to cooperatives, their unions, credit funds and their staff. */
   readonly cooperative: number;
-  /** Without a name, the offices and units of the national alliance. */
+  /** The entry without a name covers the national alliance's offices and units. */
   readonly provinces: readonly GrantedPlace[];
-  /** Those offices and units are in none, nor are provinces that no cluster lists. */
+  /** The entry without a name covers those offices and units, and provinces in no cluster. */
   readonly clusters: readonly GrantedPlace[];
   readonly stages: readonly StageResult[];
-  /** What was asked for when dossiers were returned, the most frequent first; `text` is what was typed. */
+  /**
+   * What reviewers requested when returning dossiers, most frequent first. `text` is a free-text
+   * request.
+   */
   readonly lacking: readonly { readonly what: Slot | "text"; readonly count: number }[];
 };
 
-/** Makes the report. The order of what was read changes nothing in it. */
-export const resultsOf = (material: Material): Results => {
-  const { period, today, seasons, granted, dealtWith } = material;
-  const lastDay = lastDayOf(period);
+/** Computes the results report. The result does not depend on the order of the input. */
+export const buildResultsReport = (data: ResultsData): ResultsReport => {
+  const { period, today, seasons, granted, dealtWith } = data;
+  const lastDay = lastDayOfPeriod(period);
   const kinds = OrganisationKind.options
-    .map((kind) => ({ kind, count: sum(granted.map((one) => one[kind])) }))
+    .map((kind) => ({ kind, count: sum(granted.map((a) => a[kind])) }))
     .filter(({ count }) => count > 0);
   return {
     period,
     asOf: lastDay < today ? lastDay : today,
-    all: countOf(granted),
-    seasons: seasonsOf(seasons, granted),
+    all: sumGrants(granted),
+    seasons: groupBySeason(seasons, granted),
     awards: awardCodes
-      .map((award) => ({ award, ...countOf(granted.filter((one) => one.award === award)) }))
-      .filter(isGranted),
+      .map((award) => ({ award, ...sumGrants(granted.filter((a) => a.award === award)) }))
+      .filter(hasGrants),
     kinds,
     cooperative: sum(
-      kinds.filter(({ kind }) => cooperatives.includes(kind)).map(({ count }) => count),
+      kinds.filter(({ kind }) => cooperativeKinds.includes(kind)).map(({ count }) => count),
     ),
-    ...placesOf(material),
-    stages: stagesOf(dealtWith),
+    ...groupByPlace(data),
+    stages: summariseStages(dealtWith),
     lacking: ([...slotNames, "text"] as const)
-      .map((what) => ({ what, count: sum(dealtWith.map((one) => one[what])) }))
+      .map((what) => ({ what, count: sum(dealtWith.map((a) => a[what])) }))
       .filter(({ count }) => count > 0)
-      .sort((one, two) => two.count - one.count),
+      .sort((a, b) => b.count - a.count),
   };
 };
 
-/** How many awards that is. */
-export const allOf = ({ collectives, individuals }: Granted): number => collectives + individuals;
+/** Returns the total number of awards to collectives and individuals. */
+export const totalGranted = ({ collectives, individuals }: GrantCounts): number =>
+  collectives + individuals;
 
-/** What some seasons came to together. */
-export const grantedIn = (seasons: readonly GrantedSeason[]): Granted => {
+/** Adds up the awards granted in the given seasons. */
+export const sumSeasonGrants = (seasons: readonly GrantedSeason[]): GrantCounts => {
   const awards = seasons.flatMap((season) => season.awards);
   return {
     collectives: sum(awards.map(({ collectives }) => collectives)),
@@ -108,7 +121,7 @@ export const grantedIn = (seasons: readonly GrantedSeason[]): Granted => {
   };
 };
 
-const cooperatives: readonly OrganisationKind[] = [
+const cooperativeKinds: readonly OrganisationKind[] = [
   "cooperative",
   "cooperative-union",
   "credit-fund",
@@ -116,74 +129,75 @@ const cooperatives: readonly OrganisationKind[] = [
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-const countOf = (sums: readonly GrantSum[]): Granted => ({
+const sumGrants = (sums: readonly GrantSum[]): GrantCounts => ({
   collectives: sum(sums.map(({ collective }) => collective)),
   individuals: sum(sums.map(({ individual }) => individual)),
 });
 
-const isGranted = (granted: Granted) => allOf(granted) > 0;
+const hasGrants = (granted: GrantCounts) => totalGranted(granted) > 0;
 
-/** Annual seasons first, then thematic ones and those for a single deed. */
-const seasonsOf = (seasons: readonly Season[], granted: readonly GrantSum[]): GrantedSeason[] =>
+/** Orders annual seasons first, then thematic and ad-hoc ones. */
+const groupBySeason = (seasons: readonly Season[], granted: readonly GrantSum[]): GrantedSeason[] =>
   seasons
     .toSorted(
-      (one, two) =>
-        SeasonKind.options.indexOf(one.kind) - SeasonKind.options.indexOf(two.kind) ||
-        alphabetically(one.opens, two.opens) ||
-        alphabetically(one.name, two.name),
+      (a, b) =>
+        SeasonKind.options.indexOf(a.kind) - SeasonKind.options.indexOf(b.kind) ||
+        compareVietnamese(a.opens, b.opens) ||
+        compareVietnamese(a.name, b.name),
     )
     .map(({ id, name, kind, awards }) => {
-      const own = granted.filter(({ seasonId }) => seasonId === id);
-      // A season may have lost an award since it granted one.
-      const codes = new Set([...awards.filter(isAwardCode), ...own.map(({ award }) => award)]);
-      const all = [...codes].map((award) => {
-        const sums = own.filter((one) => one.award === award);
-        const counted = countOf(sums);
-        const ofUnits = sum(sums.map(({ unit }) => unit)) === allOf(counted);
-        return { award, ...counted, ofUnits };
+      const matching = granted.filter(({ seasonId }) => seasonId === id);
+      // An award may have been removed from the season after it was granted.
+      const codes = new Set([...awards.filter(isAwardCode), ...matching.map(({ award }) => award)]);
+      const awardCounts = [...codes].map((award) => {
+        const sums = matching.filter((a) => a.award === award);
+        const counts = sumGrants(sums);
+        const ofUnits = sum(sums.map(({ unit }) => unit)) === totalGranted(counts);
+        return { award, ...counts, ofUnits };
       });
-      return { name, kind, awards: all.filter(isGranted) };
+      return { name, kind, awards: awardCounts.filter(hasGrants) };
     })
     .filter(({ awards }) => awards.length > 0);
 
-const placesOf = ({
+const groupByPlace = ({
   period,
   today,
   alliances,
   clusters,
   granted,
-}: Material): Pick<Results, "clusters" | "provinces"> => {
-  const lastDay = lastDayOf(period);
+}: ResultsData): Pick<ResultsReport, "clusters" | "provinces"> => {
+  const lastDay = lastDayOfPeriod(period);
   const day = lastDay < today ? lastDay : today;
-  const { lines, become, ofProvince } = allianceLines(alliances, day);
+  const { lines, currentIdOf, ofProvince } = resolveAllianceLineages(alliances, day);
   const memberOf = ({ province }: GrantSum) => province && ofProvince(province, period.year);
-  const inPlaces = (nameOf: (member: string | undefined) => string | undefined) =>
-    [...Map.groupBy(granted, (one) => nameOf(memberOf(one)))]
-      .map(([name, sums]) => ({ name, ...countOf(sums) }))
-      .filter(isGranted)
-      .sort((one, two) => inOrder(one.name, two.name));
-  const clusterOf = new Map(
-    clusters.flatMap(({ name, members }) => members.map((one) => [become(one), name])),
+  const groupByName = (nameOf: (member: string | undefined) => string | undefined) =>
+    [...Map.groupBy(granted, (a) => nameOf(memberOf(a)))]
+      .map(([name, sums]) => ({ name, ...sumGrants(sums) }))
+      .filter(hasGrants)
+      .sort((a, b) => compareNames(a.name, b.name));
+  const clusterByMember = new Map(
+    clusters.flatMap(({ name, members }) => members.map((a) => [currentIdOf(a), name])),
   );
   return {
-    provinces: inPlaces((member) => lines.find(({ id }) => id === member)?.province),
-    clusters: inPlaces((member) => member && clusterOf.get(member)),
+    provinces: groupByName((member) => lines.find(({ id }) => id === member)?.province),
+    clusters: groupByName((member) => member && clusterByMember.get(member)),
   };
 };
 
-/** What has no name comes last. */
-const inOrder = (one: string | undefined, two: string | undefined): number =>
-  one === undefined || two === undefined
-    ? Number(one === undefined) - Number(two === undefined)
-    : alphabetically(one, two);
+/** Sorts alphabetically, with unnamed entries last. */
+const compareNames = (a: string | undefined, b: string | undefined): number =>
+  a === undefined || b === undefined
+    ? Number(a === undefined) - Number(b === undefined)
+    : compareVietnamese(a, b);
 
-const stagesOf = (sums: readonly StageSum[]): StageResult[] =>
+const summariseStages = (sums: readonly StageSum[]): StageResult[] =>
   ([...Object.keys(stages).filter(isStage), "revision"] as const).flatMap((stage) => {
-    const own = sums.filter((one) => one.stage === stage);
-    const of = (name: "advanced" | "days" | "late" | "not-chosen" | "rejected" | "returned") =>
-      sum(own.map((one) => one[name]));
-    const dealtWith = of("advanced") + of("returned") + of("rejected") + of("not-chosen");
+    const matching = sums.filter((entry) => entry.stage === stage);
+    const total = (name: "advanced" | "days" | "late" | "not-chosen" | "rejected" | "returned") =>
+      sum(matching.map((entry) => entry[name]));
+    const dealtWith =
+      total("advanced") + total("returned") + total("rejected") + total("not-chosen");
     if (dealtWith === 0) return [];
-    const days = Math.round((of("days") * 10) / dealtWith) / 10;
-    return [{ stage, dealtWith, returned: of("returned"), late: of("late"), days }];
+    const days = Math.round((total("days") * 10) / dealtWith) / 10;
+    return [{ stage, dealtWith, returned: total("returned"), late: total("late"), days }];
   });

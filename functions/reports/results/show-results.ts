@@ -1,19 +1,19 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import { reportSeat } from "../../platform/pure/permissions.ts";
-import { show, spreadsheet, wordFile, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { yearsUpTo } from "../fairness/period.rules.ts";
-import { type Period, readPeriod, sumsOf } from "./period.rules.ts";
-import { reportDocument } from "./report-document.rules.ts";
-import { resultsWorkbook } from "./result-tables.rules.ts";
-import { type Results, resultsOf } from "./results.rules.ts";
+import { findReportSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, xlsxReply, docxReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { selectableYears } from "../fairness/period.rules.ts";
+import { type ResultsPeriod, parseResultsPeriod, periodKeyPrefix } from "./period.rules.ts";
+import { buildResultsDocument } from "./report-document.rules.ts";
+import { buildResultsWorkbook } from "./result-tables.rules.ts";
+import { type ResultsReport, buildResultsReport } from "./results.rules.ts";
 import { ResultsPage } from "./results.page.tsx";
 
-type ResultsVisit = Pick<SignedInVisit, "frame" | "viewer" | "query" | "params">;
+type ResultsRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query" | "params">;
 
 const dependencies = [
   providers.clock,
@@ -23,44 +23,52 @@ const dependencies = [
   providers.reportSums,
 ];
 
-/** The half-year or yearly report as a page, as tables, or as a text to go on with. */
+/**
+ * Serves the half-year or annual results report as a page, a spreadsheet or an editable Word file.
+ */
 export const showResults =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query, params }: ResultsVisit): Promise<Reply> => {
-    if (!reportSeat(viewer)) throw new Forbidden("desk");
-    const today = dayOf(world.clock.now());
-    const period = readPeriod(query, today);
-    const results = await gatherResults(world)(period);
-    const name = `ket-qua-khen-thuong-${sumsOf(period)}`;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query, params }: ResultsRequest): Promise<Reply> => {
+    if (!findReportSeat(viewer))
+      throw new Forbidden("The viewer has no seat that may read reports");
+    const today = toLocalDate(deps.clock.now());
+    const period = parseResultsPeriod(query, today);
+    const results = await loadResultsReport(deps)(period);
+    const name = `ket-qua-khen-thuong-${periodKeyPrefix(period)}`;
     switch (params["file"]) {
       case undefined:
-        return show(ResultsPage({ frame, results, years: yearsUpTo(Number(today.slice(0, 4))) }));
+        return htmlReply(
+          ResultsPage({ pageContext, results, years: selectableYears(Number(today.slice(0, 4))) }),
+        );
       case "report.docx":
-        return wordFile(await world.makeDocument(reportDocument(results, today)), `${name}.docx`);
+        return docxReply(
+          await deps.makeDocument(buildResultsDocument(results, today)),
+          `${name}.docx`,
+        );
       case "sheet.xlsx": {
-        const { registry } = world;
-        const campaigns = await registry.campaignsOf(await registry.seasons());
-        const workbook = resultsWorkbook(results, campaigns, frame.language);
-        return spreadsheet(await world.makeWorkbook(workbook), `${name}.xlsx`);
+        const { registry } = deps;
+        const campaigns = await registry.findCampaignsForSeasons(await registry.listSeasons());
+        const workbook = buildResultsWorkbook(results, campaigns, pageContext.language);
+        return xlsxReply(await deps.makeWorkbook(workbook), `${name}.xlsx`);
       }
       default:
-        throw new NotFound("file");
+        throw new NotFound("The URL names an unknown report file");
     }
   };
 
-/** Reads what a report is made of: sums of its own period, however much they are the sum of. */
-export const gatherResults =
-  ({ clock, registry, reportSums }: Pick<World, "clock" | "registry" | "reportSums">) =>
-  async (period: Period): Promise<Results> => {
+/** Loads a period's pre-aggregated totals and computes its results report. */
+export const loadResultsReport =
+  ({ clock, registry, reportSums }: Pick<Deps, "clock" | "registry" | "reportSums">) =>
+  async (period: ResultsPeriod): Promise<ResultsReport> => {
     const [alliances, clusters, seasons, granted, dealtWith] = await Promise.all([
-      registry.alliances(),
-      registry.clusters(period.year),
-      registry.seasons(),
-      reportSums.granted(sumsOf(period)),
-      reportSums.dealtWith(sumsOf(period)),
+      registry.listAlliances(),
+      registry.listClusters(period.year),
+      registry.listSeasons(),
+      reportSums.listGrantSums(periodKeyPrefix(period)),
+      reportSums.listStageSums(periodKeyPrefix(period)),
     ]);
-    const today = dayOf(clock.now());
-    return resultsOf({ period, today, alliances, clusters, seasons, granted, dealtWith });
+    const today = toLocalDate(clock.now());
+    return buildResultsReport({ period, today, alliances, clusters, seasons, granted, dealtWith });
   };
 
 export const handler = page({

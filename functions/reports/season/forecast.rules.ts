@@ -1,106 +1,129 @@
-import { revisionWorkingDays, stageOf } from "../../../schemas/catalogue/stages.ts";
+import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { StageSum } from "../../../schemas/report-sums.ts";
-import type { Waiting } from "../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../schemas/stage.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 
-/** What a place has dealt with, and how much of it late. */
-export type Past = Pick<
+/** Historical totals of one stage and alliance: the outcomes, and how many were late. */
+export type StageHistory = Pick<
   StageSum,
   "advanced" | "allianceId" | "late" | "not-chosen" | "rejected" | "returned" | "stage"
 >;
 
-/** How many will probably be late, and between which numbers that lies four times out of five. */
-type Late = { readonly expected: number; readonly least: number; readonly most: number };
+/** The expected number of late nominations, with an 80% prediction interval. */
+type LateEstimate = { readonly expected: number; readonly low: number; readonly high: number };
 
-/** What is due on a day, and how much of it will be late. */
-export type DueDay = Late & {
+/** The forecast for one due day: how many nominations are due and how many will be late. */
+export type DueDayForecast = LateEstimate & {
   readonly due: LocalDate;
   readonly count: number;
-  /** Where they wait, those with most late ones first. */
-  readonly places: readonly (Pick<Waiting, "awaited" | "placeId"> & {
+  /** Breakdown by stage and organisation, most expected late first. */
+  readonly places: readonly (Pick<WaitingCount, "awaited" | "placeId"> & {
     readonly count: number;
     readonly expected: number;
   })[];
 };
 
-/** Working days that a stage gives. */
-const daysGiven = (awaited: Waiting["awaited"]): number =>
-  awaited === "revision" ? revisionWorkingDays : stageOf(awaited).workingDays;
+/** Returns the working days allowed for a stage. */
+const allowedWorkingDays = (awaited: WaitingCount["awaited"]): number =>
+  awaited === "revision" ? revisionWorkingDays : getStageRule(awaited).workingDays;
 
-/** As many answers of all places together weigh as much as those of one place. */
-const weightOfAll = 4;
+/** Weight of the overall late rate, in answers, when smoothing one organisation's rate. */
+const priorWeight = 4;
 
-/** Whoever answers late answers a pile late: how far the fates of what waits at one place go together. */
-const together = 1;
+/**
+ * Correlation between nominations that wait at the same organisation. A late holder tends to be
+ * late with all of them.
+ */
+const holderCorrelation = 1;
 
-/** Whatever it was that a place answered. */
-const dealtWith = (sums: readonly Past[]): number =>
-  sumOf(sums.map((one) => one.advanced + one.returned + one.rejected + one["not-chosen"]));
+/** Counts the answers, regardless of outcome. */
+const countAnswers = (sums: readonly StageHistory[]): number =>
+  sumOf(
+    sums.map((entry) => entry.advanced + entry.returned + entry.rejected + entry["not-chosen"]),
+  );
 
-/** Fewer answers than this tell nothing of the next ones. */
-const leastAnswers = 20;
+/** Fewer past answers than this give no reliable forecast. */
+const minAnswers = 20;
 
-/** Whether enough was dealt with to tell what will be late. */
-export const isKnownEnough = (past: readonly Past[]): boolean => dealtWith(past) >= leastAnswers;
+/** Returns whether there are enough past answers to forecast delays. */
+export const hasEnoughHistory = (history: readonly StageHistory[]): boolean =>
+  countAnswers(history) >= minAnswers;
 
-/** The share of what was late at a place for something; where little is known, what all places show counts more. */
-const shareLate = (past: readonly Past[], awaited: Waiting["awaited"], placeId: string): number => {
-  const all = past.filter(({ stage }) => stage === awaited);
-  // Sums are kept by the alliance of whoever is nominated: only there is it the one whose turn it is.
-  const isOwn = awaited === "province-review" || awaited === "revision";
-  const own = isOwn ? all.filter(({ allianceId }) => allianceId === placeId) : [];
-  const late = (sums: readonly Past[]) => sumOf(sums.map((one) => one.late));
-  // Of what nobody has ever dealt with, one in ten is late.
-  const ofAll = (late(all) + 0.1) / (dealtWith(all) + 1);
-  return isOwn ? (late(own) + weightOfAll * ofAll) / (dealtWith(own) + weightOfAll) : ofAll;
+/**
+ * Returns an organisation's late rate for a stage, smoothed towards the overall rate when it has
+ * few answers.
+ */
+const lateRate = (
+  history: readonly StageHistory[],
+  awaited: WaitingCount["awaited"],
+  placeId: string,
+): number => {
+  const stageHistory = history.filter(({ stage }) => stage === awaited);
+  // Totals are stored by the nominee's alliance, which identifies the holder only in these stages.
+  const isPerAlliance = awaited === "province-review" || awaited === "revision";
+  const allianceHistory = isPerAlliance
+    ? stageHistory.filter(({ allianceId }) => allianceId === placeId)
+    : [];
+  const countLate = (sums: readonly StageHistory[]) => sumOf(sums.map((entry) => entry.late));
+  // Without any history, assume that one in ten is late.
+  const overallRate = (countLate(stageHistory) + 0.1) / (countAnswers(stageHistory) + 1);
+  return isPerAlliance
+    ? (countLate(allianceHistory) + priorWeight * overallRate) /
+        (countAnswers(allianceHistory) + priorWeight)
+    : overallRate;
 };
 
 /**
- * The chance that something is late which still waits: at first the share that was late there, and more the fewer
- * days are left. Of the day on which it is due half is left.
+ * Returns the probability that a waiting nomination will be late. It starts near the late rate and
+ * rises as the due day approaches. The due day itself counts as half a day.
  */
-const chanceLate = (share: number, daysLeft: number, given: number): number =>
-  daysLeft < 0 ? 1 : Math.min(1, share ** ((daysLeft + 0.5) / given));
+const lateProbability = (share: number, daysLeft: number, allowedDays: number): number =>
+  daysLeft < 0 ? 1 : Math.min(1, share ** ((daysLeft + 0.5) / allowedDays));
 
-/** What will be late of what waits, by the day on which it is due. */
-export const forecast = (
-  waiting: readonly Waiting[],
-  past: readonly Past[],
+/** Forecasts how many waiting nominations will be late, for each due day. */
+export const forecastLateNominations = (
+  waiting: readonly WaitingCount[],
+  history: readonly StageHistory[],
   today: LocalDate,
-): readonly DueDay[] => {
+): readonly DueDayForecast[] => {
   const noon = (day: LocalDate) => `${day}T05:00:00.000Z`;
   const byDay = Map.groupBy(waiting, ({ due }) => due);
   return [...byDay]
-    .flatMap(([due, all]) => {
+    .flatMap(([due, dueEntries]) => {
       if (due === undefined) return [];
       const daysLeft = workingDaysBetween(noon(today), noon(due));
       const places = [
-        ...Map.groupBy(all, ({ awaited, placeId }) => `${awaited} ${placeId}`).values(),
-      ].flatMap((here) => {
-        const [one] = here;
-        if (!one) return [];
-        const { awaited, placeId } = one;
-        const count = here.reduce((sum, { count: some }) => sum + some, 0);
-        const chance = chanceLate(shareLate(past, awaited, placeId), daysLeft, daysGiven(awaited));
-        const spread = count * chance * (1 - chance) * (1 + (count - 1) * together);
-        return [{ awaited, placeId, count, expected: count * chance, spread }];
+        ...Map.groupBy(dueEntries, ({ awaited, placeId }) => `${awaited} ${placeId}`).values(),
+      ].flatMap((group) => {
+        const [entry] = group;
+        if (!entry) return [];
+        const { awaited, placeId } = entry;
+        const count = group.reduce((sum, { count: entryCount }) => sum + entryCount, 0);
+        const chance = lateProbability(
+          lateRate(history, awaited, placeId),
+          daysLeft,
+          allowedWorkingDays(awaited),
+        );
+        const variance = count * chance * (1 - chance) * (1 + (count - 1) * holderCorrelation);
+        return [{ awaited, placeId, count, expected: count * chance, variance }];
       });
       const count = sumOf(places.map((place) => place.count));
       const expected = sumOf(places.map((place) => place.expected));
-      const width = 1.28 * Math.sqrt(sumOf(places.map((place) => place.spread)));
+      const margin = 1.28 * Math.sqrt(sumOf(places.map((place) => place.variance)));
       return [
         {
           due,
           count,
           expected,
-          least: Math.max(0, Math.floor(expected - width)),
-          most: Math.min(count, Math.ceil(expected + width)),
+          low: Math.max(0, Math.floor(expected - margin)),
+          high: Math.min(count, Math.ceil(expected + margin)),
           places: places.toSorted((a, b) => b.expected - a.expected),
         },
       ];
     })
-    .toSorted((one, two) => (one.due < two.due ? -1 : 1));
+    .toSorted((entry, other) => (entry.due < other.due ? -1 : 1));
 };
 
-const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0);
+const sumOf = (numbers: readonly number[]): number =>
+  numbers.reduce((sum, entry) => sum + entry, 0);

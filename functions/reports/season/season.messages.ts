@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the season at a glance. */
-export const seasonWords = catalogue({
+/** Messages for the season overview. */
+export const seasonMessages = defineMessages({
   vi: {
     title: "Toàn cảnh đợt xét",
     lead: (at: string) => `Số liệu của lần rà soát lúc ${at}.`,
@@ -10,7 +10,7 @@ export const seasonWords = catalogue({
     season: "Đợt xét",
     all: "Tất cả các đợt",
     filter: "Chọn đợt xét",
-    stands: {
+    backlog: {
       title: "Đang ở bước nào, đã bao lâu",
       caption: "Số hồ sơ ở mỗi bước, theo số ngày làm việc đã chờ",
       stage: "Bước",
@@ -31,38 +31,38 @@ export const seasonWords = catalogue({
       place: (name: string, people: string, count: number) =>
         `${people === "" ? name : `${people}, ${name}`}: ${count}`,
       units: (alliance: string) => `các đơn vị của ${alliance}`,
-      said: (late: number, count: number, day: string) =>
+      summary: (late: number, count: number, day: string) =>
         `${late} trong ${count} hồ sơ đến hạn ${day} có thể sẽ trễ.`,
       held: (places: number, count: number) =>
         places === 1
           ? `Một nơi giữ ${count} trong số đó.`
           : `${places} nơi giữ ${count} trong số đó.`,
-      calm: "Những hồ sơ chưa đến hạn đều có thể xong đúng hạn.",
+      noneLate: "Những hồ sơ chưa đến hạn đều có thể xong đúng hạn.",
       how: "Đoán từ việc mỗi nơi đã trả lời đúng hạn hay trễ trong năm nay và năm trước. Con số thật thường nằm trong khoảng đã ghi, không phải lúc nào cũng vậy: nghỉ phép hay phiên họp bị hoãn thì không đoán trước được.",
       unknown: "Chưa đủ hồ sơ đã xong để đoán việc gì sẽ trễ.",
     },
   },
   en: {
     title: "The season at a glance",
-    lead: (at) => `As it was counted at ${at}.`,
-    none: "Nothing was counted yet. The system counts once an hour.",
+    lead: (at) => `As of ${at}.`,
+    none: "Nothing has been counted yet. The system counts once an hour.",
     desk: "See what has stalled",
     season: "Season",
     all: "All seasons",
     filter: "Choose a season",
-    stands: {
-      title: "Where they stand, and for how long",
-      caption: "Nominations in each stage, by the working days that they have waited",
+    backlog: {
+      title: "Current stage and waiting time",
+      caption: "Nominations in each stage, by working days waited",
       stage: "Stage",
       count: "Nominations",
       ages: ["Up to 5 days", "6–10 days", "11–20 days", "Over 20 days"],
-      picture: "Picture: the darker, the longer",
-      revision: "Completed by its unit",
-      sum: "Together",
+      picture: "Chart: darker means longer",
+      revision: "Revision by the unit",
+      sum: "Total",
     },
     late: {
       title: "What will be late",
-      caption: "By the day on which they are due",
+      caption: "By due date",
       due: "Due",
       count: "Nominations",
       expected: "Probably late",
@@ -70,12 +70,12 @@ export const seasonWords = catalogue({
       places: "Most of them with",
       place: (name, people, count) => `${people === "" ? name : `${people}, ${name}`}: ${count}`,
       units: (alliance) => `units of ${alliance}`,
-      said: (late, count, day) => `${late} of ${count} due on ${day} will probably be late.`,
+      summary: (late, count, day) => `${late} of ${count} due on ${day} will probably be late.`,
       held: (places, count) =>
         `${places} ${places === 1 ? "place holds" : "places hold"} ${count} of them.`,
-      calm: "All that are not due yet can be done in time.",
-      how: "Told from how often each place was late this year and last. The true number mostly lies in the range, not always: leave and postponed meetings cannot be foreseen.",
-      unknown: "Too few have been dealt with to tell what will be late.",
+      noneLate: "All nominations that are not yet due can be completed in time.",
+      how: "Estimated from how often each organisation was late this year and last. The actual number usually falls within the range, but leave and postponed meetings cannot be predicted.",
+      unknown: "Too few nominations have been processed to forecast delays.",
     },
   },
 });

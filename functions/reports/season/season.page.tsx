@@ -1,110 +1,116 @@
-import { stageOf } from "../../../schemas/catalogue/stages.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import type { Waiting } from "../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../schemas/stage.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { dateAndTime, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { deskSeat } from "../../platform/pure/permissions.ts";
-import type { DueDay } from "./forecast.rules.ts";
-import { heldMost, type Stand } from "./season.rules.ts";
-import { seasonWords } from "./season.messages.ts";
+import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import type { DueDayForecast } from "./forecast.rules.ts";
+import { topLateHolders, type StageBacklog } from "./season.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 
-/** Whose turn it is, in words. */
-export type PlaceNames = (place: Pick<Waiting, "awaited" | "placeId">) => {
+/** Resolves a stage and organisation to the names of the responsible organisation and people. */
+export type HolderNameResolver = (place: Pick<WaitingCount, "awaited" | "placeId">) => {
   readonly name: string;
   readonly people: readonly string[];
 };
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly at: Instant | undefined;
   readonly seasons: readonly Season[];
   readonly season: string;
-  readonly stands: readonly Stand[];
-  /** Absent where too little is known to tell. */
-  readonly late: readonly DueDay[] | undefined;
-  readonly nameOf: PlaceNames;
+  readonly backlog: readonly StageBacklog[];
+  /** Undefined if there is too little history for a forecast. */
+  readonly late: readonly DueDayForecast[] | undefined;
+  readonly nameOf: HolderNameResolver;
 };
 
-/** How many stand where and how old they are, as a picture with its figures, and what will be late. */
+/**
+ * Renders the season overview: nominations per stage by waiting time, and the forecast of delays.
+ */
 export const SeasonPage = (props: Props) => {
-  const { frame, at, seasons, season } = props;
-  const { language } = frame;
-  const words = seasonWords[language];
-  const all = { value: "", label: words.all };
+  const { pageContext, at, seasons, season } = props;
+  const { language } = pageContext;
+  const messages = seasonMessages[language];
+  const all = { value: "", label: messages.all };
   return (
-    <Layout frame={frame} title={words.title} width="board">
+    <Layout pageContext={pageContext} title={messages.title} width="board">
       <PageHead
-        title={words.title}
-        lead={at === undefined ? words.none : words.lead(dateAndTime(at, language))}
+        title={messages.title}
+        lead={at === undefined ? messages.none : messages.lead(formatDateTime(at, language))}
       />
-      {deskSeat(frame.viewer) && (
+      {findDeskSeat(pageContext.viewer) && (
         <p>
-          <a href="/desk">{words.desk}</a>
+          <a href="/desk">{messages.desk}</a>
         </p>
       )}
       <FilterRow
         language={language}
         action="/desk/season"
-        label={words.filter}
+        label={messages.filter}
         filtered={season !== ""}
       >
         <SelectField
           language={language}
           name="season"
-          label={words.season}
+          label={messages.season}
           value={season}
           options={[all, ...seasons.map(({ id, name }) => ({ value: id, label: name }))]}
         />
       </FilterRow>
-      <Stands {...props} />
-      <WillBeLate {...props} />
+      <BacklogSection {...props} />
+      <ForecastSection {...props} />
     </Layout>
   );
 };
 
-const titleOf = (awaited: Waiting["awaited"], language: Language): string =>
-  awaited === "revision" ? seasonWords[language].stands.revision : stageOf(awaited).title[language];
+const stageLabel = (awaited: WaitingCount["awaited"], language: Language): string =>
+  awaited === "revision"
+    ? seasonMessages[language].backlog.revision
+    : getStageRule(awaited).title[language];
 
-const Stands = ({ frame: { language }, stands }: Props) => {
-  const words = seasonWords[language].stands;
-  const most = Math.max(1, ...stands.map(({ count }) => count));
-  const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0);
-  // Noughts would hide the others, and on a phone each is a line.
+const BacklogSection = ({ pageContext: { language }, backlog }: Props) => {
+  const messages = seasonMessages[language].backlog;
+  const maxCount = Math.max(1, ...backlog.map(({ count }) => count));
+  const sum = (numbers: readonly number[]) => numbers.reduce((all, entry) => all + entry, 0);
+  // Leave zeros blank: they distract from the other figures, and each takes a line on a phone.
   const figures = (byAge: readonly number[], count: number) => {
-    const [a0 = "", a1 = "", a2 = "", a3 = ""] = byAge.map((some) => (some === 0 ? "" : some));
+    const [a0 = "", a1 = "", a2 = "", a3 = ""] = byAge.map((bucketCount) =>
+      bucketCount === 0 ? "" : bucketCount,
+    );
     return { count, a0, a1, a2, a3 };
   };
-  const [a0 = "", a1 = "", a2 = "", a3 = ""] = words.ages;
+  const [a0 = "", a1 = "", a2 = "", a3 = ""] = messages.ages;
   return (
     <section aria-labelledby="stands">
-      <h2 id="stands">{words.title}</h2>
+      <h2 id="stands">{messages.title}</h2>
       <DataTable
-        caption={words.caption}
+        caption={messages.caption}
         columns={[
-          { key: "stage", title: words.stage },
-          { key: "count", title: words.count, numeric: true },
-          { key: "picture", title: words.picture },
+          { key: "stage", title: messages.stage },
+          { key: "count", title: messages.count, numeric: true },
+          { key: "picture", title: messages.picture },
           { key: "a0", title: a0, numeric: true },
           { key: "a1", title: a1, numeric: true },
           { key: "a2", title: a2, numeric: true },
           { key: "a3", title: a3, numeric: true },
         ]}
-        rows={stands.map(({ awaited, byAge, count }) => ({
-          stage: titleOf(awaited, language),
-          picture: <Bar byAge={byAge} most={most} />,
+        rows={backlog.map(({ awaited, byAge, count }) => ({
+          stage: stageLabel(awaited, language),
+          picture: <AgeBar byAge={byAge} maxCount={maxCount} />,
           ...figures(byAge, count),
         }))}
         total={{
-          stage: words.sum,
+          stage: messages.sum,
           picture: "",
           ...figures(
-            [0, 1, 2, 3].map((age) => sum(stands.map(({ byAge }) => byAge[age] ?? 0))),
-            sum(stands.map(({ count }) => count)),
+            [0, 1, 2, 3].map((age) => sum(backlog.map(({ byAge }) => byAge[age] ?? 0))),
+            sum(backlog.map(({ count }) => count)),
           ),
         }}
       />
@@ -112,82 +118,91 @@ const Stands = ({ frame: { language }, stands }: Props) => {
   );
 };
 
-/** How dark an age is drawn. */
-const shades = [0.25, 0.45, 0.7, 1] as const;
+/** Opacity of each age bucket. */
+const ageOpacities = [0.25, 0.45, 0.7, 1] as const;
 
-/** As long as the stage is full; what the figures beside it say. */
-const Bar = ({ byAge, most }: { readonly byAge: readonly number[]; readonly most: number }) => (
+/**
+ * Renders a bar stacked by age. It is hidden from screen readers, since the adjacent figures say
+ * the same.
+ */
+const AgeBar = ({
+  byAge,
+  maxCount,
+}: {
+  readonly byAge: readonly number[];
+  readonly maxCount: number;
+}) => (
   <svg class="bar-chart" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
     {byAge.map((count, age) => {
-      const before = byAge.slice(0, age).reduce((all, one) => all + one, 0);
+      const offset = byAge.slice(0, age).reduce((all, entry) => all + entry, 0);
       return count === 0 ? null : (
         <rect
           class="fill"
-          x={(before / most) * 100}
+          x={(offset / maxCount) * 100}
           y="0"
-          width={(count / most) * 100}
+          width={(count / maxCount) * 100}
           height="10"
-          fill-opacity={shades[age]}
+          fill-opacity={ageOpacities[age]}
         />
       );
     })}
   </svg>
 );
 
-const WillBeLate = ({ frame: { language, viewer }, late, nameOf }: Props) => {
-  const words = seasonWords[language].late;
-  const worst = (late ?? []).toSorted((one, two) => two.expected - one.expected).at(0);
-  const held = worst ? heldMost(worst) : [];
-  const whole = (number: number) => Math.round(number);
-  const heldCount = held.reduce((sum, one) => sum + one.late, 0);
+const ForecastSection = ({ pageContext: { language, viewer }, late, nameOf }: Props) => {
+  const messages = seasonMessages[language].late;
+  const worst = (late ?? []).toSorted((entry, other) => other.expected - entry.expected).at(0);
+  const topHolders = worst ? topLateHolders(worst) : [];
+  const round = (number: number) => Math.round(number);
+  const topHoldersCount = topHolders.reduce((sum, entry) => sum + entry.late, 0);
   return (
     <section aria-labelledby="late">
-      <h2 id="late">{words.title}</h2>
+      <h2 id="late">{messages.title}</h2>
       {late === undefined ? (
-        <p>{words.unknown}</p>
+        <p>{messages.unknown}</p>
       ) : (
         <>
           <p>
-            {worst && whole(worst.expected) > 0 ? (
+            {worst && round(worst.expected) > 0 ? (
               <strong>
-                {words.said(whole(worst.expected), worst.count, shortDate(worst.due))}{" "}
-                {heldCount > 0 && words.held(held.length, heldCount)}
+                {messages.summary(round(worst.expected), worst.count, formatShortDate(worst.due))}{" "}
+                {topHoldersCount > 0 && messages.held(topHolders.length, topHoldersCount)}
               </strong>
             ) : (
-              words.calm
+              messages.noneLate
             )}
           </p>
           {late.length > 0 && (
             <DataTable
-              caption={words.caption}
+              caption={messages.caption}
               columns={[
-                { key: "due", title: words.due },
-                { key: "count", title: words.count, numeric: true },
-                { key: "expected", title: words.expected, numeric: true },
-                { key: "range", title: words.between, numeric: true },
-                { key: "places", title: words.places },
+                { key: "due", title: messages.due },
+                { key: "count", title: messages.count, numeric: true },
+                { key: "expected", title: messages.expected, numeric: true },
+                { key: "range", title: messages.between, numeric: true },
+                { key: "places", title: messages.places },
               ]}
               rows={late.map((day) => ({
-                due: <span class="date">{shortDate(day.due)}</span>,
+                due: <span class="date">{formatShortDate(day.due)}</span>,
                 count: day.count,
-                expected: whole(day.expected),
-                range: day.least === day.most ? "" : `${day.least}–${day.most}`,
+                expected: round(day.expected),
+                range: day.low === day.high ? "" : `${day.low}–${day.high}`,
                 places: (
                   <ul>
-                    {heldMost(day).map((place) => {
+                    {topLateHolders(day).map((place) => {
                       const { name, people } = nameOf(place);
                       const [first] = people;
-                      const said = words.place(name, people.join(", "), place.late);
+                      const label = messages.place(name, people.join(", "), place.late);
                       const query = new URLSearchParams({ name: first ?? "" }).toString();
-                      const isLink = first !== undefined && deskSeat(viewer);
-                      return <li>{isLink ? <a href={`/desk?${query}`}>{said}</a> : said}</li>;
+                      const isLink = first !== undefined && findDeskSeat(viewer);
+                      return <li>{isLink ? <a href={`/desk?${query}`}>{label}</a> : label}</li>;
                     })}
                   </ul>
                 ),
               }))}
             />
           )}
-          <p class="hint">{words.how}</p>
+          <p class="hint">{messages.how}</p>
         </>
       )}
     </section>

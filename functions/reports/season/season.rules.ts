@@ -1,56 +1,64 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Waiting } from "../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../schemas/stage.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import type { DueDay } from "./forecast.rules.ts";
+import type { DueDayForecast } from "./forecast.rules.ts";
 
-/** The longest of each age, in working days; whoever waits longer is of the last. */
-const ages = [5, 10, 20, Infinity] as const;
+/** Upper bound of each age bucket, in working days. */
+const ageBucketDays = [5, 10, 20, Infinity] as const;
 
-/** The way of a nomination, and what interrupts it. */
-const wayOfAll = [
+/** The stages in route order, followed by revision. */
+const stageOrder = [
   "province-review",
   "cluster-vote",
   "appraisal",
   "council-vote",
   "decision",
   "revision",
-] satisfies readonly Waiting["awaited"][];
+] satisfies readonly WaitingCount["awaited"][];
 
-/** How many stand somewhere, and how many of them are of each age. */
-export type Stand = {
-  readonly awaited: Waiting["awaited"];
+/** The number of nominations waiting in one stage, in total and per age bucket. */
+export type StageBacklog = {
+  readonly awaited: WaitingCount["awaited"];
   readonly count: number;
   readonly byAge: readonly number[];
 };
 
-/** How many stand in each stage and how old they are, in the order of their way; also where there are none. */
-export const standsIn = (waiting: readonly Waiting[], today: LocalDate): readonly Stand[] =>
-  wayOfAll.map((awaited) => {
-    const here = waiting.filter((one) => one.awaited === awaited);
-    const byAge = ages.map(() => 0);
-    for (const { since, count } of here) {
+/**
+ * Counts the waiting nominations per stage and age bucket, in route order, including empty stages.
+ */
+export const backlogByStage = (
+  waiting: readonly WaitingCount[],
+  today: LocalDate,
+): readonly StageBacklog[] =>
+  stageOrder.map((awaited) => {
+    const inStage = waiting.filter((entry) => entry.awaited === awaited);
+    const byAge = ageBucketDays.map(() => 0);
+    for (const { since, count } of inStage) {
       const days = workingDaysBetween(`${since}T05:00:00.000Z`, `${today}T05:00:00.000Z`);
-      const age = ages.findIndex((longest) => days <= longest);
+      const age = ageBucketDays.findIndex((maxDays) => days <= maxDays);
       byAge[age] = (byAge[age] ?? 0) + count;
     }
-    return { awaited, byAge, count: byAge.reduce((sum, some) => sum + some, 0) };
+    return { awaited, byAge, count: byAge.reduce((sum, bucketCount) => sum + bucketCount, 0) };
   });
 
-/** Places that are named beside what will be late. */
-const mostPlaces = 3;
+/** Maximum number of organisations named in a day's forecast. */
+const maxPlaces = 3;
 
-/** The places that hold most of what will be late on a day, in whole numbers that add up to no more than its own. */
-export const heldMost = ({
+/**
+ * Returns the organisations expected to have the most late nominations on a day. Counts are rounded
+ * cumulatively, so that they never add up to more than the day's rounded total.
+ */
+export const topLateHolders = ({
   places,
-}: Pick<DueDay, "places">): readonly (Pick<Waiting, "awaited" | "placeId"> & {
+}: Pick<DueDayForecast, "places">): readonly (Pick<WaitingCount, "awaited" | "placeId"> & {
   readonly late: number;
 })[] => {
-  let told = 0;
+  let allocated = 0;
   let expected = 0;
-  return places.slice(0, mostPlaces).flatMap((place) => {
+  return places.slice(0, maxPlaces).flatMap((place) => {
     expected += place.expected;
-    const late = Math.round(expected) - told;
-    told += late;
+    const late = Math.round(expected) - allocated;
+    allocated += late;
     return late === 0 ? [] : [{ awaited: place.awaited, placeId: place.placeId, late }];
   });
 };

@@ -1,20 +1,20 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
-import type { Waiting } from "../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { reportSeat } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { forecast, isKnownEnough } from "./forecast.rules.ts";
-import { type PlaceNames, SeasonPage } from "./season.page.tsx";
-import { standsIn } from "./season.rules.ts";
-import { seasonWords } from "./season.messages.ts";
+import { findReportSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { forecastLateNominations, hasEnoughHistory } from "./forecast.rules.ts";
+import { type HolderNameResolver, SeasonPage } from "./season.page.tsx";
+import { backlogByStage } from "./season.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 
-/** Days of the forecast that are shown, the next ones. */
-const mostDays = 10;
+/** Number of earliest due days shown in the forecast. */
+const maxForecastDays = 10;
 
 const dependencies = [
   providers.clock,
@@ -23,54 +23,63 @@ const dependencies = [
   providers.standings,
 ];
 
-/** How many nominations of a season, or of all, stand where, how old they are, and what will be late. */
+/**
+ * Shows the overview of one season or all: nominations per stage, their waiting times and the
+ * forecast of delays.
+ */
 export const showSeason =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, viewer, query }: SignedInVisit): Promise<Reply> => {
-    if (!reportSeat(viewer)) throw new Forbidden("desk");
-    const { registry, reportSums, standings } = world;
-    const today = dayOf(world.clock.now());
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
+    if (!findReportSeat(viewer))
+      throw new Forbidden("The viewer has no seat that may read reports");
+    const { registry, reportSums, standings } = deps;
+    const today = toLocalDate(deps.clock.now());
     const year = Number(today.slice(0, 4));
-    const [seasons, counted, holders, alliances, ...years] = await Promise.all([
-      registry.seasons(),
-      standings.waiting(),
-      registry.holdersOfOffice(today),
-      registry.alliances(),
-      reportSums.dealtWith(String(year - 1)),
-      reportSums.dealtWith(String(year)),
+    const [seasons, counts, holders, alliances, ...years] = await Promise.all([
+      registry.listSeasons(),
+      standings.getLatest(),
+      registry.listNonOfficerHolders(today),
+      registry.listAlliances(),
+      reportSums.listStageSums(String(year - 1)),
+      reportSums.listStageSums(String(year)),
     ]);
     const season = seasons.find(({ id }) => id === query.get("season"))?.id ?? "";
-    const waiting = counted.waiting.filter(({ seasonId }) => season === "" || seasonId === season);
-    const past = years.flat();
+    const waiting = counts.waiting.filter(({ seasonId }) => season === "" || seasonId === season);
+    const history = years.flat();
 
-    const { late: words } = seasonWords[frame.language];
-    const [national] = await registry.organisations([nationalAllianceId]);
+    const { late: messages } = seasonMessages[pageContext.language];
+    const [national] = await registry.findOrganisations([nationalAllianceId]);
     const names = new Map(
-      [...alliances, ...(national ? [national] : [])].map((one) => [one.id, one.name]),
+      [...alliances, ...(national ? [national] : [])].map((organisation) => [
+        organisation.id,
+        organisation.name,
+      ]),
     );
-    const nameOf: PlaceNames = ({ awaited, placeId }) => {
+    const nameOf: HolderNameResolver = ({ awaited, placeId }) => {
       const name = names.get(placeId) ?? placeId;
-      if (awaited === "revision") return { name: words.units(name), people: [] };
+      if (awaited === "revision") return { name: messages.units(name), people: [] };
       const people = holders.filter(
-        ({ role }) => role.organisationId === placeId && role.role === roleOf[awaited],
+        ({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited],
       );
       return { name, people: people.map(({ person }) => person.name) };
     };
-    return show(
+    return htmlReply(
       SeasonPage({
-        frame,
-        at: counted.at,
+        pageContext,
+        at: counts.at,
         seasons,
         season,
         nameOf,
-        stands: standsIn(waiting, today),
-        late: isKnownEnough(past) ? forecast(waiting, past, today).slice(0, mostDays) : undefined,
+        backlog: backlogByStage(waiting, today),
+        late: hasEnoughHistory(history)
+          ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
+          : undefined,
       }),
     );
   };
 
-/** Who has a nomination in a stage. */
-const roleOf: Readonly<Record<Exclude<Waiting["awaited"], "revision">, RoleName>> = {
+/** The role that holds a nomination in each stage. */
+const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">, RoleName>> = {
   "province-review": "reviewer",
   "cluster-vote": "cluster-voter",
   appraisal: "desk",

@@ -5,22 +5,26 @@ import type { CandidateResult, Session } from "../../../schemas/session.ts";
 import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import { step } from "../../platform/step.ts";
-import { sealHeadsNow } from "../../platform/seal-heads.ts";
-import { answerStage } from "../../nominations/answer-stage.ts";
+import { tryWriteAuditCheckpoint } from "../../platform/seal-heads.ts";
+import { recordAnswerAndResume } from "../../nominations/answer-stage.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { finalResults } from "../results.rules.ts";
-import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { asCounted } from "../seats.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import type { SessionReader } from "../session.mails.ts";
-import { tellKeptBack } from "../tell-kept-back.ts";
-import { announcedAs } from "./announced-as.rules.ts";
-import { resultTold, sessionAnnounced, sessionCancelled } from "./results.mails.ts";
+import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { withCountedElectorate } from "../seats.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import type { SessionMailRecipient } from "../session.mails.ts";
+import { notifyDeferredNominations } from "../tell-kept-back.ts";
+import { buildAnnouncement } from "./announced-as.rules.ts";
+import {
+  buildVoterResultMail,
+  buildOpenerResultMail,
+  buildSessionCancelledMail,
+} from "./results.mails.ts";
 
 const dependencies = [
   providers.checkpoints,
@@ -37,155 +41,169 @@ const dependencies = [
 ];
 
 /**
- * Gives every nomination its result and resumes its workflow. Those that nothing was decided about,
- * and those that are frozen now, go on waiting for a later session. Whoever opened the session, its
- * voters, their deputies and whoever was left off its list are told; of a cancelled one, that it was.
- * Safe to repeat: a stage keeps its first answer, and nobody is told twice.
+ * Records each nomination's result and resumes its workflow. Undecided and frozen nominations wait
+ * for a later session. Emails the session's opener, voters, deputies and the owners of nominations
+ * left off the list; for a cancelled session, sends the cancellation notice instead. Idempotent: a
+ * stage keeps its first answer, and no email is sent twice.
  */
 export const announceResult =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ sessionId }: AnnounceResultInput): Promise<AnnounceResultOutput> => {
-    const counted = await world.sessions.find(sessionId);
-    if (!counted) throw new NotFound(sessionId);
+    const counted = await deps.sessions.find(sessionId);
+    if (!counted) throw new NotFound(`Session ${sessionId} was not found`);
     if (counted.state === "cancelled") {
-      await tellOfCancelling(world, counted);
+      await notifyCancellation(deps, counted);
       return { chosen: 0 };
     }
-    const session = await holdBackFrozen(world, counted);
+    const session = await holdBackFrozen(deps, counted);
     const results = finalResults(session);
-    await fewAtOnce(results, (result) => announce(world, session, result));
+    await mapInBatches(results, (result) => applyResult(deps, session, result));
     const announced =
       session.state === "announced"
         ? session
-        : await world.sessions.save({ ...session, state: "announced" });
-    await tellOpener(world, announced);
-    await fewAtOnce(
-      votersBesides(announced.openedBy, announced),
-      (voter) => world.mailer.send(resultTold(announced, voter, world.publicUrl)),
+        : await deps.sessions.save({ ...session, state: "announced" });
+    await notifyOpener(deps, announced);
+    await mapInBatches(
+      listVotersExcept(announced.openedBy, announced),
+      (voter) => deps.mailer.send(buildVoterResultMail(announced, voter, deps.publicUrl)),
       5,
     );
-    await tellKeptBack(world)(announced);
-    await sealHeadsNow(world);
+    await notifyDeferredNominations(deps)(announced);
+    await tryWriteAuditCheckpoint(deps);
     return { chosen: results.filter(({ outcome }) => outcome === "chosen").length };
   };
 
 /**
- * Voids the links of a cancelled session and tells its voters, whoever opened it, and the desk. The
- * token is let go last, so that the sweep comes back until everybody was told.
+ * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The
+ * task token is removed last, so that the sweep retries until all emails are sent.
  */
-const tellOfCancelling = async (
-  world: Pick<World, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
+const notifyCancellation = async (
+  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
   session: Session,
 ): Promise<void> => {
-  const { mailer, publicUrl } = world;
-  await world.links.void(session.id, "cancelled", { purpose: "ballot" });
+  const { mailer, publicUrl } = deps;
+  await deps.links.revoke(session.id, "cancelled", { purpose: "ballot" });
   const { round } = session;
-  const voters = [...votersOf(session, round), ...votersOf(asHeld(session), round)];
-  const readers = [...voters, ...(await officials(world, session))];
+  const voters = [
+    ...roundVoters(session, round),
+    ...roundVoters(withCurrentHolders(session), round),
+  ];
+  const recipients = [...voters, ...(await loadOpenerAndDesk(deps, session))];
   const seen = new Set<string>();
-  const once = readers.filter(({ personId }) => !seen.has(personId) && seen.add(personId));
-  await fewAtOnce(once, (to) => mailer.send(sessionCancelled(session, to, publicUrl)), 5);
-  const { taskToken, ...told } = session;
-  if (taskToken !== undefined) await world.sessions.save(told);
+  const uniqueRecipients = recipients.filter(
+    ({ personId }) => !seen.has(personId) && seen.add(personId),
+  );
+  await mapInBatches(
+    uniqueRecipients,
+    (to) => mailer.send(buildSessionCancelledMail(session, to, publicUrl)),
+    5,
+  );
+  const { taskToken, ...withoutToken } = session;
+  if (taskToken !== undefined) await deps.sessions.save(withoutToken);
 };
 
-const officials = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+const loadOpenerAndDesk = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
   { openedBy }: Session,
-): Promise<SessionReader[]> => {
-  const opener = await registry.person(openedBy);
+): Promise<SessionMailRecipient[]> => {
+  const opener = await registry.findPerson(openedBy);
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-  const desk = await registry.holdersOf(seat, dayOf(clock.now()));
+  const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(
     ({ id, name, email }) => ({ personId: id, name, email }),
   );
 };
 
 /**
- * Notes on a session, before its results are given out, who was frozen since the count: they wait for a
- * later one. Noted once; whoever has the result already keeps it.
+ * Before the announcement, records the nominations frozen since the count, which wait for a later
+ * session. Recorded only once. A nomination that already has its result keeps it.
  */
 const holdBackFrozen = async (
-  world: Pick<World, "clock" | "nominations" | "sessions">,
+  deps: Pick<Deps, "clock" | "nominations" | "sessions">,
   session: Session,
 ): Promise<Session> => {
   if (session.state === "announced" || session.heldBack) return session;
-  const at = world.clock.now();
-  const visits = new Map(session.candidates.map((one) => [one.nominationId, one.visit]));
+  const at = deps.clock.now();
+  const stageSeqById = new Map(session.candidates.map((item) => [item.nominationId, item.visit]));
   const answered = finalResults(session)
     .filter(({ outcome, why }) => outcome !== "waiting" && why !== "withdrawn")
     .map(({ nominationId }) => nominationId);
-  const frozen = (await world.nominations.findMany(answered)).filter(
-    (nomination) => isFrozen(nomination) && nomination.visit === visits.get(nomination.id),
+  const frozen = (await deps.nominations.findMany(answered)).filter(
+    (nomination) => isFrozen(nomination) && nomination.visit === stageSeqById.get(nomination.id),
   );
-  const stages = await world.nominations.stagesOf(frozen);
-  const told = new Set(stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])));
-  const nominationIds = frozen.map(({ id }) => id).filter((id) => !told.has(id));
+  const stages = await deps.nominations.findCurrentStages(frozen);
+  const answeredIds = new Set(
+    stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])),
+  );
+  const nominationIds = frozen.map(({ id }) => id).filter((id) => !answeredIds.has(id));
   return nominationIds.length === 0
     ? session
-    : world.sessions.save({ ...session, heldBack: { at, nominationIds } });
+    : deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
 };
 
-const announce = async (
-  world: Pick<World, "clock" | "executions" | "nominations">,
+const applyResult = async (
+  deps: Pick<Deps, "clock" | "executions" | "nominations">,
   session: Session,
   result: CandidateResult,
 ): Promise<void> => {
   const { nominationId } = result;
-  const visit = session.candidates.find((one) => one.nominationId === nominationId)?.visit;
-  const announcement = announcedAs(session, result);
+  const visit = session.candidates.find((item) => item.nominationId === nominationId)?.visit;
+  const announcement = buildAnnouncement(session, result);
   if (visit === undefined || !announcement) return;
-  const nomination = await world.nominations.find(nominationId);
-  // Withdrawn or lapsed since the list was fixed: what ended it stands.
+  const nomination = await deps.nominations.find(nominationId);
+  // A nomination that was withdrawn or lapsed after the list was fixed keeps that outcome.
   if (nomination?.visit !== visit) return;
   const { outcome, event } = announcement;
   const actor = { kind: "body", name: session.bodyName } as const;
-  if (!outcome) return noteUndecided(world, nomination, { ...event, actor });
-  await answerStage(world)({
+  if (!outcome) return recordUndecided(deps, nomination, { ...event, actor });
+  await recordAnswerAndResume(deps)({
     nominationId,
     visit,
     outcome,
     event,
     actor,
-    alter: (before) => ({ ...before, sessionId: session.id }),
+    updateNomination: (before) => ({ ...before, sessionId: session.id }),
   });
 };
 
-/** Says once in the story of a nomination that a session decided nothing about it. */
-const noteUndecided = async (
-  { clock, nominations }: Pick<World, "clock" | "nominations">,
+/** Adds an event to a nomination's timeline saying that a session left it undecided. Idempotent. */
+const recordUndecided = async (
+  { clock, nominations }: Pick<Deps, "clock" | "nominations">,
   nomination: Nomination,
   event: Omit<NewEvent, "at">,
 ): Promise<void> => {
-  const told = await nominations.events(nomination.id);
-  const isTold = told.some(({ facts }) => facts["session"] === event.facts["session"]);
-  if (isTold || nomination.state !== "in-stage") return;
+  const events = await nominations.listEvents(nomination.id);
+  const isRecorded = events.some(({ facts }) => facts["session"] === event.facts["session"]);
+  if (isRecorded || nomination.state !== "in-stage") return;
   const at = clock.now();
   const after = { ...nomination, updatedAt: at };
   await nominations.save({ before: nomination, after, events: [{ ...event, at }] });
 };
 
-const tellOpener = async (
-  { registry, mailer, publicUrl }: Pick<World, "mailer" | "publicUrl" | "registry">,
+const notifyOpener = async (
+  { registry, mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl" | "registry">,
   session: Session,
 ): Promise<void> => {
-  const opener = await registry.person(session.openedBy);
+  const opener = await registry.findPerson(session.openedBy);
   if (!opener) return;
   const to = { personId: opener.id, name: opener.name, email: opener.email };
-  await mailer.send(sessionAnnounced(session, to, publicUrl));
+  await mailer.send(buildOpenerResultMail(session, to, publicUrl));
 };
 
-/** Everybody who was asked for a ballot in any round, once; the opener has a mail that says more. */
-const votersBesides = (openedBy: string, session: Session): SessionReader[] => {
+/**
+ * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets
+ * a separate email.
+ */
+const listVotersExcept = (openedBy: string, session: Session): SessionMailRecipient[] => {
   const deputies = session.results
     .flatMap(({ mandates = [] }) => mandates)
     .map(({ deputyId, name, email }) => ({ personId: deputyId, name, email }));
   const voters = session.results.flatMap((result) =>
-    votersOf(asCounted(session, { ...result, mandates: [] }), result.round),
+    roundVoters(withCountedElectorate(session, { ...result, mandates: [] }), result.round),
   );
-  const holders = votersOf(asHeld(session), 1);
-  const readers = [...holders, ...voters, ...deputies];
-  return [...new Map(readers.map((one) => [one.personId, one])).values()].filter(
+  const holders = roundVoters(withCurrentHolders(session), 1);
+  const recipients = [...holders, ...voters, ...deputies];
+  return [...new Map(recipients.map((item) => [item.personId, item])).values()].filter(
     ({ personId }) => personId !== openedBy,
   );
 };

@@ -1,30 +1,36 @@
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { StageOutcome } from "../../../schemas/nomination.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { resultSentence } from "../results.rules.ts";
+import { describeResult } from "../results.rules.ts";
 import type { PublishedResult } from "../secrecy.rules.ts";
-import { voteWords } from "../votes.messages.ts";
+import { voteMessages } from "../votes.messages.ts";
 
-/** What a result means for its nomination: the end of its stage, if anything was decided, and a line on its timeline. */
+/**
+ * The effect of a vote result on a nomination: its stage outcome, if decided, and its timeline
+ * event.
+ */
 type Announcement = {
   readonly outcome: StageOutcome | undefined;
   readonly event: Pick<NewEvent, "kind" | "facts">;
 };
 
-/** What a nomination is told; nothing when it rests, or was withdrawn. */
-export const announcedAs = (
+/**
+ * Maps a nominee's vote result to a stage outcome and a timeline event. Returns undefined if the
+ * nominee is frozen, withdrawn or in a second round.
+ */
+export const buildAnnouncement = (
   session: Pick<Session, "id" | "title" | "body" | "results" | "chairDecision">,
   result: PublishedResult,
 ): Announcement | undefined => {
-  const reason = resultSentence(result, session.results.length, "vi");
-  const about = {
+  const reason = describeResult(result, session.results.length, "vi");
+  const commonFacts = {
     stage: session.body === "cluster" ? "cluster-vote" : "council-vote",
     session: session.id,
     title: session.title,
     reason,
   };
   const facts = {
-    ...about,
+    ...commonFacts,
     ...(!result.withheld && {
       agree: String(result.agree),
       disagree: String(result.disagree),
@@ -45,9 +51,9 @@ export const announcedAs = (
     case "chosen":
       return { outcome: { outcome: "advanced" }, event: { kind: "voted", facts } };
     case "returned": {
-      const reasons = result.withheld ? [voteWords.vi.withheldReturn] : result.reasons;
+      const reasons = result.withheld ? [voteMessages.vi.withheldReturn] : result.reasons;
       return {
-        outcome: { outcome: "returned", reasons: reasons.map((one) => ({ reason: one })) },
+        outcome: { outcome: "returned", reasons: reasons.map((text) => ({ reason: text })) },
         event: { kind: "returned", facts },
       };
     }
@@ -58,7 +64,7 @@ export const announcedAs = (
       if (result.why === "frozen") return undefined;
       return {
         outcome: undefined,
-        event: { kind: "undecided", facts: { ...about, why: result.why } },
+        event: { kind: "undecided", facts: { ...commonFacts, why: result.why } },
       };
     case "second-round":
       return undefined;

@@ -1,109 +1,131 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { Block } from "../../platform/mails/letter.ts";
-import { after, dayOf, longDate } from "../../../schemas/values/dates.ts";
-import { finalResults, resultSentence } from "../results.rules.ts";
-import { paragraph, sessionFacts, sessionLetter, type SessionReader } from "../session.mails.ts";
-import { voteWords } from "../votes.messages.ts";
+import type { MailBlock } from "../../platform/mails/letter.ts";
+import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { finalResults, describeResult } from "../results.rules.ts";
+import {
+  paragraph,
+  sessionFactsBlock,
+  buildSessionMail,
+  type SessionMailRecipient,
+} from "../session.mails.ts";
+import { voteMessages } from "../votes.messages.ts";
 
-const words = {
+const messages = {
   subject: (title: string) => `Đã có kết quả: ${title}`,
-  tell: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu. Kết quả đã được chuyển tới từng hồ sơ.",
+  intro: "Phiên bỏ phiếu đã đóng và đã kiểm phiếu. Kết quả đã được chuyển tới từng hồ sơ.",
   line: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
   more: (count: number) => `và ${count} đối tượng khác, xem trên trang kết quả`,
   button: "Xem kết quả và biên bản",
   next: "Ông/bà không cần làm gì thêm. Biên bản có thể tải về từ trang kết quả để ký.",
-  told: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
+  voterIntro:
+    "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
   check:
     "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
-  again: (day: string) =>
+  linkValidity: (day: string) =>
     `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}. Ông/bà không cần làm gì thêm.`,
   cancelled: {
     subject: (title: string) => `Đã hủy phiên bỏ phiếu: ${title}`,
-    tell: "Phiên bỏ phiếu này đã được hủy trước khi kiểm phiếu.",
+    intro: "Phiên bỏ phiếu này đã được hủy trước khi kiểm phiếu.",
     reason: "Lý do",
-    kept: "Không phiếu nào được mở, và khóa mở phiếu đã được xóa, nên không ai biết được ai đã chọn gì. Các đề nghị trở lại danh sách chờ, để bỏ phiếu trong một phiên sau.",
+    secrecyNote:
+      "Không phiếu nào được mở, và khóa mở phiếu đã được xóa, nên không ai biết được ai đã chọn gì. Các đề nghị trở lại danh sách chờ, để bỏ phiếu trong một phiên sau.",
     next: "Ông/bà không cần làm gì thêm. Nếu có phiên mới, ông/bà sẽ nhận thư mới.",
     see: "Xem phiên",
   },
 };
 
-/** Tells whoever opened a session how it came out. */
-export const sessionAnnounced = (session: Session, to: SessionReader, publicUrl: string): Mail => ({
-  ...sessionLetter(
+/** Builds the result email for the person who opened the session. */
+export const buildOpenerResultMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+): Mail => ({
+  ...buildSessionMail(
     session,
     "session-announced",
     `session-announced-${session.id}-${to.personId}`,
     to,
-    words.subject(session.title),
+    messages.subject(session.title),
     [
-      paragraph(words.tell),
-      sessionFacts(session),
-      linesOf(session),
-      { kind: "button", label: words.button, url: `${publicUrl}/sessions/${session.id}` },
-      paragraph(words.next),
+      paragraph(messages.intro),
+      sessionFactsBlock(session),
+      buildResultList(session),
+      { kind: "button", label: messages.button, url: `${publicUrl}/sessions/${session.id}` },
+      paragraph(messages.next),
     ],
   ),
   mayWait: true,
 });
 
 /**
- * Tells whoever was asked for a ballot how the session came out, and how to check the own ballot. It
- * makes no new link: that would void the one which opens the result already.
+ * Builds the result email for a voter, with instructions for checking their receipt. It contains no
+ * new ballot link, because that would revoke the existing one, which now shows the result.
  */
-export const resultTold = (session: Session, to: SessionReader, publicUrl: string): Mail => {
-  const linksWork = after(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
+export const buildVoterResultMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+): Mail => {
+  const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
   const url = `${publicUrl}/receipts?session=${session.id}`;
-  const mail = sessionLetter(
+  const mail = buildSessionMail(
     session,
     "result-told",
     `result-told-${session.id}-${to.personId}`,
     to,
-    words.subject(session.title),
+    messages.subject(session.title),
     [
-      paragraph(words.told),
-      sessionFacts(session),
-      linesOf(session),
-      paragraph(words.check),
-      { kind: "button", label: words.checkButton, url },
-      paragraph(words.again(longDate(dayOf(linksWork), "vi"))),
+      paragraph(messages.voterIntro),
+      sessionFactsBlock(session),
+      buildResultList(session),
+      paragraph(messages.check),
+      { kind: "button", label: messages.checkButton, url },
+      paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi"))),
     ],
   );
   return { ...mail, mayWait: true };
 };
 
-const mostLines = 60;
+const maxResultLines = 60;
 
-const linesOf = (session: Session): Block => {
+const buildResultList = (session: Session): MailBlock => {
   const results = finalResults(session);
-  const rest = results.length - mostLines;
+  const omittedCount = results.length - maxResultLines;
   const lines = results
-    .slice(0, mostLines)
+    .slice(0, maxResultLines)
     .map((result) =>
-      words.line(
+      messages.line(
         result.name,
-        voteWords.vi.outcomes[result.outcome],
-        resultSentence(result, session.results.length, "vi"),
+        voteMessages.vi.outcomes[result.outcome],
+        describeResult(result, session.results.length, "vi"),
       ),
     );
-  return { kind: "list", items: rest > 0 ? [...lines, words.more(rest)] : lines };
+  return {
+    kind: "list",
+    items: omittedCount > 0 ? [...lines, messages.more(omittedCount)] : lines,
+  };
 };
 
-/** Tells a member, or the desk, that a session has ended without a count. */
-export const sessionCancelled = (session: Session, to: SessionReader, publicUrl: string): Mail => {
-  const { subject, tell, reason, kept, next, see } = words.cancelled;
-  return sessionLetter(
+/** Builds the email that notifies a voter or the desk of a cancelled session. */
+export const buildSessionCancelledMail = (
+  session: Session,
+  to: SessionMailRecipient,
+  publicUrl: string,
+): Mail => {
+  const { subject, intro, reason, secrecyNote, next, see } = messages.cancelled;
+  return buildSessionMail(
     session,
     "session-cancelled",
     `session-cancelled-${session.id}-${to.personId}`,
     to,
     subject(session.title),
     [
-      paragraph(tell),
-      sessionFacts(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
-      paragraph(kept),
+      paragraph(intro),
+      sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
+      paragraph(secrecyNote),
       paragraph(next),
       { kind: "button", label: see, url: `${publicUrl}/sessions/${session.id}` },
     ],

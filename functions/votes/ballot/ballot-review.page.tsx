@@ -1,49 +1,49 @@
-import type { Answer, SessionHead } from "../../../schemas/session.ts";
+import type { BallotAnswer, SessionSummary } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { HiddenNonce } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { HiddenAnswers } from "../hidden-answers.page.tsx";
-import { voteWords } from "../votes.messages.ts";
+import { voteMessages } from "../votes.messages.ts";
 import type { BallotPaper } from "./ballot.rules.ts";
-import { ballotWords } from "./ballot.messages.ts";
+import { ballotMessages } from "./ballot.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly session: SessionHead;
+  readonly pageContext: PageContext;
+  readonly session: SessionSummary;
   readonly paper: BallotPaper;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly BallotAnswer[];
 };
 
-/** The ballot as it will be cast, with the way back to change it. */
-export const BallotReviewPage = ({ frame, session, paper, answers }: Props) => {
-  const { language } = frame;
-  const words = ballotWords[language];
-  const answerTo = (id: string) => answers.find(({ nominationId }) => nominationId === id);
+/** Renders the voter's choices for confirmation, with buttons to cast or edit the ballot. */
+export const BallotReviewPage = ({ pageContext, session, paper, answers }: Props) => {
+  const { language } = pageContext;
+  const messages = ballotMessages[language];
+  const findAnswer = (id: string) => answers.find(({ nominationId }) => nominationId === id);
   return (
-    <Layout frame={frame} title={words.reviewTitle}>
-      <PageHead title={words.reviewTitle} over={session.title} lead={words.reviewLead} />
+    <Layout pageContext={pageContext} title={messages.reviewTitle}>
+      <PageHead title={messages.reviewTitle} caption={session.title} lead={messages.reviewLead} />
       <SummaryList
         rows={paper.candidates.map(({ nominationId, name }) => {
-          const answer = answerTo(nominationId);
-          if (!answer) return { label: name, value: words.recused };
-          const choice = voteWords[language].choices[answer.choice];
+          const answer = findAnswer(nominationId);
+          if (!answer) return { label: name, value: messages.recused };
+          const choice = voteMessages[language].choices[answer.choice];
           return {
             label: name,
             value: answer.choice === "return" ? `${choice}: ${answer.reason}` : choice,
           };
         })}
       />
-      <form method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
+      <form method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
         <HiddenAnswers answers={answers} />
         <div class="acts">
           <Button kind="agree" name="step" value="cast">
-            {words.cast}
+            {messages.cast}
           </Button>
           <Button kind="secondary" name="step" value="edit">
-            {words.edit}
+            {messages.edit}
           </Button>
         </div>
       </form>

@@ -1,9 +1,9 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Candidate } from "../../../schemas/session.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the ballot: answering, reviewing, casting, the receipt. */
-export const ballotWords = catalogue({
+/** Messages for filling in, reviewing and casting a ballot, and for its receipt. */
+export const ballotMessages = defineMessages({
   vi: {
     title: "Phiếu bầu",
     round: (round: number) => `Vòng ${round}`,
@@ -122,102 +122,102 @@ export const ballotWords = catalogue({
     title: "Ballot",
     round: (round: number) => `Round ${round}`,
     lead: (due: string) =>
-      `Answer for each nominee, check, then cast. Deadline: ${due}. Nothing is recorded before you press “Cast the ballot” on the next page.`,
+      `Answer for each nominee, review your answers, then cast your ballot. Deadline: ${due}. Nothing is recorded until you press “Cast the ballot” on the next page.`,
     secret:
-      "Secret ballot: it is sealed, nobody learns what you chose, and nobody sees a count before closing.",
+      "This is a secret ballot. It is sealed, no one can see what you chose, and no one sees any count before the session closes.",
     note: "Preparatory note",
     places: (places: number) => `You may agree to at most ${places} nominees for the flag.`,
-    opinion: (name: string) => `Your answer on ${name}`,
-    reason: "What has to be supplemented?",
+    opinion: (name: string) => `Your vote on ${name}`,
+    reason: "What needs to be added?",
     reasonHint:
-      "Only with “Ask for a supplement”. The reason goes to the nominating unit without your name. Example: the tax confirmation of 2021 is missing.",
+      "Only needed if you choose “Ask for a supplement”. The reason is sent to the nominating unit without your name. Example: the 2021 tax confirmation is missing.",
     asksForMore:
-      "A dossier goes back to be completed when a third of the members choose “Ask for a supplement”.",
+      "A dossier is returned for completion if a third of the members choose “Ask for a supplement”.",
     dossier: "See the dossier (opens a new page)",
     score: (score: number) => `Appraised score: ${score}/100`,
-    own: (score) => `By the unit: ${score}/100`,
+    own: (score) => `Self-assessed score: ${score}/100`,
     against: (offices) =>
-      `${offices} ${offices === 1 ? "office that was asked has" : "offices that were asked have"} something against it: see the dossier.`,
+      `${offices} consulted ${offices === 1 ? "office has" : "offices have"} raised an objection: see the dossier.`,
     checked: (score) => `Checked by another alliance: ${score ?? "not yet"}`,
     recused: "You do not vote on this nominee: same unit or province.",
-    review: "Check the ballot",
-    reviewTitle: "Check before casting",
+    review: "Review the ballot",
+    reviewTitle: "Review before casting",
     reviewLead: "Once cast, the ballot is sealed and cannot be changed. Please check every answer.",
     cast: "Cast the ballot",
     edit: "Change",
     notOffered:
-      "This ballot holds something that the form does not offer, so nothing was recorded.",
-    notOfferedNext: "Valid answers are kept below. Please check and send again.",
+      "This ballot contains a value that the form does not offer, so nothing was recorded.",
+    notOfferedNext: "Your valid answers are shown below. Please check them and submit again.",
     errors: {
-      unanswered: (name: string) => `There is no answer on ${name} yet`,
+      unanswered: (name: string) => `Choose an answer for ${name}`,
       "reason-missing": (name: string) =>
-        `Say what ${name} has to supplement, for example: the tax confirmation of 2021`,
-      "reason-long": (name: string) => `The reason on ${name} is longer than 500 characters`,
+        `Say what ${name} needs to add, for example: the 2021 tax confirmation`,
+      "reason-long": (name: string) => `The reason for ${name} is longer than 500 characters`,
       "reasons-long": (name: string) =>
-        `All reasons together are too long for one ballot; please shorten from ${name} on`,
+        `Together, the reasons are too long for one ballot. Please shorten them, starting with ${name}`,
       "too-many-flags": (name: string) =>
-        `More agreeing answers than flags; change the answer on ${name} or another`,
+        `You agreed to more nominees than there are flags. Change your answer for ${name} or another nominee`,
     },
     receiptTitle: "Your ballot was received",
-    receiptLead: "It is sealed and in the box. Nobody, administrators included, can read it.",
+    receiptLead: "It is sealed and in the ballot box. No one can read it, not even administrators.",
     mailed: (email) =>
-      `The receipt was mailed to ${email}, without the choices. Please keep that mail: once the result is announced, you check your own ballot by it. Give it to nobody.`,
+      `The receipt was emailed to ${email}, without your choices. Please keep that email: once the result is announced, you can use the receipt to check your ballot. Do not share it with anyone.`,
     receiptMailed:
-      "The receipt is in the mail “Đã nhận phiếu của ông/bà”, not here: whoever has it learns what you chose.",
-    mailReceipt: "Mail me the receipt again",
-    receiptSent: "The receipt is on its way to your mailbox",
-    receiptFailed: "The mail with the receipt could not be sent. Please try again in some minutes.",
+      "The receipt is in the email “Đã nhận phiếu của ông/bà”. It is not shown here, because anyone who has it can see what you chose.",
+    mailReceipt: "Email me the receipt again",
+    receiptSent: "The receipt is on its way to your inbox",
+    receiptFailed: "The receipt email could not be sent. Please try again in a few minutes.",
     standings: {
       "already-cast": {
         title: "You have voted in this session",
         tell: () =>
-          "One ballot was received and sealed, and it stands. This attempt changed nothing.",
+          "Your ballot has already been received and sealed, and it remains valid. This attempt changed nothing.",
       },
       written: {
-        title: "This link is void: your written opinion was entered",
+        title: "This link can no longer be used: your written opinion was entered",
         tell: () =>
           "The session organiser entered your written opinion with its scan. It is sealed and counts. Opening this link changed nothing. Your receipt is in the email we sent you.",
       },
       compared: {
-        title: "Your written opinion is in the box",
+        title: "Your written opinion is in the ballot box",
         tell: () =>
-          "Two people read the same on your paper, and you had not voted when the session closed, so it is your ballot. This attempt changed nothing.",
+          "Two people entered your written opinion identically, and you had not voted when the session closed, so it counts as your ballot. This attempt changed nothing.",
       },
       "by-deputy": {
         title: "Your deputy has voted",
         tell: (_at: string, deputy: string) =>
-          `${deputy} voted for you; that ballot is sealed and stands. This attempt changed nothing.`,
+          `${deputy} voted for you. That ballot is sealed and remains valid. This attempt changed nothing.`,
       },
       deputed: {
         title: "You have named a deputy",
         tell: (_at: string, deputy: string) =>
-          `${deputy === "" ? "Your deputy" : deputy} votes for you, so this link takes no ballot. This attempt changed nothing. As long as the deputy has not voted you may take it back.`,
+          `${deputy === "" ? "Your deputy" : deputy} is voting for you, so you cannot vote with this link. This attempt changed nothing. You can withdraw your deputy until they have voted.`,
       },
       "not-yet": {
         title: "The session is not open yet",
         tell: (at: string) =>
-          `Ballots are taken from ${at}. Nothing was recorded now; please open this link again then.`,
+          `Voting opens at ${at}. Nothing was recorded. Please open this link again then.`,
       },
       closed: {
         title: "The session is closed",
-        tell: (at: string) => `Ballots were taken until ${at}. Nothing was recorded now.`,
+        tell: (at: string) => `Voting closed at ${at}. Nothing was recorded.`,
       },
     },
     hasOpinion: "A written opinion was entered for you",
     opinionNext:
-      "It counts only if you do not vote in person. A ballot that you cast here always goes before it.",
+      "It counts only if you do not vote yourself. A ballot that you cast here always takes priority.",
     checkOpinion: "See what was entered, and confirm it if it is right",
-    seeOpinion: "See the opinion that counted, and its receipt",
-    seeDeputy: "See the deputy, or vote in person again",
-    whenWrong: "If this is wrong, say so at once, before the session closes.",
+    seeOpinion: "See the opinion that was counted, and its receipt",
+    seeDeputy: "See your deputy, or vote yourself instead",
+    whenWrong: "If this is wrong, report it immediately, before the session closes.",
     nameDeputy: "I cannot take part: name a deputy",
     standsInFor: (member: string) =>
-      `You vote for ${member}. This is that member’s one ballot, not one more.`,
-    result: "The result is published on the page of the session once it is counted.",
-    seeSession: "See the session (signing in is needed)",
+      `You are voting for ${member}. This is that member’s only ballot, not an additional one.`,
+    result: "The result is published on the session page after the count.",
+    seeSession: "See the session (sign-in required)",
     until: (at: string) =>
-      `The session closes once everybody has voted, at the latest ${at}; then the result is published.`,
-    back: "Back to the ballot: close this page",
+      `The session closes when everyone has voted, or at ${at} at the latest. The result is published after that.`,
+    back: "Close this page to return to the ballot",
     candidate: {
       award: "Proposed for",
       unit: "Organisation",
@@ -226,21 +226,24 @@ export const ballotWords = catalogue({
       earlier: "Awards as declared",
       history: "Awards on record",
       score: "Appraised score",
-      files: "Files of the dossier",
+      files: "Dossier files",
       noFiles: "The dossier has no files.",
       empty: "Not declared",
     },
   },
 });
 
-/** What a nominee was given, by whom; empty where nobody gave anything. */
-export const scoresInWords = (
+/**
+ * Formats a nominee's self-assessed, cross-checked and appraised scores on one line. Empty if there
+ * are none.
+ */
+export const formatCandidateScores = (
   { ownScore, checkedScore, appraisedScore }: Candidate,
   language: Language,
 ): string => {
-  const words = ballotWords[language];
+  const messages = ballotMessages[language];
   return [
-    ...(ownScore === undefined ? [] : [words.own(ownScore), words.checked(checkedScore)]),
-    ...(appraisedScore === undefined ? [] : [words.score(appraisedScore)]),
+    ...(ownScore === undefined ? [] : [messages.own(ownScore), messages.checked(checkedScore)]),
+    ...(appraisedScore === undefined ? [] : [messages.score(appraisedScore)]),
   ].join(" · ");
 };

@@ -1,109 +1,117 @@
 import {
   type Candidate,
-  Choice,
+  VoteChoice,
   type EarlierAwards,
-  type SessionHead,
+  type SessionSummary,
 } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextArea,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { awardTitle, historySentence } from "../../nominations/past-awards.rules.ts";
-import { voteWords } from "../votes.messages.ts";
-import type { AnswerError, BallotPaper, TypedAnswers } from "./ballot.rules.ts";
-import { ballotWords, scoresInWords } from "./ballot.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { awardTitle, formatAwardHistory } from "../../nominations/past-awards.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import type { AnswerError, BallotPaper, BallotFormInput } from "./ballot.rules.ts";
+import { ballotMessages, formatCandidateScores } from "./ballot.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly session: SessionHead;
+  readonly pageContext: PageContext;
+  readonly session: SessionSummary;
   readonly paper: BallotPaper;
   readonly histories: ReadonlyMap<string, EarlierAwards>;
-  readonly typed?: TypedAnswers;
+  readonly formInput?: BallotFormInput;
   readonly errors?: readonly AnswerError[];
-  /** Something came that the form does not offer. */
+  /** The submission contained a field or value that the form does not offer. */
   readonly notOffered?: boolean;
   /** Whether the voter may name a deputy. */
-  readonly mayName?: boolean | undefined;
-  /** The member for whom a deputy votes. */
-  readonly standsInFor?: string | undefined;
-  /** A paper was typed in as the voter's own. */
+  readonly mayNameDeputy?: boolean | undefined;
+  /** Name of the member, if a deputy is voting. */
+  readonly representedMember?: string | undefined;
+  /** A written opinion has been entered for this voter. */
   readonly hasOpinion?: boolean;
 };
 
-/** The ballot: one question for each nominee, the voter's own ones told apart. */
+/**
+ * Renders the ballot form: one question per nominee, with a note instead where the voter is
+ * recused.
+ */
 export const BallotPage = (props: Props) => {
   const {
-    frame,
+    pageContext,
     session,
     paper,
     errors = [],
     notOffered = false,
-    mayName = false,
-    standsInFor,
+    mayNameDeputy = false,
+    representedMember,
     hasOpinion = false,
   } = props;
-  const words = ballotWords[frame.language];
-  const problems = errors.map((error) => fieldError(props, error));
+  const messages = ballotMessages[pageContext.language];
+  const problems = errors.map((error) => toFieldError(props, error));
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={frame.language} errors={problems} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={pageContext.language} errors={problems} />
       {notOffered && (
-        <Notice kind="problem" title={words.notOffered}>
-          <p>{words.notOfferedNext}</p>
+        <Notice kind="problem" title={messages.notOffered}>
+          <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
       <PageHead
         title={session.title}
-        over={session.round > 1 ? words.round(session.round) : session.bodyName}
-        lead={words.lead(dateAndTime(session.closesAt, frame.language))}
+        caption={session.round > 1 ? messages.round(session.round) : session.bodyName}
+        lead={messages.lead(formatDateTime(session.closesAt, pageContext.language))}
       />
-      {standsInFor !== undefined && (
+      {representedMember !== undefined && (
         <p>
-          <strong>{words.standsInFor(standsInFor)}</strong>
+          <strong>{messages.standsInFor(representedMember)}</strong>
         </p>
       )}
       {hasOpinion && (
-        <Notice kind="warning" title={words.hasOpinion}>
-          <p>{words.opinionNext}</p>
+        <Notice kind="warning" title={messages.hasOpinion}>
+          <p>{messages.opinionNext}</p>
           <p>
-            <a href={`${pathOf(frame)}/opinion`}>{words.checkOpinion}</a>
+            <a href={`${pagePathname(pageContext)}/opinion`}>{messages.checkOpinion}</a>
           </p>
         </Notice>
       )}
-      <p>{words.secret}</p>
-      <p>{words.asksForMore}</p>
+      <p>{messages.secret}</p>
+      <p>{messages.asksForMore}</p>
       {session.note !== "" && (
-        <Notice kind="info" title={words.note}>
+        <Notice kind="info" title={messages.note}>
           <p class="detail">{session.note}</p>
         </Notice>
       )}
       {paper.places !== undefined && (
         <p>
-          <strong>{words.places(paper.places)}</strong>
+          <strong>{messages.places(paper.places)}</strong>
         </p>
       )}
-      <form class="ballot" method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        {paper.candidates.map((candidate, at) => (
-          <Nominee {...props} candidate={candidate} number={at + 1} problems={problems} />
+      <form class="ballot" method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        {paper.candidates.map((candidate, index) => (
+          <NomineeQuestion
+            {...props}
+            candidate={candidate}
+            number={index + 1}
+            problems={problems}
+          />
         ))}
         <div class="acts">
           <Button name="step" value="review">
-            {words.review}
+            {messages.review}
           </Button>
         </div>
       </form>
-      {mayName && (
+      {mayNameDeputy && (
         <p>
-          <a href={`${pathOf(frame)}/deputy`}>{words.nameDeputy}</a>
+          <a href={`${pagePathname(pageContext)}/deputy`}>{messages.nameDeputy}</a>
         </p>
       )}
     </Layout>
@@ -116,12 +124,20 @@ type NomineeProps = Props & {
   readonly problems: readonly FieldError[];
 };
 
-const Nominee = ({ frame, paper, histories, typed, candidate, number, problems }: NomineeProps) => {
-  const { language } = frame;
-  const words = ballotWords[language];
+const NomineeQuestion = ({
+  pageContext,
+  paper,
+  histories,
+  formInput,
+  candidate,
+  number,
+  problems,
+}: NomineeProps) => {
+  const { language } = pageContext;
+  const messages = ballotMessages[language];
   const { nominationId: id, name } = candidate;
-  const scores = scoresInWords(candidate, language);
-  const answer = typed?.[id];
+  const scores = formatCandidateScores(candidate, language);
+  const answer = formInput?.[id];
   return (
     <section aria-labelledby={`name-${id}`}>
       <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>
@@ -133,37 +149,41 @@ const Nominee = ({ frame, paper, histories, typed, candidate, number, problems }
       {scores !== "" && <p>{scores}</p>}
       {candidate.against !== undefined && (
         <p>
-          <strong>{words.against(candidate.against)}</strong>
+          <strong>{messages.against(candidate.against)}</strong>
         </p>
       )}
-      <p>{historySentence(histories.get(id) ?? [], language)}</p>
+      <p>{formatAwardHistory(histories.get(id) ?? [], language)}</p>
       <p>
-        <a href={`${pathOf(frame)}/nominations/${id}`} target="_blank" rel="noopener noreferrer">
-          {words.dossier}
+        <a
+          href={`${pagePathname(pageContext)}/nominations/${id}`}
+          target="_blank"
+          rel="noopener noreferrer"
+        >
+          {messages.dossier}
           <span class="hidden"> – {name}</span>
         </a>
       </p>
       {paper.recused.has(id) ? (
         <p>
-          <strong>{words.recused}</strong>
+          <strong>{messages.recused}</strong>
         </p>
       ) : (
         <RadioGroup
           language={language}
           name={`choice-${id}`}
-          label={words.opinion(name)}
+          label={messages.opinion(name)}
           errors={problems}
           value={answer?.choice}
-          options={Choice.options.map((choice) => ({
+          options={VoteChoice.options.map((choice) => ({
             value: choice,
-            label: voteWords[language].choices[choice],
+            label: voteMessages[language].choices[choice],
             ...(choice === "return" && {
               more: (
                 <TextArea
                   language={language}
                   name={`reason-${id}`}
-                  label={words.reason}
-                  hint={words.reasonHint}
+                  label={messages.reason}
+                  hint={messages.reasonHint}
                   errors={problems}
                   value={answer?.reason}
                   rows={3}
@@ -177,13 +197,14 @@ const Nominee = ({ frame, paper, histories, typed, candidate, number, problems }
   );
 };
 
-const fieldError = (
-  { frame, paper }: Props,
+const toFieldError = (
+  { pageContext, paper }: Props,
   { nominationId, part, problem }: AnswerError,
 ): FieldError => {
-  const name = paper.candidates.find((one) => one.nominationId === nominationId)?.name ?? "";
+  const name =
+    paper.candidates.find((candidate) => candidate.nominationId === nominationId)?.name ?? "";
   return {
     field: `${part}-${nominationId}`,
-    message: ballotWords[frame.language].errors[problem](name),
+    message: ballotMessages[pageContext.language].errors[problem](name),
   };
 };

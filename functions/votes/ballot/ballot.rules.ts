@@ -1,38 +1,42 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Prose } from "../../../schemas/primitives.ts";
 import {
-  type Answer,
+  type BallotAnswer,
   type Candidate,
-  Choice,
+  VoteChoice,
   type Session,
   type Voter,
 } from "../../../schemas/session.ts";
-import { candidatesOf, hasPlaces, placesOf } from "../../../schemas/rules/rounds.rules.ts";
+import {
+  roundCandidates,
+  hasLimitedPlaces,
+  freePlacesInRound,
+} from "../../../schemas/rules/rounds.rules.ts";
 
-/** What one voter may answer in a round: every nominee, some of whom are not the voter's to judge. */
+/** One voter's ballot for a round: all nominees, and those from which the voter is recused. */
 export type BallotPaper = {
   readonly candidates: readonly Candidate[];
   readonly recused: ReadonlySet<string>;
-  /** How many flags the voter may agree to; undefined without a quota. */
+  /** Maximum number of flag nominees the voter may agree to. Undefined if there is no quota. */
   readonly places: number | undefined;
 };
 
-/** Lays out a voter's ballot for a round. */
-export const ballotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {
-  const candidates = candidatesOf(session, round);
+/** Builds a voter's ballot for a round. */
+export const buildBallotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {
+  const candidates = roundCandidates(session, round);
   return {
     candidates,
     recused: new Set(voter.recusedFrom),
-    places: candidates.some(hasPlaces) ? placesOf(session, round) : undefined,
+    places: candidates.some(hasLimitedPlaces) ? freePlacesInRound(session, round) : undefined,
   };
 };
 
-/** What was chosen and typed, by nomination, whether or not it may count. */
-export type TypedAnswers = Readonly<
+/** The unvalidated choice and reason from the ballot form, by nomination id. */
+export type BallotFormInput = Readonly<
   Record<string, { readonly choice?: string; readonly reason?: string }>
 >;
 
-/** What is wrong with the answer to one nominee. */
+/** A validation error in the answer for one nominee. */
 export type AnswerError = {
   readonly nominationId: string;
   readonly part: "choice" | "reason";
@@ -44,83 +48,99 @@ export type AnswerError = {
     | "too-many-flags";
 };
 
-/** `not-offered`: something that our form does not offer, so nothing of it counts. */
-type ReadAnswers =
+/**
+ * `not-offered`: the submission contained a field or value that the form does not offer, and is
+ * rejected as a whole.
+ */
+type ParseAnswersResult =
   | {
       readonly outcome: "complete";
-      readonly answers: readonly Answer[];
-      readonly typed: TypedAnswers;
+      readonly answers: readonly BallotAnswer[];
+      readonly formInput: BallotFormInput;
     }
   | {
       readonly outcome: "incomplete";
       readonly errors: readonly AnswerError[];
-      readonly typed: TypedAnswers;
+      readonly formInput: BallotFormInput;
     }
-  | { readonly outcome: "not-offered"; readonly typed: TypedAnswers };
+  | { readonly outcome: "not-offered"; readonly formInput: BallotFormInput };
 
-type Fields = readonly (readonly [name: string, value: string])[];
+type FormFields = readonly (readonly [name: string, value: string])[];
 
 const fieldPattern = /^(choice|reason)-(.+)$/;
 
-/** Reads a posted ballot: exactly the offered values, for exactly the nominees of this voter. */
-export const readAnswers = (paper: BallotPaper, fields: Fields): ReadAnswers => {
-  const typed = typedIn(fields);
-  if (!offered(paper, fields)) return { outcome: "not-offered", typed };
-  const open = paper.candidates.filter(({ nominationId }) => !paper.recused.has(nominationId));
-  const read = open.map(({ nominationId }) => readOne(nominationId, typed[nominationId]));
-  const answers = read.flatMap((one) => ("choice" in one ? [one] : []));
+/**
+ * Parses and validates a submitted ballot form. Accepts only the offered choices, for exactly the
+ * nominees this voter may vote on.
+ */
+export const parseBallotAnswers = (paper: BallotPaper, fields: FormFields): ParseAnswersResult => {
+  const formInput = collectFormInput(fields);
+  if (!hasOnlyOfferedValues(paper, fields)) return { outcome: "not-offered", formInput };
+  const votable = paper.candidates.filter(({ nominationId }) => !paper.recused.has(nominationId));
+  const parsed = votable.map(({ nominationId }) =>
+    parseAnswer(nominationId, formInput[nominationId]),
+  );
+  const answers = parsed.flatMap((item) => ("choice" in item ? [item] : []));
   const errors = [
-    ...read.flatMap((one) => ("choice" in one ? [] : [one])),
-    ...tooManyFlags(paper, answers),
-    ...tooMuchReason(answers),
+    ...parsed.flatMap((item) => ("choice" in item ? [] : [item])),
+    ...validateFlagQuota(paper, answers),
+    ...validateReasonBytes(answers),
   ];
   return errors.length > 0
-    ? { outcome: "incomplete", errors, typed }
-    : { outcome: "complete", answers: inOneOrder(answers), typed };
+    ? { outcome: "incomplete", errors, formInput }
+    : { outcome: "complete", answers: sortAnswers(answers), formInput };
 };
 
-const typedIn = (fields: Fields): TypedAnswers => {
-  const typed: Record<string, { choice?: string; reason?: string }> = {};
+const collectFormInput = (fields: FormFields): BallotFormInput => {
+  const formInput: Record<string, { choice?: string; reason?: string }> = {};
   for (const [name, value] of fields) {
     const [, part, id = ""] = fieldPattern.exec(name) ?? [];
-    if (part === "choice") typed[id] = { ...typed[id], choice: value };
-    if (part === "reason") typed[id] = { ...typed[id], reason: value };
+    if (part === "choice") formInput[id] = { ...formInput[id], choice: value };
+    if (part === "reason") formInput[id] = { ...formInput[id], reason: value };
   }
-  return typed;
+  return formInput;
 };
 
-const offered = ({ candidates, recused }: BallotPaper, fields: Fields): boolean => {
-  const answering = fields.filter(([name]) => fieldPattern.test(name));
-  const names = new Set(answering.map(([name]) => name));
+const hasOnlyOfferedValues = (
+  { candidates, recused }: BallotPaper,
+  fields: FormFields,
+): boolean => {
+  const answerFields = fields.filter(([name]) => fieldPattern.test(name));
+  const names = new Set(answerFields.map(([name]) => name));
   return (
-    names.size === answering.length &&
-    answering.every(([name, value]) => {
+    names.size === answerFields.length &&
+    answerFields.every(([name, value]) => {
       const [, part, id] = fieldPattern.exec(name) ?? [];
-      const known = candidates.some(({ nominationId }) => nominationId === id);
-      if (!known || id === undefined || recused.has(id)) return false;
-      return part === "reason" || Choice.safeParse(value).success;
+      const isListed = candidates.some(({ nominationId }) => nominationId === id);
+      if (!isListed || id === undefined || recused.has(id)) return false;
+      return part === "reason" || VoteChoice.safeParse(value).success;
     })
   );
 };
 
-const readOne = (nominationId: string, typed: TypedAnswers[string] = {}): Answer | AnswerError => {
-  const choice = Choice.safeParse(typed.choice);
+const parseAnswer = (
+  nominationId: string,
+  formInput: BallotFormInput[string] = {},
+): BallotAnswer | AnswerError => {
+  const choice = VoteChoice.safeParse(formInput.choice);
   if (!choice.success) return { nominationId, part: "choice", problem: "unanswered" };
   if (choice.data !== "return") return { nominationId, choice: choice.data };
-  const reason = Prose.parse(typed.reason ?? "");
+  const reason = Prose.parse(formInput.reason ?? "");
   if (reason === "") return { nominationId, part: "reason", problem: "reason-missing" };
-  if (reason.length > sessionRules.longestReason) {
+  if (reason.length > sessionRules.maxReasonLength) {
     return { nominationId, part: "reason", problem: "reason-long" };
   }
   return { nominationId, choice: "return", reason };
 };
 
-const tooManyFlags = (
+const validateFlagQuota = (
   { candidates, places }: BallotPaper,
-  answers: readonly Answer[],
+  answers: readonly BallotAnswer[],
 ): AnswerError[] => {
   if (places === undefined) return [];
-  const flags = new Set(candidates.filter(hasPlaces).map(({ nominationId }) => nominationId));
+  const flags = new Set(
+    candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId),
+  );
   const agreed = answers.filter(
     ({ nominationId, choice }) => choice === "agree" && flags.has(nominationId),
   );
@@ -129,17 +149,19 @@ const tooManyFlags = (
     .map(({ nominationId }) => ({ nominationId, part: "choice", problem: "too-many-flags" }));
 };
 
-/** An envelope has one size for all, so the reasons of a very long list share what room there is. */
-const tooMuchReason = (answers: readonly Answer[]): AnswerError[] => {
-  let left: number = sessionRules.reasonBytes;
+/**
+ * Encrypted ballots are padded to a fixed size, so all reasons on a ballot share one byte budget.
+ */
+const validateReasonBytes = (answers: readonly BallotAnswer[]): AnswerError[] => {
+  let bytesLeft: number = sessionRules.maxTotalReasonBytes;
   return answers.flatMap((answer): AnswerError[] => {
     if (answer.choice !== "return") return [];
-    left -= new TextEncoder().encode(JSON.stringify(answer.reason)).length;
+    bytesLeft -= new TextEncoder().encode(JSON.stringify(answer.reason)).length;
     const { nominationId } = answer;
-    return left < 0 ? [{ nominationId, part: "reason", problem: "reasons-long" }] : [];
+    return bytesLeft < 0 ? [{ nominationId, part: "reason", problem: "reasons-long" }] : [];
   });
 };
 
-/** The order on the page must not say more than the answers do. */
-const inOneOrder = (answers: readonly Answer[]) =>
-  answers.toSorted((one, two) => (one.nominationId < two.nominationId ? -1 : 1));
+/** Sorts by nomination id, so that the order of the answers reveals nothing. */
+const sortAnswers = (answers: readonly BallotAnswer[]) =>
+  answers.toSorted((a, b) => (a.nominationId < b.nominationId ? -1 : 1));

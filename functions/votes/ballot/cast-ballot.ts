@@ -1,31 +1,33 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
-import { linkPlace } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { deskContact, showDeadLink } from "../../auth/dead-link.ts";
-import { awardsOnList } from "../../nominations/past-awards.ts";
-import type { World } from "../../ports/deps.ts";
-import { followBallotLink } from "../ballot-link.ts";
-import { BallotStatePage, receiptSaid } from "../ballot-state.page.tsx";
-import { dropBallot, endWhenFull } from "../drop-ballot.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
+import { loadCandidateAwards } from "../../nominations/past-awards.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resolveBallotLink } from "../ballot-link.ts";
+import { BallotStatePage, receiptMailStatuses } from "../ballot-state.page.tsx";
+import { submitBallot, resumeIfAllVoted } from "../drop-ballot.ts";
 import { absenceRuleFor } from "../seats.rules.ts";
-import { mailId } from "../session.mails.ts";
+import { toMailId } from "../session.mails.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";
-import { ballotReceived } from "./ballot.mails.ts";
+import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
-import { ballotPaper, readAnswers } from "./ballot.rules.ts";
+import { buildBallotPaper, parseBallotAnswers } from "./ballot.rules.ts";
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame" | "query"> & { readonly token: string };
-type Voting = {
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
+  readonly token: string;
+};
+type VotingContext = {
   readonly receipt: string;
   readonly session: Session;
   readonly voter: Voter;
-  readonly frame: Frame;
-  /** Set when a deputy votes. */
+  readonly pageContext: PageContext;
+  /** Set when a deputy is voting. */
   readonly mandate: Mandate | undefined;
 };
 
@@ -44,117 +46,132 @@ const dependencies = [
   providers.stampBallot,
 ];
 
-/** The ballot of one voter: shown on GET; checked, shown for review and cast on POST. */
+/**
+ * Handles a voter's ballot page. GET shows the form; POST validates the answers, shows them for
+ * review or casts the ballot.
+ */
 export const castBallot =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, method, token, form, query }: LinkVisit): Promise<Reply> => {
-    const followed = await followBallotLink(world)(token);
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { outcome, session, voter, mandate } = followed;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, method, token, form, query }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveBallotLink(deps)(token);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { outcome, session, voter, mandate } = resolved;
     const { id, round } = session;
-    const receipt = world.ballotSealer.receipt(id, round, token);
+    const receipt = deps.ballotSealer.deriveReceipt(id, round, token);
     if (outcome === "open") {
-      const voting = { session, voter, frame, mandate, receipt };
-      return method === "POST" ? posted(world, voting, form) : ballot(world, voting, {}, 200);
+      const context = { session, voter, pageContext, mandate, receipt };
+      return method === "POST"
+        ? handleBallotPost(deps, context, form)
+        : showBallotForm(deps, context, {}, 200);
     }
-    const [contact, own] = await Promise.all([
-      deskContact(world),
-      world.ballotBoxes.holds(id, round, world.ballotSealer.id(id, round, receipt)),
+    const [contact, wasCastByThisLink] = await Promise.all([
+      loadDeskContact(deps),
+      deps.ballotBoxes.hasBallot(id, round, deps.ballotSealer.deriveBallotId(id, round, receipt)),
     ]);
-    const to = receiverOf(voter, followed.byDeputy ? mandate : undefined);
-    const said = receiptSaid.find((one) => one === query.get("receipt")) ?? "offered";
-    const mail = own ? { said, to: to.email } : undefined;
-    const state = { frame, session, standing: outcome, mandate, contact, receipt: mail };
-    if (method === "GET") return show(BallotStatePage(state));
-    if (own && form.get("step") === "receipt") {
-      const gone = await mailReceiptAgain(world)(session, to, receipt);
-      return seeOther(`${pathOf(frame)}?receipt=${gone ? "sent" : "failed"}`);
+    const to = receiptRecipient(voter, resolved.byDeputy ? mandate : undefined);
+    const mailStatus =
+      receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
+    const mail = wasCastByThisLink ? { mailStatus, to: to.email } : undefined;
+    const state = { pageContext, session, status: outcome, mandate, contact, receipt: mail };
+    if (method === "GET") return htmlReply(BallotStatePage(state));
+    if (wasCastByThisLink && form.get("step") === "receipt") {
+      const wasSent = await resendReceipt(deps)(session, to, receipt);
+      return seeOther(`${pagePathname(pageContext)}?receipt=${wasSent ? "sent" : "failed"}`);
     }
-    await endWhenFull(world)(session.id, session.round);
-    return show(BallotStatePage(state), 409);
+    await resumeIfAllVoted(deps)(session.id, session.round);
+    return htmlReply(BallotStatePage(state), 409);
   };
 
-/** Who gets a receipt: whoever votes, on the record of the member whose vote it is. */
-const receiverOf = (voter: Voter, mandate: Mandate | undefined): Voter =>
+/**
+ * Returns the receipt's recipient: the member, with the deputy's name and email address if a deputy
+ * voted.
+ */
+const receiptRecipient = (voter: Voter, mandate: Mandate | undefined): Voter =>
   mandate ? { ...voter, name: mandate.name, email: mandate.email } : voter;
 
-/** Once an hour, for the link may have been passed on. The page never tells: a receipt opens the choices. */
-const mailReceiptAgain =
-  ({ clock, mailer, publicUrl }: Pick<World, "clock" | "mailer" | "publicUrl">) =>
+/**
+ * Resends the receipt at most once an hour, because the link may have been forwarded. The page
+ * never shows the receipt, since it reveals the choices.
+ */
+const resendReceipt =
+  ({ clock, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl">) =>
   async (session: Session, to: Voter, receipt: string): Promise<boolean> => {
     const hour = clock.now().slice(0, 13).replace("T", "-");
-    const mail = ballotReceived(session, to, linkPlace, publicUrl);
-    const again = { ...mail, id: mailId(`again-${hour}-${mail.id}`) };
-    return (await mailer.has(again.id)) || mailer.sendSecret(again, receipt);
+    const mail = buildBallotReceiptMail(session, to, linkTokenPlaceholder, publicUrl);
+    const resend = { ...mail, id: toMailId(`again-${hour}-${mail.id}`) };
+    return (await mailer.has(resend.id)) || mailer.sendSecret(resend, receipt);
   };
 
-type Returned = Pick<Parameters<typeof BallotPage>[0], "typed" | "errors" | "notOffered">;
+type FormState = Pick<Parameters<typeof BallotPage>[0], "formInput" | "errors" | "notOffered">;
 
-const ballot = async (
-  world: Pick<World, "ballotBoxes" | "registry">,
-  { session, voter, frame, mandate }: Voting,
-  returned: Returned,
+const showBallotForm = async (
+  deps: Pick<Deps, "ballotBoxes" | "registry">,
+  { session, voter, pageContext, mandate }: VotingContext,
+  formState: FormState,
   status: number,
 ): Promise<Reply> => {
-  const paper = ballotPaper(session, voter, session.round);
-  const histories = await awardsOnList(world)(paper.candidates);
-  const mayName = !mandate && absenceRuleFor(session).deputies !== "none";
-  const standsInFor = mandate && voter.name;
+  const paper = buildBallotPaper(session, voter, session.round);
+  const histories = await loadCandidateAwards(deps)(paper.candidates);
+  const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
+  const representedMember = mandate && voter.name;
   const opinion =
-    !mandate && (await world.ballotBoxes.opinion(session.id, session.round, voter.personId));
-  return show(
+    !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
+  return htmlReply(
     BallotPage({
-      frame,
+      pageContext,
       session,
       paper,
       histories,
-      mayName,
-      standsInFor,
-      ...returned,
+      mayNameDeputy,
+      representedMember,
+      ...formState,
       hasOpinion: opinion !== false && opinion !== undefined,
     }),
     status,
   );
 };
 
-const posted = async (
-  world: Parameters<typeof castBallot>[0],
-  voting: Voting,
+const handleBallotPost = async (
+  deps: Parameters<typeof castBallot>[0],
+  context: VotingContext,
   form: URLSearchParams,
 ): Promise<Reply> => {
-  const { session, voter, frame, mandate, receipt } = voting;
-  const paper = ballotPaper(session, voter, session.round);
-  const read = readAnswers(paper, [...form.entries()]);
-  const { typed } = read;
+  const { session, voter, pageContext, mandate, receipt } = context;
+  const paper = buildBallotPaper(session, voter, session.round);
+  const parsed = parseBallotAnswers(paper, [...form.entries()]);
+  const { formInput } = parsed;
   const step = form.getAll("step").join();
   // Showing the ballot here would preselect the answers of the written opinion.
   if (step === "" && form.get("from") === "opinion") {
-    return seeOther(`${pathOf(frame)}/opinion?unticked=yes`);
+    return seeOther(`${pagePathname(pageContext)}/opinion?unticked=yes`);
   }
-  if (read.outcome === "not-offered" || !["review", "edit", "cast"].includes(step)) {
-    return ballot(world, voting, { typed, notOffered: true }, 400);
+  if (parsed.outcome === "not-offered" || !["review", "edit", "cast"].includes(step)) {
+    return showBallotForm(deps, context, { formInput, notOffered: true }, 400);
   }
-  if (step === "edit") return ballot(world, voting, { typed }, 200);
-  if (read.outcome === "incomplete") {
-    return ballot(world, voting, { typed, errors: read.errors }, 422);
+  if (step === "edit") return showBallotForm(deps, context, { formInput }, 200);
+  if (parsed.outcome === "incomplete") {
+    return showBallotForm(deps, context, { formInput, errors: parsed.errors }, 422);
   }
   if (step === "review") {
-    return show(BallotReviewPage({ frame, session, paper, answers: read.answers }));
+    return htmlReply(BallotReviewPage({ pageContext, session, paper, answers: parsed.answers }));
   }
-  const to = receiverOf(voter, mandate);
-  const dropped = await dropBallot(world)(session, voter, {
-    answers: read.answers,
+  const to = receiptRecipient(voter, mandate);
+  const result = await submitBallot(deps)(session, voter, {
+    answers: parsed.answers,
     receipt,
     how: mandate && { by: "deputy", deputyId: mandate.deputyId },
-    mail: (shown) => ballotReceived(session, to, shown, world.publicUrl),
+    mail: (receiptCode) => buildBallotReceiptMail(session, to, receiptCode, deps.publicUrl),
   });
-  if (dropped.outcome === "mandate-ended") return showDeadLink(world)(frame, dropped.outcome);
-  if (dropped.outcome === "seat-passed") return showDeadLink(world)(frame, "role-passed");
-  if (dropped.outcome !== "cast") {
-    const contact = await deskContact(world);
-    return show(BallotStatePage({ frame, session, standing: dropped.outcome, contact }), 409);
+  if (result.outcome === "mandate-ended") return showDeadLink(deps)(pageContext, result.outcome);
+  if (result.outcome === "seat-passed") return showDeadLink(deps)(pageContext, "role-passed");
+  if (result.outcome !== "cast") {
+    const contact = await loadDeskContact(deps);
+    return htmlReply(
+      BallotStatePage({ pageContext, session, status: result.outcome, contact }),
+      409,
+    );
   }
-  return seeOther(`${pathOf(frame)}?receipt=${dropped.mailed ? "new" : "failed"}`);
+  return seeOther(`${pagePathname(pageContext)}?receipt=${result.mailed ? "new" : "failed"}`);
 };
 
 export const handler = page({

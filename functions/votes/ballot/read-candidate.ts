@@ -1,21 +1,21 @@
 import type { Candidate, Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { show, type Reply } from "../../platform/reply.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
-import { consultedIn } from "../../nominations/ask/offices.rules.ts";
-import { objectionsIn } from "../../nominations/objections/objections.rules.ts";
-import { openSealedFile } from "../../nominations/open-sealed-file.ts";
-import { awardsOnList } from "../../nominations/past-awards.ts";
-import { pledgeFor } from "../../campaigns/pledged.ts";
-import type { World } from "../../ports/deps.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
+import { extractConsultations } from "../../nominations/ask/offices.rules.ts";
+import { extractAnsweredObjections } from "../../nominations/objections/objections.rules.ts";
+import { redirectToSubmittedFile } from "../../nominations/open-sealed-file.ts";
+import { loadCandidateAwards } from "../../nominations/past-awards.ts";
+import { findSignedPledge } from "../../campaigns/pledged.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { filesOfVersion } from "../../nominations/file-order.rules.ts";
 import { CandidatePage } from "./candidate.page.tsx";
 
-type LinkVisit = Pick<Visit, "params" | "frame"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
 
 const dependencies = [
   providers.clock,
@@ -27,68 +27,74 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** A nominee's dossier, and its files, for whoever was asked to vote on it. */
-export const readCandidate =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ token, params, frame }: LinkVisit): Promise<Reply> => {
-    const followed = await followLink(world)(token, "ballot");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const session = await world.sessions.find(followed.link.subjectId);
+/** Serves a nominee's dossier, or one of its files, to the holder of a ballot link. */
+export const showCandidateDossier =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "ballot");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const session = await deps.sessions.find(resolved.link.subjectId);
     const candidate = session?.candidates.find(({ nominationId }) => nominationId === params["id"]);
-    if (!session || !candidate) throw new NotFound("candidate");
-    const { dossier, files, scores } = await dossierOf(world, candidate);
-    const wanted = params["file"];
-    if (wanted === undefined) {
+    if (!session || !candidate)
+      throw new NotFound(`The requested candidate is not in session ${resolved.link.subjectId}`);
+    const { dossier, files, scores } = await loadListedDossier(deps, candidate);
+    const fileId = params["file"];
+    if (fileId === undefined) {
       const [histories, pledge, events] = await Promise.all([
-        awardsOnList(world)([candidate]),
-        pledgeOf(world, session, candidate),
-        world.nominations.events(candidate.nominationId),
+        loadCandidateAwards(deps)([candidate]),
+        loadPledge(deps, session, candidate),
+        deps.nominations.listEvents(candidate.nominationId),
       ]);
       const history = histories.get(candidate.nominationId) ?? [];
-      return show(
+      return htmlReply(
         CandidatePage({
-          frame,
+          pageContext,
           candidate,
           dossier,
           files,
           history,
           scores,
           pledge,
-          consulted: consultedIn(events, world.clock.now()),
-          objections: objectionsIn(events),
+          consulted: extractConsultations(events, deps.clock.now()),
+          objections: extractAnsweredObjections(events),
         }),
       );
     }
-    return openSealedFile(world)(dossier, files, wanted);
+    return redirectToSubmittedFile(deps)(dossier, files, fileId);
   };
 
-const pledgeOf = async (
-  { registry }: Pick<World, "registry">,
+const loadPledge = async (
+  { registry }: Pick<Deps, "registry">,
   { seasonId }: Session,
   { organisationId }: Candidate,
 ) => {
-  const about = [registry.season(seasonId), registry.organisation(organisationId)] as const;
-  return pledgeFor({ registry })(...(await Promise.all(about)));
+  const lookups = [
+    registry.findSeason(seasonId),
+    registry.findOrganisation(organisationId),
+  ] as const;
+  return findSignedPledge({ registry })(...(await Promise.all(lookups)));
 };
 
-/** The dossier as it was when the list was fixed, whatever was submitted since. */
-const dossierOf = async (
-  { nominations }: Pick<World, "nominations">,
+/**
+ * Loads the dossier version that was current when the list was fixed, ignoring later submissions.
+ */
+const loadListedDossier = async (
+  { nominations }: Pick<Deps, "nominations">,
   { nominationId, dossierVersion, dossierHash }: Candidate,
 ) => {
-  const [dossier, all, now] = await Promise.all([
-    nominations.dossier(nominationId, dossierVersion),
-    nominations.files(nominationId),
+  const [dossier, allFiles, nomination] = await Promise.all([
+    nominations.findDossier(nominationId, dossierVersion),
+    nominations.listFiles(nominationId),
     nominations.find(nominationId),
   ]);
   if (dossier?.hash !== dossierHash) return { dossier: undefined, files: [], scores: undefined };
-  const files = filesOfVersion(dossier, all);
-  const scores = now?.dossierHash === dossierHash ? now.scoreSheet : undefined;
+  const files = filesOfVersion(dossier, allFiles);
+  const scores = nomination?.dossierHash === dossierHash ? nomination.scoreSheet : undefined;
   return { dossier, files, scores: scores ?? (dossier.scores && { lines: dossier.scores }) };
 };
 
 export const handler = page({
   name: "read-candidate",
   for: "link",
-  run: inject(dependencies, readCandidate),
+  run: inject(dependencies, showCandidateDossier),
 });

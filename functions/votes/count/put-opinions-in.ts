@@ -1,49 +1,49 @@
-import type { OpinionEnd } from "../../../schemas/ballots/ballot-box.ts";
+import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import type { Ballot, RoundKey, Session } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import type { World } from "../../ports/deps.ts";
-import { ballotPaper } from "../ballot/ballot.rules.ts";
-import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { seatedIn } from "../seats.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildBallotPaper } from "../ballot/ballot.rules.ts";
+import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { loadRoundElectorate } from "../seats.ts";
 
 /**
- * Puts the papers that two people have read alike into the box of a round that has closed, each as its
- * member's one ballot; not where the member has voted, named a deputy or passed the seat on. Tells what
- * became of every paper. Safe to repeat.
+ * Casts each written opinion that two readers entered identically as its member's ballot, once
+ * voting has ended. Skips members who voted, named a deputy or handed over their seat. Returns the
+ * outcome of every opinion. Idempotent.
  */
-export const putOpinionsIn =
-  (world: Pick<World, "ballotBoxes" | "ballotKeys" | "clock" | "seating">) =>
-  async (listed: Session, key: RoundKey): Promise<OpinionEnd[]> => {
+export const castWrittenOpinions =
+  (deps: Pick<Deps, "ballotBoxes" | "ballotKeys" | "clock" | "seating">) =>
+  async (storedSession: Session, key: RoundKey): Promise<WrittenOpinionOutcome[]> => {
     const { round } = key;
-    const session = await seatedIn(world)(listed, round);
-    const opinions = await world.ballotBoxes.opinions(session.id, round);
-    const ends: OpinionEnd[] = [];
+    const session = await loadRoundElectorate(deps)(storedSession, round);
+    const opinions = await deps.ballotBoxes.listOpinions(session.id, round);
+    const outcomes: WrittenOpinionOutcome[] = [];
     for (const opinion of opinions) {
       const { personId, entered, compared, ready } = opinion;
-      ends.push({
+      outcomes.push({
         personId,
         enteredBy: entered.by,
         ...(ready !== undefined && compared && { comparedBy: compared.by }),
-        end: await endOf(world, session, opinion, key),
+        end: await castOpinion(deps, session, opinion, key),
       });
     }
-    return ends;
+    return outcomes;
   };
 
-const endOf = async (
-  world: Pick<World, "ballotBoxes" | "ballotKeys" | "clock">,
+const castOpinion = async (
+  deps: Pick<Deps, "ballotBoxes" | "ballotKeys" | "clock">,
   session: Session,
   { personId, scan, ...opinion }: WrittenOpinion,
   key: RoundKey,
-): Promise<OpinionEnd["end"]> => {
-  const { ballotBoxes, ballotKeys, clock } = world;
-  const agreed = opinion.ready && (await ballotKeys.unwrap(opinion.ready, key, session.id));
-  // What was agreed on for one member is nobody else's, whatever the record around it says.
+): Promise<WrittenOpinionOutcome["end"]> => {
+  const { ballotBoxes, ballotKeys, clock } = deps;
+  const agreed = opinion.ready && (await ballotKeys.decryptPending(opinion.ready, key, session.id));
+  // Trust the member id inside the encrypted payload, not the record around it.
   if (agreed && agreed.personId === personId) {
     const { ballot, enteredBy, comparedBy } = agreed;
-    const { ballots } = await ballotKeys.open([ballot], key, session.id);
+    const { ballots } = await ballotKeys.decryptBallots([ballot], key, session.id);
     const how = { by: "written", scan, enteredBy, comparedBy } as const;
-    if (ballots.some((one) => fits(session, personId, one))) {
+    if (ballots.some((item) => coversVotableNominees(session, personId, item))) {
       const { outcome } = await ballotBoxes.cast(ballot, personId, clock.now(), how);
       if (outcome === "cast") return "counted";
     }
@@ -51,14 +51,18 @@ const endOf = async (
   return (await ballotBoxes.hasVoted(session.id, key.round, personId)) ? "replaced" : "lapsed";
 };
 
-/** Whether a paper answers for everybody on whom its member votes now, and for nobody else. */
-const fits = (session: Session, personId: string, { round, answers }: Ballot): boolean => {
-  const voter = votersOf(session, round).find((one) => one.personId === personId);
+/** Whether an opinion answers for exactly the nominees that its member may now vote on. */
+const coversVotableNominees = (
+  session: Session,
+  personId: string,
+  { round, answers }: Ballot,
+): boolean => {
+  const voter = roundVoters(session, round).find((item) => item.personId === personId);
   if (!voter) return false;
-  const { candidates, recused } = ballotPaper(session, voter, round);
-  const asked = candidates.filter(({ nominationId }) => !recused.has(nominationId));
+  const { candidates, recused } = buildBallotPaper(session, voter, round);
+  const votable = candidates.filter(({ nominationId }) => !recused.has(nominationId));
   return (
-    asked.length === answers.length &&
-    asked.every((one) => answers.some(({ nominationId }) => nominationId === one.nominationId))
+    votable.length === answers.length &&
+    votable.every((item) => answers.some(({ nominationId }) => nominationId === item.nominationId))
   );
 };

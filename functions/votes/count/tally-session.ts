@@ -4,14 +4,14 @@ import type { Session, SessionResult } from "../../../schemas/session.ts";
 import { TallySessionInput, TallySessionOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { after, secondsBetween } from "../../../schemas/values/dates.ts";
+import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { endCancelled } from "../alter-session.ts";
-import { lastTie } from "../results.rules.ts";
+import { finalizeCancellation } from "../alter-session.ts";
+import { findFinalTie } from "../results.rules.ts";
 import { countRound } from "./count-round.ts";
-import { putOpinionsIn } from "./put-opinions-in.ts";
-import { waitForUnreached } from "./wait-for-unreached.ts";
+import { castWrittenOpinions } from "./put-opinions-in.ts";
+import { extendForUnreachedVoters } from "./wait-for-unreached.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -27,58 +27,58 @@ const dependencies = [
 ];
 
 /**
- * Counts a round once. A repeat finds the stored result and answers as the first time; a round whose
- * closing was moved goes on, and one that was cancelled is never opened.
+ * Workflow step that counts a round. Idempotent: a retry returns the same outcome from the stored
+ * result. An extended round stays open, and a cancelled one is never decrypted.
  */
 export const tallySession =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({ sessionId, round }: TallySessionInput): Promise<TallySessionOutput> => {
-    const session = await world.sessions.find(sessionId);
-    if (!session) throw new NotFound(sessionId);
+    const session = await deps.sessions.find(sessionId);
+    if (!session) throw new NotFound(`Session ${sessionId} was not found`);
     if (session.state === "cancelled") return { outcome: "final" };
     if (session.results.some((result) => result.round === round)) {
-      return next(session, round, world.clock.now());
+      return toStepOutput(session, round, deps.clock.now());
     }
-    await waitForUnreached(world)(session);
-    const box = await world.ballotBoxes.close(sessionId, round, world.clock.now());
+    await extendForUnreachedVoters(deps)(session);
+    const box = await deps.ballotBoxes.close(sessionId, round, deps.clock.now());
     if (box.state === "cancelled") {
-      await endCancelled(world)(session);
+      await finalizeCancellation(deps)(session);
       return { outcome: "final" };
     }
     if (box.state === "open") {
-      const secondsToAnswer = secondsBetween(world.clock.now(), box.closesAt);
+      const secondsToAnswer = secondsBetween(deps.clock.now(), box.closesAt);
       return { outcome: "extended", round, secondsToAnswer };
     }
-    const key = session.keys.find((one) => one.round === round);
-    if (!key) throw new IllegalMove("the round has no key");
-    const opinions = await putOpinionsIn(world)(session, key);
-    const result = await countRound(world)(session, round, opinions);
-    const saved = await world.sessions.save(counted(session, result, world.clock.now()));
-    return next(saved, round, world.clock.now());
+    const key = session.keys.find((roundKey) => roundKey.round === round);
+    if (!key) throw new IllegalMove(`Round ${round} of session ${sessionId} has no ballot key`);
+    const opinions = await castWrittenOpinions(deps)(session, key);
+    const result = await countRound(deps)(session, round, opinions);
+    const saved = await deps.sessions.save(withRoundResult(session, result, deps.clock.now()));
+    return toStepOutput(saved, round, deps.clock.now());
   };
 
-/** A session after a round was counted: before the next one, over, or tied. */
-const counted = (
+/** Returns the session with a round's result applied: moved to the next round, counted or tied. */
+const withRoundResult = (
   { taskToken: _taskToken, ...session }: Session,
   result: SessionResult,
   now: Instant,
 ): Session => {
   const results = [...session.results, result];
   if (result.candidates.some(({ outcome }) => outcome === "second-round")) {
-    const closesAt = after(now, session.secondsToAnswer);
+    const closesAt = addSeconds(now, session.secondsToAnswer);
     return { ...session, results, round: result.round + 1, closesAt };
   }
   return {
     ...session,
     results,
-    // A round in which everybody has voted is counted before the time that was set.
+    // A round in which everyone has voted is counted before its scheduled closing time.
     closesAt: session.closesAt < now ? session.closesAt : now,
-    state: lastTie({ ...session, results }) === undefined ? "counted" : "tied",
+    state: findFinalTie({ ...session, results }) === undefined ? "counted" : "tied",
   };
 };
 
-/** What the workflow does after a counted round. */
-const next = (
+/** Returns the step output that tells the workflow how to continue after a count. */
+const toStepOutput = (
   { state, round, closesAt }: Session,
   countedRound: number,
   now: Instant,

@@ -1,12 +1,25 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Answer, Candidate, CandidateResult, Session } from "../../../schemas/session.ts";
+import type {
+  BallotAnswer,
+  Candidate,
+  CandidateResult,
+  Session,
+} from "../../../schemas/session.ts";
 import type { VoteRule } from "../../../schemas/vote-rule.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { candidatesOf, hasPlaces, poolsOf, votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { type Count, countAnswers, quorumForAll } from "../thresholds.rules.ts";
+import {
+  roundCandidates,
+  hasLimitedPlaces,
+  roundPlacePools,
+  roundVoters,
+} from "../../../schemas/rules/rounds.rules.ts";
+import { type VoteCount, countVotes, quorumForList } from "../thresholds.rules.ts";
 
-/** The opened ballots of a round, and what became of the list meanwhile. */
-type Poll = {
+/**
+ * The decrypted ballots of a round, and what has happened to its nominations since the list was
+ * fixed.
+ */
+type TallyInput = {
   readonly session: Pick<
     Session,
     | "electorate"
@@ -21,49 +34,52 @@ type Poll = {
   /** The day whose rules apply. */
   readonly day: LocalDate;
   readonly ballots: readonly {
-    readonly answers: readonly Pick<Answer, "nominationId" | "choice">[];
+    readonly answers: readonly Pick<BallotAnswer, "nominationId" | "choice">[];
   }[];
-  /** Nominations that are no longer before this body: withdrawn, or returned otherwise. */
+  /**
+   * Nominations that have left this body's vote, for example because they were withdrawn or
+   * returned.
+   */
   readonly gone: ReadonlySet<string>;
-  /** Nominations that are before it and frozen: whatever the ballots say, nothing is decided. */
+  /** Frozen nominations. They stay undecided regardless of the ballots. */
   readonly frozen?: ReadonlySet<string>;
-  /** Ballots were exchanged, added or removed: what is left of them decides nothing. */
+  /** Ballots were replaced, added or removed, so nothing is decided. */
   readonly damaged?: boolean;
 };
 
-/** How a nominee came out, before reasons and codes are laid beside it. */
-export type Counted = Omit<CandidateResult, "reasons" | "entries">;
+/** A nominee's result, before the return reasons and published votes are added. */
+export type CandidateTally = Omit<CandidateResult, "reasons" | "entries">;
 
-/** What a round comes to. */
-type Tally = {
+type TallyResult = {
   readonly members: number;
   readonly mayVote: number;
   readonly present: number;
   readonly quorum: number;
   readonly quorate: boolean;
-  readonly candidates: readonly Counted[];
+  readonly candidates: readonly CandidateTally[];
 };
 
 type Verdict = Pick<CandidateResult, "outcome" | "why">;
 
 /**
- * Counts a round over all members, in integers. Everything that can happen has a defined result:
- * without a quorum, where nobody may vote, or while it is frozen, a nomination is left waiting; a tie for the last place
- * that the law does not settle goes to a second round, and after the last one to nobody.
+ * Counts a round using integer arithmetic. A nomination stays waiting if there is no quorum, no
+ * member may vote on it, or it is frozen. A tie for the last place that the legal preference does
+ * not break goes to another round; after the last round, none of the tied nominees is chosen by the
+ * count.
  */
-export const tally = (poll: Poll): Tally => {
-  const { session, round, day, ballots, gone, frozen = nobody, damaged = false } = poll;
+export const tallyRound = (input: TallyInput): TallyResult => {
+  const { session, round, day, ballots, gone, frozen = emptySet, damaged = false } = input;
   const { electorate } = session;
-  const out = { gone, frozen, damaged };
-  const candidates = candidatesOf(session, round);
+  const exclusions = { gone, frozen, damaged };
+  const candidates = roundCandidates(session, round);
   const answers = ballots.flatMap((ballot) => ballot.answers);
-  const mayVote = votersOf(session, round).length;
-  const quorum = quorumForAll(candidates, electorate, day, session);
+  const mayVote = roundVoters(session, round).length;
+  const quorum = quorumForList(candidates, electorate, day, session);
   const quorate = ballots.length >= quorum && mayVote > 0;
 
   const counts = candidates.map((candidate) => {
     const rule = sessionRule(session, candidate.award, day);
-    const count = countAnswers(candidate, electorate, answers, rule);
+    const count = countVotes(candidate, electorate, answers, rule);
     const cast = count.agree + count.disagree + count.returned + count.abstain;
     return {
       candidate,
@@ -72,19 +88,21 @@ export const tally = (poll: Poll): Tally => {
       enoughBallots: quorate && cast >= rule.minBallots,
     };
   });
-  const runners = counts
+  const contenders = counts
     .filter(({ enoughBallots }) => enoughBallots)
-    .filter(({ candidate, count }) => hasPlaces(candidate) && mayWin(count, candidate, out))
+    .filter(
+      ({ candidate, count }) => hasLimitedPlaces(candidate) && mayWin(count, candidate, exclusions),
+    )
     .map(({ candidate, rule, count }) => ({
       ...candidate,
       appraisedScore: rule.ties === "by-score" ? candidate.appraisedScore : undefined,
       agree: count.agree,
       preferred: isPreferred(candidate, rule),
     }));
-  const standings = new Map(
-    poolsOf(session, round).flatMap(({ nominationIds, places }) => [
-      ...fillPlaces(
-        runners.filter(({ nominationId }) => nominationIds.includes(nominationId)),
+  const placements = new Map(
+    roundPlacePools(session, round).flatMap(({ nominationIds, places }) => [
+      ...allocatePlaces(
+        contenders.filter(({ nominationId }) => nominationIds.includes(nominationId)),
         places,
       ),
     ]),
@@ -97,17 +115,17 @@ export const tally = (poll: Poll): Tally => {
     quorum,
     quorate,
     candidates: counts.map(({ candidate, rule, count, enoughBallots }) => {
-      const standing = standings.get(candidate.nominationId);
-      const { passed, sentBack, ...numbers } = count;
+      const placement = placements.get(candidate.nominationId);
+      const { passed, shouldReturn, ...numbers } = count;
       const verdict =
-        before(candidate, count, out, enoughBallots) ??
-        verdictOf({ passed, sentBack }, standing, round < rule.rounds);
+        preliminaryVerdict(candidate, count, exclusions, enoughBallots) ??
+        verdictFromVotes({ passed, shouldReturn }, placement, round < rule.rounds);
       return {
         nominationId: candidate.nominationId,
         name: candidate.name,
         award: candidate.award,
         ...numbers,
-        ...(standing && { rank: standing.rank }),
+        ...(placement && { rank: placement.rank }),
         ...(verdict.why === "women-first" && candidate.workers && { workers: candidate.workers }),
         ...verdict,
       };
@@ -115,18 +133,20 @@ export const tally = (poll: Poll): Tally => {
   };
 };
 
-type Out = Required<Pick<Poll, "gone" | "frozen" | "damaged">>;
+type Exclusions = Required<Pick<TallyInput, "gone" | "frozen" | "damaged">>;
 
-const nobody: ReadonlySet<string> = new Set();
+const emptySet: ReadonlySet<string> = new Set();
 
-const mayWin = (count: Count, { nominationId }: Candidate, { gone, frozen }: Out) =>
+const mayWin = (count: VoteCount, { nominationId }: Candidate, { gone, frozen }: Exclusions) =>
   count.passed && !gone.has(nominationId) && !frozen.has(nominationId);
 
-/** What is decided before any vote is looked at. */
-const before = (
+/**
+ * Returns the verdict for cases that do not depend on the votes, or undefined if the votes decide.
+ */
+const preliminaryVerdict = (
   { nominationId }: Candidate,
-  { members, recused }: Count,
-  { gone, frozen, damaged }: Out,
+  { members, recused }: VoteCount,
+  { gone, frozen, damaged }: Exclusions,
   enoughBallots: boolean,
 ): Verdict | undefined => {
   if (gone.has(nominationId)) return { outcome: "not-chosen", why: "withdrawn" };
@@ -137,30 +157,30 @@ const before = (
   return undefined;
 };
 
-const verdictOf = (
-  { passed, sentBack }: Pick<Count, "passed" | "sentBack">,
-  standing: Standing | undefined,
-  anotherRound: boolean,
+const verdictFromVotes = (
+  { passed, shouldReturn }: Pick<VoteCount, "passed" | "shouldReturn">,
+  placement: Placement | undefined,
+  hasAnotherRound: boolean,
 ): Verdict => {
   if (!passed) {
-    return sentBack
+    return shouldReturn
       ? { outcome: "returned", why: "asked-to-supplement" }
       : { outcome: "not-chosen", why: "below-threshold" };
   }
-  switch (standing?.place) {
+  switch (placement?.place) {
     case undefined:
     case "taken":
-      return { outcome: "chosen", why: standing?.byLaw ? "women-first" : "passed" };
+      return { outcome: "chosen", why: placement?.byLaw ? "women-first" : "passed" };
     case "beyond":
-      return { outcome: "not-chosen", why: standing.byLaw ? "women-first" : "beyond-quota" };
+      return { outcome: "not-chosen", why: placement.byLaw ? "women-first" : "beyond-quota" };
     case "tied":
-      return { outcome: anotherRound ? "second-round" : "not-chosen", why: "tie-at-last-place" };
+      return { outcome: hasAnotherRound ? "second-round" : "not-chosen", why: "tie-at-last-place" };
   }
 };
 
-type Runner = Pick<Candidate, "nominationId" | "appraisedScore"> & {
+type Contender = Pick<Candidate, "nominationId" | "appraisedScore"> & {
   readonly agree: number;
-  /** The law of the day puts it before others who are equal. */
+  /** The law in force gives this nominee preference in a tie. */
   readonly preferred: boolean;
 };
 
@@ -169,38 +189,63 @@ const isPreferred = ({ workers }: Candidate, { womenFirst }: VoteRule): boolean 
   womenFirst !== undefined &&
   workers.women * 100 >= womenFirst.percent * workers.all;
 
-/** Where a nominee who passed stands for one of the places. */
-type Standing = {
+/**
+ * The rank of a nominee who passed the threshold, and whether it wins one of the limited places.
+ */
+type Placement = {
   readonly rank: number;
   readonly place: "taken" | "tied" | "beyond";
-  /** Votes and score left it equal with others, of whom the law prefers some. */
+  /** The legal preference was applied to a tie on votes and score. */
   readonly byLaw: boolean;
 };
 
-const ahead = (one: Runner, two: Runner): boolean =>
-  one.agree > two.agree ||
-  (one.agree === two.agree && (one.appraisedScore ?? -1) > (two.appraisedScore ?? -1));
+const isAhead = (a: Contender, b: Contender): boolean =>
+  a.agree > b.agree || (a.agree === b.agree && (a.appraisedScore ?? -1) > (b.appraisedScore ?? -1));
 
 /**
- * Gives places by agreeing votes, then by appraised score. Nominees equal in both share a rank; where
- * there is not room for all of them, those whom the law prefers go first, and where that does not part them,
- * none of them has the place yet.
+ * Allocates places by agreeing votes, then by appraised score. Nominees equal in both share a rank.
+ * If there are too few places for all of them, those with the legal preference go first; any who
+ * still cannot be separated remain tied.
  */
-const fillPlaces = (runners: readonly Runner[], places: number): ReadonlyMap<string, Standing> =>
-  new Map(runners.map((runner) => [runner.nominationId, standingOf(runner, runners, places)]));
+const allocatePlaces = (
+  contenders: readonly Contender[],
+  places: number,
+): ReadonlyMap<string, Placement> =>
+  new Map(
+    contenders.map((contender) => [
+      contender.nominationId,
+      rankContender(contender, contenders, places),
+    ]),
+  );
 
-const standingOf = (runner: Runner, runners: readonly Runner[], places: number): Standing => {
-  const before = runners.filter((other) => ahead(other, runner)).length;
-  const equal = runners.filter((other) => !ahead(other, runner) && !ahead(runner, other));
-  const alike = equal.filter(({ preferred }) => preferred === runner.preferred);
-  const byLaw = placeOf(before, equal.length, places) === "tied" && alike.length < equal.length;
-  const first = byLaw && !runner.preferred ? before + equal.length - alike.length : before;
-  const place = placeOf(first, byLaw ? alike.length : equal.length, places);
+const rankContender = (
+  contender: Contender,
+  contenders: readonly Contender[],
+  places: number,
+): Placement => {
+  const aheadCount = contenders.filter((other) => isAhead(other, contender)).length;
+  const equal = contenders.filter(
+    (other) => !isAhead(other, contender) && !isAhead(contender, other),
+  );
+  const samePreference = equal.filter(({ preferred }) => preferred === contender.preferred);
+  const byLaw =
+    placeOutcome(aheadCount, equal.length, places) === "tied" &&
+    samePreference.length < equal.length;
+  const first =
+    byLaw && !contender.preferred ? aheadCount + equal.length - samePreference.length : aheadCount;
+  const place = placeOutcome(first, byLaw ? samePreference.length : equal.length, places);
   return { rank: first + 1, place, byLaw };
 };
 
-/** What so many equals get who have so many before them. */
-const placeOf = (before: number, equals: number, places: number): Standing["place"] => {
-  if (before + equals <= places) return "taken";
-  return before < places ? "tied" : "beyond";
+/**
+ * Returns the placement of `tiedCount` equally ranked nominees that have `aheadCount` nominees
+ * ahead of them.
+ */
+const placeOutcome = (
+  aheadCount: number,
+  tiedCount: number,
+  places: number,
+): Placement["place"] => {
+  if (aheadCount + tiedCount <= places) return "taken";
+  return aheadCount < places ? "tied" : "beyond";
 };

@@ -1,36 +1,46 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dueAfter } from "../../../schemas/values/working-days.ts";
-import type { World } from "../../ports/deps.ts";
-import { moveClosing } from "../alter-session.ts";
-import { pendingOf } from "../pending-ballots.ts";
-import { deputiesIn } from "../seats.ts";
-import { unreachedVoters } from "../unreached.rules.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { changeClosingTime } from "../alter-session.ts";
+import { loadPendingBallots } from "../pending-ballots.ts";
+import { loadMandates } from "../seats.ts";
+import { listUnreachedVoters } from "../unreached.rules.ts";
 
 /**
- * Gives a round whose time is over more of it while somebody who votes in it was never reached, a set
- * number of times. Whether that person has voted makes no difference, so that nobody learns it.
+ * Extends an expired round, a limited number of times, if a voter's invitation was not delivered in
+ * time. It ignores whether that voter has voted, so the extension does not reveal it.
  */
-export const waitForUnreached =
+export const extendForUnreachedVoters =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "seating" | "sessions"
     >,
   ) =>
   async (session: Session): Promise<void> => {
     const { id, round, closesAt: from, closedEarly, extensions = [] } = session;
-    const at = world.clock.now();
-    const times = extensions.filter((one) => one.round === round && one.unreached).length;
-    if (from > at || closedEarly?.round === round || times >= sessionRules.timesForUnreached) {
+    const at = deps.clock.now();
+    const extensionCount = extensions.filter(
+      (extension) => extension.round === round && extension.unreached,
+    ).length;
+    if (
+      from > at ||
+      closedEarly?.round === round ||
+      extensionCount >= sessionRules.maxAutoExtensions
+    ) {
       return;
     }
-    const records = await world.mailRecords.about(id);
-    const unreached = unreachedVoters(session, records, await deputiesIn(world)(session, round));
-    if (unreached.length === 0 || (await pendingOf(world)(session)).idle) return;
-    const to = dueAfter(at, sessionRules.daysForUnreached);
+    const records = await deps.mailRecords.listBySubject(id);
+    const unreached = listUnreachedVoters(
+      session,
+      records,
+      await loadMandates(deps)(session, round),
+    );
+    if (unreached.length === 0 || (await loadPendingBallots(deps)(session)).canCloseEarly) return;
+    const to = dueAfterWorkingDays(at, sessionRules.autoExtensionWorkingDays);
     const names = unreached.map(({ name }) => name);
-    await moveClosing(world)(
+    await changeClosingTime(deps)(
       session,
       to,
       (latest) => ({

@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages where a member names a deputy, and takes that back. */
-export const deputyWords = catalogue({
+/** Messages for the pages on which a member names or withdraws a deputy. */
+export const deputyMessages = defineMessages({
   vi: {
     title: "Cử người bỏ phiếu thay",
     lead: (who: string) =>
@@ -56,49 +56,51 @@ export const deputyWords = catalogue({
   },
   en: {
     title: "Name a deputy",
-    lead: (who: string) => `If you cannot take part you may name ${who} to vote in this session.`,
+    lead: (who: string) => `If you cannot take part, you may name ${who} to vote in this session.`,
     replaces:
-      "The deputy’s ballot is your ballot, not one more. The deputy gets a link by mail; your own link takes no ballot any more.",
+      "The deputy’s ballot counts as yours, not as an additional one. The deputy receives a link by email, and you can no longer vote with your own link.",
     name: "The deputy’s name",
     position: "Position and organisation",
     positionHint: "Example: Vice chair of the alliance of Kon Tum",
-    email: "The deputy’s mail address",
-    emailHint: "The ballot link is sent there, for example name@office.vn",
+    email: "The deputy’s email address",
+    emailHint: "The ballot link is sent to this address, for example name@office.vn",
     review: "Check",
     reviewTitle: "Check before naming a deputy",
     confirm: "Name this person to vote for me",
     edit: "Change",
-    back: "Name nobody, back to the ballot",
+    back: "Back to the ballot without naming a deputy",
     deputy: "Deputy",
     recused: "Does not vote on",
-    recusedNone: "Nobody is left out",
+    recusedNone: "None",
     recusedWhy:
-      "The deputy does not vote on nominees of your unit or province, nor of the deputy’s own.",
-    both: "Both of you get a mail. The minutes say who stood in for whom; nobody learns what the deputy chose.",
-    secondRound: "In a second round this person goes on voting for you.",
-    until: "As long as the deputy has not voted you may vote in person again.",
+      "The deputy does not vote on nominees from your unit or province, or from their own.",
+    both: "You will both receive an email. The minutes record who stood in for whom, but no one can see what the deputy chose.",
+    secondRound: "If there is a second round, this person continues to vote for you.",
+    until: "Until the deputy has voted, you can withdraw them and vote yourself.",
     namedTitle: "You have named a deputy",
-    namedLead: "The deputy was asked by mail. Your own link now only shows this page.",
+    namedLead: "The deputy has been invited by email. Your own link now shows only this page.",
     takeBackChoice: "I withdraw my deputy",
-    takeBack: "Vote in person again",
+    takeBack: "Vote myself instead",
     takeBackLead:
-      "If you vote in person again, the deputy’s link is void at once and the deputy is told by mail. Once the deputy has voted it cannot be taken back.",
-    notOffered: "This page does not offer that, so nothing was recorded.",
-    notOfferedNext: "What you typed is kept below. Please check and send again.",
+      "If you choose to vote yourself, the deputy’s link stops working immediately and the deputy is notified by email. You cannot withdraw a deputy who has already voted.",
+    notOffered: "This page does not offer that action, so nothing was recorded.",
+    notOfferedNext: "What you entered is shown below. Please check it and submit again.",
     errors: {
-      "name-missing": "Give the deputy’s name, for example Nguyễn Văn An",
+      "name-missing": "Enter the deputy’s name, for example Nguyễn Văn An",
       "name-long": "The name is longer than 120 characters",
-      "position-missing": "Give position and organisation, for example: Deputy head of planning",
-      "position-long": "Position and organisation are longer than 200 characters",
-      "email-unreadable": "Give a whole mail address, for example name@office.vn",
-      "is-yourself": "This is your own address; give the deputy’s",
-      "is-member": "This person votes in the session and cannot vote twice; name somebody else",
-      "not-registered": "The registry does not name this address at your organisation",
-      "is-deputy": "This person already votes for another member; one person, one vote",
+      "position-missing":
+        "Enter the position and organisation, for example: Deputy head of planning",
+      "position-long": "The position and organisation are longer than 200 characters",
+      "email-unreadable": "Enter a complete email address, for example name@office.vn",
+      "is-yourself": "This is your own address. Enter the deputy’s address",
+      "is-member":
+        "This person already votes in this session and cannot vote twice. Name someone else",
+      "not-registered": "This address is not registered at your organisation",
+      "is-deputy": "This person is already another member’s deputy and cannot vote twice",
       "may-judge-nobody":
-        "This person is of the same unit or province as every nominee; name somebody else",
+        "This person is from the same unit or province as every nominee. Name someone else",
       "not-secret":
-        "With this person, too few would be left to vote on a nominee for the vote to be secret; name somebody else",
+        "With this person as deputy, too few members could vote on a nominee to keep the vote secret. Name someone else",
     },
   },
 });

@@ -1,62 +1,78 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { AbsenceRule } from "../../../schemas/catalogue/absence-rules.ts";
-import type { Session, SessionHead, Voter } from "../../../schemas/session.ts";
+import type { Session, SessionSummary, Voter } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { untickedError } from "../../platform/components/consent.tsx";
 import {
   CheckboxField,
   ErrorSummary,
-  HiddenNonce,
+  CsrfField,
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
 import type { DeputyForm, DeputyFormError } from "./deputy.rules.ts";
-import { deputyWords } from "./deputy.messages.ts";
+import { deputyMessages } from "./deputy.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly session: SessionHead;
+  readonly pageContext: PageContext;
+  readonly session: SessionSummary;
   readonly rule: Pick<AbsenceRule, "deputyIs">;
-  readonly typed?: DeputyForm;
+  readonly formInput?: DeputyForm;
   readonly errors?: readonly DeputyFormError[];
-  /** Something came that the form does not offer. */
+  /** The submission contained a value that the form does not offer. */
   readonly notOffered?: boolean;
 };
 
-/** Where a member who cannot take part says who votes instead. */
-export const DeputyPage = ({ frame, session, rule, typed, errors = [], notOffered }: Props) => {
-  const { language } = frame;
-  const words = deputyWords[language];
-  const wrong = errors.map(({ field, problem }) => ({ field, message: words.errors[problem] }));
-  const field = { language, errors: wrong };
+/** Renders the form on which a member who cannot take part names a deputy. */
+export const DeputyPage = ({
+  pageContext,
+  session,
+  rule,
+  formInput,
+  errors = [],
+  notOffered,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = deputyMessages[language];
+  const fieldErrors = errors.map(({ field, problem }) => ({
+    field,
+    message: messages.errors[problem],
+  }));
+  const field = { language, errors: fieldErrors };
   return (
-    <Layout frame={frame} title={words.title}>
-      <ErrorSummary language={language} errors={wrong} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <ErrorSummary language={language} errors={fieldErrors} />
       {notOffered === true && (
-        <Notice kind="problem" title={words.notOffered}>
-          <p>{words.notOfferedNext}</p>
+        <Notice kind="problem" title={messages.notOffered}>
+          <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
       <PageHead
-        title={words.title}
-        over={session.title}
-        lead={words.lead(rule.deputyIs[language])}
+        title={messages.title}
+        caption={session.title}
+        lead={messages.lead(rule.deputyIs[language])}
       />
-      <p>{words.replaces}</p>
-      <form method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
-        <TextField {...field} name="name" label={words.name} value={typed?.name} maxlength={120} />
+      <p>{messages.replaces}</p>
+      <form method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
+        <TextField
+          {...field}
+          name="name"
+          label={messages.name}
+          value={formInput?.name}
+          maxlength={120}
+        />
         <TextField
           {...field}
           name="position"
-          label={words.position}
-          hint={words.positionHint}
-          value={typed?.position}
+          label={messages.position}
+          hint={messages.positionHint}
+          value={formInput?.position}
           maxlength={200}
         />
         <TextField
@@ -64,16 +80,16 @@ export const DeputyPage = ({ frame, session, rule, typed, errors = [], notOffere
           name="email"
           type="email"
           inputmode="email"
-          label={words.email}
-          hint={words.emailHint}
-          value={typed?.email}
+          label={messages.email}
+          hint={messages.emailHint}
+          value={formInput?.email}
           maxlength={200}
         />
         <div class="acts">
           <Button name="step" value="review">
-            {words.review}
+            {messages.review}
           </Button>
-          <a href={pathOf(frame).replace(/\/deputy$/, "")}>{words.back}</a>
+          <a href={pagePathname(pageContext).replace(/\/deputy$/, "")}>{messages.back}</a>
         </div>
       </form>
     </Layout>
@@ -81,51 +97,54 @@ export const DeputyPage = ({ frame, session, rule, typed, errors = [], notOffere
 };
 
 type DeputyReviewPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
   readonly member: Voter;
-  /** As it would stand. */
+  /** The mandate that confirming would create. */
   readonly mandate: Mandate;
   readonly form: DeputyForm;
 };
 
-/** Who would vote instead, on whom not, and what follows: before the act. */
+/**
+ * Renders the confirmation page for naming a deputy, including the nominees the deputy may not vote
+ * on.
+ */
 export const DeputyReviewPage = ({
-  frame,
+  pageContext,
   session,
   member,
   mandate,
   form,
 }: DeputyReviewPageProps) => {
-  const words = deputyWords[frame.language];
-  const without = [...member.recusedFrom, ...mandate.recusedFrom];
-  const recused = candidatesOf(session, mandate.round)
-    .filter(({ nominationId }) => without.includes(nominationId))
+  const messages = deputyMessages[pageContext.language];
+  const recusedIds = [...member.recusedFrom, ...mandate.recusedFrom];
+  const recused = roundCandidates(session, mandate.round)
+    .filter(({ nominationId }) => recusedIds.includes(nominationId))
     .map(({ name }) => name);
   return (
-    <Layout frame={frame} title={words.reviewTitle}>
-      <PageHead title={words.reviewTitle} over={session.title} lead={words.replaces} />
+    <Layout pageContext={pageContext} title={messages.reviewTitle}>
+      <PageHead title={messages.reviewTitle} caption={session.title} lead={messages.replaces} />
       <SummaryList
         rows={[
-          { label: words.deputy, value: form.name },
-          { label: words.position, value: form.position },
-          { label: words.email, value: form.email },
+          { label: messages.deputy, value: form.name },
+          { label: messages.position, value: form.position },
+          { label: messages.email, value: form.email },
           {
-            label: words.recused,
-            value: recused.length === 0 ? words.recusedNone : recused.join("; "),
+            label: messages.recused,
+            value: recused.length === 0 ? messages.recusedNone : recused.join("; "),
           },
         ]}
       />
-      <p>{words.recusedWhy}</p>
-      <p>{words.both}</p>
+      <p>{messages.recusedWhy}</p>
+      <p>{messages.both}</p>
       <p>
-        {words.secondRound} {words.until}
+        {messages.secondRound} {messages.until}
       </p>
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={words.confirm}
-        preview={{ step: "name", edit: words.edit }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.confirm}
+        preview={{ step: "name", edit: messages.edit }}
         values={form}
       />
     </Layout>
@@ -133,45 +152,50 @@ export const DeputyReviewPage = ({
 };
 
 type NamedDeputyPageProps = {
-  readonly frame: Frame;
-  readonly session: SessionHead;
+  readonly pageContext: PageContext;
+  readonly session: SessionSummary;
   readonly mandate: Mandate;
   /** The form was submitted without the choice to withdraw the deputy. */
   readonly unticked?: boolean;
 };
 
-/** Who votes for a member, and the way to take that back. */
-export const NamedDeputyPage = ({ frame, session, mandate, unticked }: NamedDeputyPageProps) => {
-  const words = deputyWords[frame.language];
-  const errors = unticked === true ? [untickedError("step", frame.language)] : [];
+/** Renders a member's current deputy, with a form to withdraw them. */
+export const NamedDeputyPage = ({
+  pageContext,
+  session,
+  mandate,
+  unticked,
+}: NamedDeputyPageProps) => {
+  const messages = deputyMessages[pageContext.language];
+  const errors = unticked === true ? [untickedError("step", pageContext.language)] : [];
   return (
-    <Layout frame={frame} title={words.namedTitle}>
-      <ErrorSummary language={frame.language} errors={errors} />
-      <PageHead title={session.title} over={session.bodyName} />
-      <Notice kind="done" title={words.namedTitle}>
-        <p>{words.namedLead}</p>
+    <Layout pageContext={pageContext} title={messages.namedTitle}>
+      <ErrorSummary language={pageContext.language} errors={errors} />
+      <PageHead title={session.title} caption={session.bodyName} />
+      <Notice kind="done" title={messages.namedTitle}>
+        <p>{messages.namedLead}</p>
       </Notice>
       <SummaryList
         rows={[
-          { label: words.deputy, value: mandate.name },
-          { label: words.position, value: mandate.position },
-          { label: words.email, value: mandate.email },
+          { label: messages.deputy, value: mandate.name },
+          { label: messages.position, value: mandate.position },
+          { label: messages.email, value: mandate.email },
         ]}
       />
-      <p>{words.secondRound}</p>
-      <p>{words.takeBackLead}</p>
-      <form method="post" action={pathOf(frame)}>
-        <HiddenNonce frame={frame} />
+      <p>{messages.secondRound}</p>
+      <p>{messages.takeBackLead}</p>
+      <form method="post" action={pagePathname(pageContext)}>
+        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="mandate" value={mandate.id} />
         <CheckboxField
-          language={frame.language}
+          language={pageContext.language}
           name="step"
           value="take-back"
-          label={words.takeBackChoice}
+          label={messages.takeBackChoice}
           errors={errors}
         />
         <div class="acts">
-          <Button kind="secondary">{words.takeBack}</Button>
+          <Button kind="secondary">{messages.takeBack}</Button>
         </div>
       </form>
     </Layout>

@@ -1,15 +1,15 @@
 import { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { Line } from "../../../schemas/primitives.ts";
-import type { NotStandingIn } from "../seats.rules.ts";
+import type { DeputyObstacle } from "../seats.rules.ts";
 
-/** The form as it was filled in. */
+/** The fields of the form for naming a deputy. */
 export type DeputyForm = {
   readonly name: string;
   readonly position: string;
   readonly email: string;
 };
 
-/** What is wrong with the naming of a deputy, by field. */
+/** A validation error on one field of the deputy form. */
 export type DeputyFormError = {
   readonly field: keyof DeputyForm;
   readonly problem:
@@ -18,19 +18,21 @@ export type DeputyFormError = {
     | "position-missing"
     | "position-long"
     | "email-unreadable"
-    | NotStandingIn;
+    | DeputyObstacle;
 };
 
-/** A deputy who was named in full, or what is missing. */
-type ReadDeputyForm =
+type ParseDeputyFormResult =
   | { readonly outcome: "complete"; readonly form: DeputyForm }
   | { readonly outcome: "incomplete"; readonly errors: readonly DeputyFormError[] };
 
-/** Reads what a member typed about the deputy; who may be named is judged elsewhere. */
-export const readDeputyForm = (typed: DeputyForm): ReadDeputyForm => {
-  const name = Line.parse(typed.name);
-  const position = Line.parse(typed.position);
-  const email = Mandate.shape.email.safeParse(Line.parse(typed.email).toLowerCase());
+/**
+ * Normalises and validates the fields of the deputy form. Does not check whether the person is
+ * eligible.
+ */
+export const parseDeputyForm = (formInput: DeputyForm): ParseDeputyFormResult => {
+  const name = Line.parse(formInput.name);
+  const position = Line.parse(formInput.position);
+  const email = Mandate.shape.email.safeParse(Line.parse(formInput.email).toLowerCase());
   const errors: DeputyFormError[] = [
     ...(name === "" ? [{ field: "name", problem: "name-missing" } as const] : []),
     ...(name.length > 120 ? [{ field: "name", problem: "name-long" } as const] : []),

@@ -1,56 +1,62 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { SeatingOutcome } from "../../ports/ballots.ts";
-import type { World } from "../../ports/deps.ts";
-import { askingDeputy } from "../ballot-link.ts";
-import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
-import { deputyNamed, mandateEnded } from "../seats.mails.ts";
-import { mayNotStandIn } from "../seats.rules.ts";
-import { changeSeats, recusalsOf, type Seats } from "../seats.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildDeputyInvitation } from "../ballot-link.ts";
+import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { buildDeputyNamedMail, buildMandateEndedMail } from "../seats.mails.ts";
+import { findDeputyObstacle } from "../seats.rules.ts";
+import { updateSeating, loadRecusals, type SeatingSnapshot } from "../seats.ts";
 import type { DeputyForm, DeputyFormError } from "./deputy.rules.ts";
 
-/** The mandate that stands now, or why there is none. */
-type Named =
+/** The member's current mandate, or why none was created. */
+type NameDeputyResult =
   | { readonly outcome: "named"; readonly mandate: Mandate }
   | { readonly outcome: "refused"; readonly error: DeputyFormError }
   | { readonly outcome: "already-cast" | "closed" | "seat-passed" };
 
-/** Whom a member would name: who it is, and why that may not be. Writes nothing. */
-export const judgeDeputy =
-  (world: Pick<World, "clock" | "digester" | "random" | "registry">) =>
+/**
+ * Builds the mandate for a proposed deputy and checks that the person is eligible. Writes nothing.
+ */
+export const prepareMandate =
+  (deps: Pick<Deps, "clock" | "digester" | "random" | "registry">) =>
   async (
-    { session, mandates }: Pick<Seats, "session" | "mandates">,
+    { session, mandates }: Pick<SeatingSnapshot, "session" | "mandates">,
     member: Voter,
     form: DeputyForm,
   ): Promise<{ readonly mandate: Mandate; readonly error: DeputyFormError | undefined }> => {
     const { id: sessionId, round } = session;
-    const known = await world.registry.personByEmail(form.email);
-    const seats = known ? await world.registry.seatsOf(known.id, dayOf(world.clock.now())) : [];
+    const person = await deps.registry.findPersonByEmail(form.email);
+    const seats = person
+      ? await deps.registry.listSeatsByPerson(person.id, toLocalDate(deps.clock.now()))
+      : [];
     const mandate: Mandate = {
       sessionId,
       round,
-      id: world.random.receipt().toLowerCase(),
+      id: deps.random.receipt().toLowerCase(),
       memberId: member.personId,
-      deputyId: known?.id ?? `deputy-${world.digester(form.email).slice(0, 16)}`,
+      deputyId: person?.id ?? `deputy-${deps.digester(form.email).slice(0, 16)}`,
       ...form,
-      recusedFrom: await recusalsOf(world)([member, ...seats], candidatesOf(session, round)),
+      recusedFrom: await loadRecusals(deps)([member, ...seats], roundCandidates(session, round)),
     };
     const next = { ...mandate, personId: mandate.deputyId };
-    const registered = seats.some(({ organisationId }) => organisationId === member.organisationId);
-    const problem = mayNotStandIn({ session, member, next, mandates }, registered);
+    const isRegistered = seats.some(
+      ({ organisationId }) => organisationId === member.organisationId,
+    );
+    const problem = findDeputyObstacle({ session, member, next, mandates }, isRegistered);
     return { mandate, error: problem && { field: "email", problem } };
   };
 
 /**
- * Names a deputy for the round that is open, and mails both. Sent again it finds what stands; whoever
- * has voted meanwhile has voted.
+ * Names a member's deputy for the current round and emails both. Idempotent: a repeat returns the
+ * existing mandate. Fails with `already-cast` if the member has voted in the meantime.
  */
 export const nameDeputy =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       | "ballotBoxes"
       | "clock"
       | "digester"
@@ -63,45 +69,56 @@ export const nameDeputy =
       | "sessions"
     >,
   ) =>
-  async (followed: Session, member: Voter, form: DeputyForm): Promise<Named> => {
-    const named = await changeSeats(world)(followed, async (seats) => {
-      const { session, seen } = seats;
-      const seated = session.electorate.some(({ personId }) => personId === member.personId);
-      if (!seated) return "seat-passed";
-      const { mandate, error } = await judgeDeputy(world)(seats, member, form);
+  async (linkSession: Session, member: Voter, form: DeputyForm): Promise<NameDeputyResult> => {
+    const result = await updateSeating(deps)(linkSession, async (seats) => {
+      const { session, seatingVersion } = seats;
+      const holdsSeat = session.electorate.some(({ personId }) => personId === member.personId);
+      if (!holdsSeat) return "seat-passed";
+      const { mandate, error } = await prepareMandate(deps)(seats, member, form);
       if (error) return { error };
-      const mails = toldOf(world, session, member, mandate);
-      const outcome = await world.seating.name(mandate, world.clock.now(), seen, mails);
+      const mails = buildMandateMails(deps, session, member, mandate);
+      const outcome = await deps.seating.appointDeputy(
+        mandate,
+        deps.clock.now(),
+        seatingVersion,
+        mails,
+      );
       if (outcome === "done") {
-        await world.mailer.sendWritten(...mails);
+        await deps.mailer.sendQueued(...mails);
         return { mandate };
       }
       if (outcome === "taken") return { error: { field: "email", problem: "is-deputy" } as const };
       if (outcome !== "stands") return outcome;
-      const standing = await world.seating.deputy(session.id, session.round, member.personId);
-      return standing ? { mandate: standing } : "closed";
+      const existing = await deps.seating.findMandate(session.id, session.round, member.personId);
+      return existing ? { mandate: existing } : "closed";
     });
-    if (typeof named === "string") return { outcome: named };
-    if ("error" in named) return { outcome: "refused", error: named.error };
-    return { outcome: "named", mandate: named.mandate };
+    if (typeof result === "string") return { outcome: result };
+    if ("error" in result) return { outcome: "refused", error: result.error };
+    return { outcome: "named", mandate: result.mandate };
   };
 
-const toldOf = (
-  world: Pick<World, "publicUrl">,
+const buildMandateMails = (
+  deps: Pick<Deps, "publicUrl">,
   session: Session,
   member: Voter,
   mandate: Mandate,
-): Mail[] => [askingDeputy(world, session, member, mandate), deputyNamed(session, member, mandate)];
+): Mail[] => [
+  buildDeputyInvitation(deps, session, member, mandate),
+  buildDeputyNamedMail(session, member, mandate),
+];
 
-/** Gives a member the own vote back, unless the deputy has voted; the deputy's link is void then. */
-export const endMandate =
-  ({ seating, links, mailer, clock }: Pick<World, "clock" | "links" | "mailer" | "seating">) =>
+/**
+ * Withdraws a member's deputy, revokes the deputy's link and notifies the deputy. Changes nothing
+ * if the deputy has already voted.
+ */
+export const withdrawDeputy =
+  ({ seating, links, mailer, clock }: Pick<Deps, "clock" | "links" | "mailer" | "seating">) =>
   async (session: Session, member: Voter, mandate: Mandate): Promise<SeatingOutcome> => {
-    const told = mandateEnded(session, mandate, { back: member.name });
-    const outcome = await seating.takeBack(mandate, clock.now(), [told]);
+    const mail = buildMandateEndedMail(session, mandate, { back: member.name });
+    const outcome = await seating.revokeMandate(mandate, clock.now(), [mail]);
     if (outcome !== "done") return outcome;
-    const only = { personId: mandate.deputyId, purpose: "ballot" } as const;
-    await links.void(session.id, "mandate-ended", only);
-    await mailer.sendWritten(told);
+    const linkFilter = { personId: mandate.deputyId, purpose: "ballot" } as const;
+    await links.revoke(session.id, "mandate-ended", linkFilter);
+    await mailer.sendQueued(mail);
     return outcome;
   };

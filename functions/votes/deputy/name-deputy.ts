@@ -2,120 +2,161 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { deskContact, showDeadLink } from "../../auth/dead-link.ts";
-import type { World } from "../../ports/deps.ts";
-import { followBallotLink } from "../ballot-link.ts";
-import { BallotStatePage, type BallotStanding } from "../ballot-state.page.tsx";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { resolveBallotLink } from "../ballot-link.ts";
+import { BallotStatePage, type BallotStatus } from "../ballot-state.page.tsx";
 import { absenceRuleFor } from "../seats.rules.ts";
-import { deputiesIn } from "../seats.ts";
+import { loadMandates } from "../seats.ts";
 import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx";
-import { readDeputyForm, type DeputyForm } from "./deputy.rules.ts";
-import { endMandate, judgeDeputy, nameDeputy } from "./give-mandate.ts";
+import { parseDeputyForm, type DeputyForm } from "./deputy.rules.ts";
+import { withdrawDeputy, prepareMandate, nameDeputy } from "./give-mandate.ts";
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame"> & { readonly token: string };
-type Naming = {
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
+  readonly token: string;
+};
+type DeputyContext = {
   readonly session: Session;
   readonly voter: Voter;
-  readonly visit: LinkVisit;
+  readonly visit: LinkRequest;
   readonly mandate: Mandate | undefined;
 };
 
-/** A member's deputy for one session: named, shown, taken back. Only the member's own link does it. */
+/**
+ * Handles the page on which a member names, views or withdraws a deputy. Only the member's own
+ * ballot link gives access.
+ */
 export const nameDeputyRoute =
-  (world: Parameters<typeof nameDeputy>[0]) =>
-  async (visit: LinkVisit): Promise<Reply> => {
-    const followed = await followBallotLink(world)(visit.token);
-    const { frame } = visit;
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { session, voter, mandate, byDeputy, outcome } = followed;
-    const naming = { session, voter, visit, mandate };
-    const status = visit.method === "POST" ? 409 : 200;
+  (deps: Parameters<typeof nameDeputy>[0]) =>
+  async (request: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveBallotLink(deps)(request.token);
+    const { pageContext } = request;
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { session, voter, mandate, byDeputy, outcome } = resolved;
+    const context = { session, voter, visit: request, mandate };
+    const status = request.method === "POST" ? 409 : 200;
     if (outcome !== "open" && outcome !== "deputed" && outcome !== "not-yet") {
-      return state(world, naming, outcome, status);
+      return showBallotStatus(deps, context, outcome, status);
     }
-    if (byDeputy || absenceRuleFor(session).deputies === "none") return seeOther(ballotOf(naming));
-    return visit.method === "POST" ? posted(world, naming) : shown(naming);
+    if (byDeputy || absenceRuleFor(session).deputies === "none")
+      return seeOther(ballotPath(context));
+    return request.method === "POST" ? handleDeputyPost(deps, context) : showDeputyPage(context);
   };
 
-const ballotOf = ({ visit }: Naming): string => `/ballot/${visit.token}`;
+const ballotPath = ({ visit: request }: DeputyContext): string => `/ballot/${request.token}`;
 
-const state = async (
-  world: Pick<World, "clock" | "registry">,
-  { visit: { frame }, session, mandate }: Naming,
-  standing: BallotStanding,
+const showBallotStatus = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  { visit: { pageContext }, session, mandate }: DeputyContext,
+  ballotStatus: BallotStatus,
   status: number,
 ): Promise<Reply> => {
-  const contact = await deskContact(world);
-  const ballot = { ...frame, path: pathOf(frame).replace(/\/deputy$/, "") };
-  return show(BallotStatePage({ frame: ballot, session, standing, mandate, contact }), status);
+  const contact = await loadDeskContact(deps);
+  const ballotContext = {
+    ...pageContext,
+    path: pagePathname(pageContext).replace(/\/deputy$/, ""),
+  };
+  return htmlReply(
+    BallotStatePage({
+      pageContext: ballotContext,
+      session,
+      status: ballotStatus,
+      mandate,
+      contact,
+    }),
+    status,
+  );
 };
 
-const shown = ({ session, mandate, visit: { frame } }: Naming): Promise<Reply> =>
+const showDeputyPage = ({
+  session,
+  mandate,
+  visit: { pageContext },
+}: DeputyContext): Promise<Reply> =>
   mandate
-    ? show(NamedDeputyPage({ frame, session, mandate }))
-    : show(DeputyPage({ frame, session, rule: absenceRuleFor(session) }));
+    ? htmlReply(NamedDeputyPage({ pageContext, session, mandate }))
+    : htmlReply(DeputyPage({ pageContext, session, rule: absenceRuleFor(session) }));
 
-const posted = async (world: Parameters<typeof nameDeputy>[0], naming: Naming): Promise<Reply> => {
-  const { session, voter, mandate, visit } = naming;
-  const { frame, form } = visit;
+const handleDeputyPost = async (
+  deps: Parameters<typeof nameDeputy>[0],
+  context: DeputyContext,
+): Promise<Reply> => {
+  const { session, voter, mandate, visit: request } = context;
+  const { pageContext, form } = request;
   const rule = absenceRuleFor(session);
   const step = form.getAll("step").join();
   if (step === "" && mandate) {
-    return show(NamedDeputyPage({ frame, session, mandate, unticked: true }), 422);
+    return htmlReply(NamedDeputyPage({ pageContext, session, mandate, unticked: true }), 422);
   }
   if (step === "take-back") {
-    if (!mandate) return seeOther(ballotOf(naming));
-    // Another naming may have replaced the one that the form spoke of.
+    if (!mandate) return seeOther(ballotPath(context));
+    // The mandate shown on the form may have been replaced since.
     if (form.get("mandate") !== mandate.id)
-      return show(NamedDeputyPage({ frame, session, mandate }), 409);
-    const outcome = await endMandate(world)(session, voter, mandate);
-    if (outcome === "already-cast") return state(world, naming, "by-deputy", 409);
-    if (outcome === "closed") return state(world, naming, "closed", 409);
-    return seeOther(ballotOf(naming));
+      return htmlReply(NamedDeputyPage({ pageContext, session, mandate }), 409);
+    const outcome = await withdrawDeputy(deps)(session, voter, mandate);
+    if (outcome === "already-cast") return showBallotStatus(deps, context, "by-deputy", 409);
+    if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
+    return seeOther(ballotPath(context));
   }
-  const typed = typedIn(form);
-  // The same naming sent again only mails what was not mailed; another one needs a taking back.
-  if (mandate && (step !== "name" || typed.email.trim().toLowerCase() !== mandate.email)) {
-    return show(NamedDeputyPage({ frame, session, mandate }), 409);
+  const formInput = readFormInput(form);
+  // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
+  // the current one first.
+  if (mandate && (step !== "name" || formInput.email.trim().toLowerCase() !== mandate.email)) {
+    return htmlReply(NamedDeputyPage({ pageContext, session, mandate }), 409);
   }
-  if (step === "edit") return show(DeputyPage({ frame, session, rule, typed }));
+  if (step === "edit") return htmlReply(DeputyPage({ pageContext, session, rule, formInput }));
   if (step !== "review" && step !== "name") {
-    return show(DeputyPage({ frame, session, rule, typed, notOffered: true }), 400);
+    return htmlReply(DeputyPage({ pageContext, session, rule, formInput, notOffered: true }), 400);
   }
-  const read = readDeputyForm(typed);
-  if (read.outcome === "incomplete") {
-    return show(DeputyPage({ frame, session, rule, typed, errors: read.errors }), 422);
-  }
-  if (step === "review") {
-    const mandates = await deputiesIn(world)(session, session.round);
-    const judged = await judgeDeputy(world)({ session, mandates }, voter, read.form);
-    if (judged.error) {
-      return show(DeputyPage({ frame, session, rule, typed, errors: [judged.error] }), 422);
-    }
-    return show(
-      DeputyReviewPage({ frame, session, member: voter, mandate: judged.mandate, form: read.form }),
+  const parsed = parseDeputyForm(formInput);
+  if (parsed.outcome === "incomplete") {
+    return htmlReply(
+      DeputyPage({ pageContext, session, rule, formInput, errors: parsed.errors }),
+      422,
     );
   }
-  const named = await nameDeputy(world)(session, voter, read.form);
-  switch (named.outcome) {
+  if (step === "review") {
+    const mandates = await loadMandates(deps)(session, session.round);
+    const prepared = await prepareMandate(deps)({ session, mandates }, voter, parsed.form);
+    if (prepared.error) {
+      return htmlReply(
+        DeputyPage({ pageContext, session, rule, formInput, errors: [prepared.error] }),
+        422,
+      );
+    }
+    return htmlReply(
+      DeputyReviewPage({
+        pageContext,
+        session,
+        member: voter,
+        mandate: prepared.mandate,
+        form: parsed.form,
+      }),
+    );
+  }
+  const result = await nameDeputy(deps)(session, voter, parsed.form);
+  switch (result.outcome) {
     case "refused":
-      return show(DeputyPage({ frame, session, rule, typed, errors: [named.error] }), 422);
+      return htmlReply(
+        DeputyPage({ pageContext, session, rule, formInput, errors: [result.error] }),
+        422,
+      );
     case "named":
-      return named.mandate.email === read.form.email
-        ? seeOther(pathOf(frame))
-        : show(NamedDeputyPage({ frame, session, mandate: named.mandate }), 409);
+      return result.mandate.email === parsed.form.email
+        ? seeOther(pagePathname(pageContext))
+        : htmlReply(NamedDeputyPage({ pageContext, session, mandate: result.mandate }), 409);
     case "seat-passed":
-      return showDeadLink(world)(frame, "role-passed");
+      return showDeadLink(deps)(pageContext, "role-passed");
     case "already-cast":
     case "closed":
-      return state(world, naming, named.outcome, 409);
+      return showBallotStatus(deps, context, result.outcome, 409);
   }
 };
 
-const typedIn = (form: URLSearchParams): DeputyForm => ({
+const readFormInput = (form: URLSearchParams): DeputyForm => ({
   name: form.get("name") ?? "",
   position: form.get("position") ?? "",
   email: form.get("email") ?? "",

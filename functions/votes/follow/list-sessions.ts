@@ -1,13 +1,13 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { seatOf } from "../../platform/pure/permissions.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import { seenSessions } from "../find-session.ts";
-import { bodiesOf } from "../session-body.rules.ts";
-import { anybodyWaits } from "../session-nominations.ts";
-import { voteWords } from "../votes.messages.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { listVisibleSessions } from "../find-session.ts";
+import { listOpenableBodies } from "../session-body.rules.ts";
+import { hasWaitingNominations } from "../session-nominations.ts";
+import { voteMessages } from "../votes.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
 
 const dependencies = [
@@ -17,36 +17,44 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** The sessions that the viewer may see, some seasons at a time, and those that the viewer may open. */
+/**
+ * Handles the paginated page that lists the sessions the viewer may see, by season, with links to
+ * open new ones.
+ */
 export const listSessions =
-  (world: DepsFrom<typeof dependencies>) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async ({
-    frame,
+    pageContext,
     viewer,
     query,
-  }: Pick<SignedInVisit, "frame" | "viewer" | "query">): Promise<Reply> => {
-    const now = world.clock.now();
+  }: Pick<SignedInRequest, "pageContext" | "viewer" | "query">): Promise<Reply> => {
+    const now = deps.clock.now();
     const [{ items, next }, clusters] = await Promise.all([
-      seenSessions(world)(viewer, query.get("after") ?? undefined),
-      world.registry.clusters(Number(dayOf(now).slice(0, 4))),
+      listVisibleSessions(deps)(viewer, query.get("after") ?? undefined),
+      deps.registry.listClusters(Number(toLocalDate(now).slice(0, 4))),
     ]);
     const seasons = await Promise.all(
-      items.map(async ({ season, clusters, sessions: seen }): Promise<SeasonSessions> => {
-        const openable = bodiesOf(viewer, clusters).map(async (body) => ({
+      items.map(async ({ season, clusters, sessions: visible }): Promise<SeasonSessions> => {
+        const openable = listOpenableBodies(viewer, clusters).map(async (body) => ({
           kind: body.kind,
-          name: body.kind === "council" ? voteWords[frame.language].council : body.cluster.name,
-          waits: await anybodyWaits(world)(season, body),
+          name:
+            body.kind === "council"
+              ? voteMessages[pageContext.language].council
+              : body.cluster.name,
+          hasWaitingNominations: await hasWaitingNominations(deps)(season, body),
         }));
-        return { season, sessions: seen, openable: await Promise.all(openable) };
+        return { season, sessions: visible, openable: await Promise.all(openable) };
       }),
     );
-    return show(
+    return htmlReply(
       SessionsPage({
-        frame,
-        seasons: seasons.filter((one) => one.sessions.length > 0 || one.openable.length > 0),
+        pageContext,
+        seasons: seasons.filter((entry) => entry.sessions.length > 0 || entry.openable.length > 0),
         now,
-        leads: clusters.filter(({ leader }) => seatOf(viewer, ["cluster-voter"], leader)),
-        earlier: next && `/sessions?after=${next}`,
+        ledClusters: clusters.filter(({ leader }) =>
+          findViewerSeat(viewer, ["cluster-voter"], leader),
+        ),
+        earlierUrl: next && `/sessions?after=${next}`,
       }),
     );
   };

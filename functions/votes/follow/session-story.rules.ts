@@ -1,22 +1,25 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import { sessionActWords } from "../run/session-acts.messages.ts";
-import { passingsOf } from "../seats.rules.ts";
-import { seatWords } from "../seats.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { sessionActionMessages } from "../run/session-acts.messages.ts";
+import { listSeatHandovers } from "../seats.rules.ts";
+import { seatMessages } from "../seats.messages.ts";
 
-/** One fact of a session, as a summary shows it. */
+/** One row of a session's summary list. */
 type SessionFact = { readonly label: string; readonly value: string };
 
-/** What a session went through besides its vote; `names` are of those who did it. */
-export const sessionStory = (
+/**
+ * Builds the summary rows for a session's agenda and history, such as extensions, seat handovers,
+ * reminders and the chair's decision. `names` maps person ids to names.
+ */
+export const buildSessionHistory = (
   session: Session,
   names: ReadonlyMap<string, string>,
   language: Language,
 ): SessionFact[] => {
-  const words = sessionActWords[language].facts;
-  const seats = seatWords[language];
-  const at = (moment: string) => dateAndTime(moment, language);
+  const messages = sessionActionMessages[language].facts;
+  const seatText = seatMessages[language];
+  const formatTime = (time: string) => formatDateTime(time, language);
   const {
     agenda = [],
     extensions = [],
@@ -27,42 +30,47 @@ export const sessionStory = (
     chairDecision,
   } = session;
   return [
-    ...(agenda.length === 0 ? [] : [{ label: words.agenda, value: agenda.join("\n") }]),
-    ...cancelledBefore.map(({ title, by, at: moment, cast = 0, reason }) => ({
-      label: words.cancelledBefore,
-      value: words.cancelling(title, names.get(by) ?? by, at(moment), cast, reason),
+    ...(agenda.length === 0 ? [] : [{ label: messages.agenda, value: agenda.join("\n") }]),
+    ...cancelledBefore.map(({ title, by, at: time, cast = 0, reason }) => ({
+      label: messages.cancelledBefore,
+      value: messages.cancelling(title, names.get(by) ?? by, formatTime(time), cast, reason),
     })),
     ...(keptBack
       ? [
           {
-            label: words.keptBack,
+            label: messages.keptBack,
             value: `${keptBack.nominees.map(({ name }) => name).join("; ")}\n${keptBack.reason}`,
           },
         ]
       : []),
     ...extensions.map(({ from, to, by, unreached }) => ({
-      label: words.extended,
-      value: words.extension(
-        at(from),
-        at(to),
-        unreached ? words.unreached(unreached.join(", ")) : (names.get(by) ?? by),
+      label: messages.extended,
+      value: messages.extension(
+        formatTime(from),
+        formatTime(to),
+        unreached ? messages.unreached(unreached.join(", ")) : (names.get(by) ?? by),
       ),
     })),
-    ...passingsOf(session).map(({ next, before, at: moment }) => ({
-      label: seats.story,
-      value: seats.passing(next, before, at(moment)),
+    ...listSeatHandovers(session).map(({ next, before, at: time }) => ({
+      label: seatText.historyLabel,
+      value: seatText.handoverLine(next, before, formatTime(time)),
     })),
     ...(reminders.length === 0
       ? []
-      : [{ label: words.reminded, value: words.times(reminders.length) }]),
+      : [{ label: messages.reminded, value: messages.times(reminders.length) }]),
     ...(closedEarly
-      ? [{ label: words.closedEarly, value: words.early(at(closedEarly.at), at(closedEarly.from)) }]
+      ? [
+          {
+            label: messages.closedEarly,
+            value: messages.early(formatTime(closedEarly.at), formatTime(closedEarly.from)),
+          },
+        ]
       : []),
     ...(chairDecision
       ? [
           {
-            label: words.chair,
-            value: `${words.chairBy(chairDecision.name, at(chairDecision.at))}\n${chairDecision.reason}`,
+            label: messages.chair,
+            value: `${messages.chairBy(chairDecision.name, formatTime(chairDecision.at))}\n${chairDecision.reason}`,
           },
         ]
       : []),

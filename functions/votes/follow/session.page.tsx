@@ -6,109 +6,132 @@ import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { opinionStory, type ToldOpinion } from "../opinion/opinion-story.rules.ts";
-import { opinionWords } from "../opinion/opinion.messages.ts";
-import { lastTie } from "../results.rules.ts";
-import { candidatesOf, type ShownState } from "../../../schemas/rules/rounds.rules.ts";
-import { sessionActWords } from "../run/session-acts.messages.ts";
-import { asCounted } from "../seats.rules.ts";
-import { SessionResultPart } from "./session-result.page.tsx";
-import { sessionStory } from "./session-story.rules.ts";
-import { stateShapes } from "./sessions.page.tsx";
-import { sessionWords } from "./sessions.messages.ts";
-import { Unreached } from "./unreached.page.tsx";
+import { summarizeOpinions, type OpinionSummary } from "../opinion/opinion-story.rules.ts";
+import { opinionMessages } from "../opinion/opinion.messages.ts";
+import { findFinalTie } from "../results.rules.ts";
+import { roundCandidates, type SessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
+import { sessionActionMessages } from "../run/session-acts.messages.ts";
+import { withCountedElectorate } from "../seats.rules.ts";
+import { SessionResultSection } from "./session-result.page.tsx";
+import { buildSessionHistory } from "./session-story.rules.ts";
+import { sessionStateShapes } from "./sessions.page.tsx";
+import { sessionMessages } from "./sessions.messages.ts";
+import { UndeliveredMailNotice } from "./unreached.page.tsx";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
   readonly seasonName: string;
   readonly openedBy: string;
-  /** The box of the round that is open or was last; undefined before the members were invited. */
+  /** The ballot box of the current or last round. Undefined until the members are invited. */
   readonly box: BallotBox | undefined;
   /** The names of the people who acted on the session. */
   readonly names?: ReadonlyMap<string, string> | undefined;
-  /** For whoever may run the session while it is open. */
-  readonly run?: { readonly idle: boolean } | undefined;
-  /** Whom no mail about the session has reached, for whoever may run it. */
+  /** Set if the session is open and the viewer may manage it. */
+  readonly management?: { readonly canCloseEarly: boolean } | undefined;
+  /**
+   * Names of the people whose emails were not delivered. Shown only to those who manage the
+   * session.
+   */
   readonly unreached?: readonly string[];
-  readonly shown: ShownState;
-  /** What was just done. */
-  readonly said?: SessionAct | undefined;
+  readonly displayState: SessionDisplayState;
+  /** The action to confirm in a notice. */
+  readonly confirmedAction?: SessionAction | undefined;
   readonly mandates?: readonly Pick<Mandate, "memberId" | "name" | "position">[];
-  readonly opinions?: readonly ToldOpinion[];
-  /** The viewer types in or compares papers of absent members. */
+  readonly opinions?: readonly OpinionSummary[];
+  /** The viewer may enter or check written opinions of absent members. */
   readonly readsOpinions?: boolean;
 };
 
-/** An act on a session that its page can confirm; `elsewhere`: another one was to be opened over its list. */
-export type SessionAct = "extend" | "remind" | "close" | "cancel" | "elsewhere";
+/**
+ * An action that the session page confirms in a notice. `elsewhere`: the user tried to open a new
+ * session, but this one already covers the same nominations.
+ */
+export type SessionAction = "extend" | "remind" | "close" | "cancel" | "elsewhere";
 
-/** One session: how many have voted while it is open, the whole result once it is announced. */
+/** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export const SessionPage = (props: Props) => {
   const {
-    frame,
+    pageContext,
     session,
     seasonName,
     openedBy,
     box,
-    run,
-    said,
-    shown,
+    management,
+    confirmedAction,
+    displayState,
     mandates = [],
     opinions = [],
     readsOpinions = false,
     names = new Map(),
   } = props;
-  const { language } = frame;
-  const papers = opinionStory(opinions, names, language);
-  const words = sessionWords[language];
-  const { show } = words;
+  const { language } = pageContext;
+  const opinionSummary = summarizeOpinions(opinions, names, language);
+  const messages = sessionMessages[language];
+  const { show } = messages;
   const members = box?.members ?? session.electorate.length;
-  const ended = isEnded(props);
+  const ended = hasVotingEnded(props);
   return (
-    <Layout frame={frame} title={session.title} width="board">
-      <PageHead title={session.title} over={session.bodyName} />
-      {said !== undefined && <Notice kind="done" title={sessionActWords[language][said].said} />}
-      <State {...props} />
-      <Unreached frame={frame} session={session} names={props.unreached} />
+    <Layout pageContext={pageContext} title={session.title} width="board">
+      <PageHead title={session.title} caption={session.bodyName} />
+      {confirmedAction !== undefined && (
+        <Notice kind="done" title={sessionActionMessages[language][confirmedAction].success} />
+      )}
+      <StateNotice {...props} />
+      <UndeliveredMailNotice pageContext={pageContext} session={session} names={props.unreached} />
       <SummaryList
         rows={[
           {
             label: show.state,
             value: (
               <StateTag
-                shape={ended ? "half" : stateShapes[shown]}
-                text={ended ? show.ended : words.states[shown]}
+                shape={ended ? "half" : sessionStateShapes[displayState]}
+                text={ended ? show.ended : messages.states[displayState]}
               />
             ),
           },
           { label: show.season, value: seasonName },
-          { label: show.opens, value: dateAndTime(session.opensAt, language) },
+          { label: show.opens, value: formatDateTime(session.opensAt, language) },
           {
             label: session.state === "open" && !ended ? show.closesBy : show.closes,
-            value: dateAndTime(session.closesAt, language),
+            value: formatDateTime(session.closesAt, language),
           },
           ...(session.round > 1 ? [{ label: show.round, value: String(session.round) }] : []),
           { label: show.members, value: String(session.electorate.length) },
           { label: show.turnout, value: show.turnoutOf(box?.cast ?? 0, members) },
           { label: show.openedBy, value: openedBy },
           ...(session.note === "" ? [] : [{ label: show.note, value: session.note }]),
-          ...sessionStory(session, names, language),
-          ...(papers.length === 0
+          ...buildSessionHistory(session, names, language),
+          ...(opinionSummary.length === 0
             ? []
-            : [{ label: opinionWords[language].story.label, value: papers.join(".\n") }]),
+            : [
+                {
+                  label: opinionMessages[language].summary.label,
+                  value: opinionSummary.join(".\n"),
+                },
+              ]),
         ]}
       />
       {session.state === "open" && <p class="hint">{show.turnoutSecret}</p>}
-      <SessionAbsence frame={frame} session={session} mandates={mandates} mayRead={readsOpinions} />
-      {run && session.state === "open" && !ended && (
-        <SessionActs frame={frame} session={session} idle={run.idle} called={shown === "called"} />
+      <SessionAbsence
+        pageContext={pageContext}
+        session={session}
+        mandates={mandates}
+        mayRead={readsOpinions}
+      />
+      {management && session.state === "open" && !ended && (
+        <SessionActions
+          pageContext={pageContext}
+          session={session}
+          canCloseEarly={management.canCloseEarly}
+          isBeforeOpening={displayState === "called"}
+        />
       )}
       {session.state === "announced" ? (
-        <SessionResultPart language={language} session={session} />
+        <SessionResultSection language={language} session={session} />
       ) : (
         <DataTable
           caption={show.list}
@@ -117,7 +140,7 @@ export const SessionPage = (props: Props) => {
             { key: "award", title: show.listColumns.award },
             { key: "province", title: show.listColumns.province },
           ]}
-          rows={candidatesOf(session, session.round).map(({ name, award, province }) => ({
+          rows={roundCandidates(session, session.round).map(({ name, award, province }) => ({
             name,
             award: awardTitle(award, language),
             province,
@@ -128,24 +151,24 @@ export const SessionPage = (props: Props) => {
   );
 };
 
-/** No ballot is awaited any more, though the count has yet to say so. */
-const isEnded = ({ session: { state, closedEarly, round }, box }: Props): boolean =>
+/** Whether voting has ended although the session has not been counted yet. */
+const hasVotingEnded = ({ session: { state, closedEarly, round }, box }: Props): boolean =>
   state === "open" &&
   (closedEarly?.round === round ||
     (box !== undefined && box.members > 0 && box.cast >= box.members));
 
-const State = (props: Props) => {
-  const { frame, session, names, shown } = props;
-  const { show, states } = sessionWords[frame.language];
-  switch (shown) {
+const StateNotice = (props: Props) => {
+  const { pageContext, session, names, displayState } = props;
+  const { show, states } = sessionMessages[pageContext.language];
+  switch (displayState) {
     case "called":
       return (
         <Notice kind="info" title={states.called}>
-          <p>{show.opensLater(dateAndTime(session.opensAt, frame.language))}</p>
+          <p>{show.opensLater(formatDateTime(session.opensAt, pageContext.language))}</p>
         </Notice>
       );
     case "open":
-      return isEnded(props) ? (
+      return hasVotingEnded(props) ? (
         <Notice kind="info" title={show.ended}>
           <p>{show.endedNext}</p>
         </Notice>
@@ -153,7 +176,7 @@ const State = (props: Props) => {
         <Notice kind="info" title={states.open}>
           <p>
             {session.round > 1
-              ? show.secondRound(candidatesOf(session, session.round).length)
+              ? show.secondRound(roundCandidates(session, session.round).length)
               : show.notYet}
           </p>
         </Notice>
@@ -163,7 +186,7 @@ const State = (props: Props) => {
         <Notice kind="info" title={states.tied}>
           <p>
             {show.tied(
-              lastTie(session)
+              findFinalTie(session)
                 ?.tied.map(({ name }) => name)
                 .join("; ") ?? "",
             )}
@@ -173,24 +196,28 @@ const State = (props: Props) => {
     case "counted":
       return <Notice kind="info" title={show.counting} />;
     case "cancelled":
-      return <Cancelled frame={frame} session={session} names={names} />;
+      return <CancelledNotice pageContext={pageContext} session={session} names={names} />;
     case "announced":
       return null;
   }
 };
 
-const Cancelled = ({ frame, session, names }: Pick<Props, "frame" | "session" | "names">) => {
-  const { language } = frame;
-  const { cancel } = sessionActWords[language];
+const CancelledNotice = ({
+  pageContext,
+  session,
+  names,
+}: Pick<Props, "pageContext" | "session" | "names">) => {
+  const { language } = pageContext;
+  const { cancel } = sessionActionMessages[language];
   const { cancelled } = session;
   return (
-    <Notice kind="warning" title={sessionWords[language].show.cancelled}>
+    <Notice kind="warning" title={sessionMessages[language].show.cancelled}>
       {cancelled && (
         <>
           <p>
             {cancel.record(
               names?.get(cancelled.by) ?? cancelled.by,
-              dateAndTime(cancelled.at, language),
+              formatDateTime(cancelled.at, language),
             )}
           </p>
           <p class="detail">
@@ -203,66 +230,74 @@ const Cancelled = ({ frame, session, names }: Pick<Props, "frame" | "session" | 
 };
 
 type SessionAbsenceProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
-  /** Who stands in for whom in the round that is open or was last. */
+  /** The deputies of the current or last round. */
   readonly mandates: readonly Pick<Mandate, "memberId" | "name" | "position">[];
-  /** The viewer types in or compares written opinions. */
+  /** The viewer may enter or check written opinions. */
   readonly mayRead: boolean;
 };
 
-/** Who stands in for whom, never whether they voted; and the way to the written opinions. */
-const SessionAbsence = ({ frame, session, mandates, mayRead }: SessionAbsenceProps) => {
-  const words = sessionWords[frame.language].absence;
-  const counted = session.results.at(-1);
-  const { electorate } = counted ? asCounted(session, counted) : session;
-  const memberOf = (id: string) => electorate.find(({ personId }) => personId === id)?.name ?? id;
+/**
+ * Renders the list of deputies and the link to the written opinions. Never shows whether anyone has
+ * voted.
+ */
+const SessionAbsence = ({ pageContext, session, mandates, mayRead }: SessionAbsenceProps) => {
+  const messages = sessionMessages[pageContext.language].absence;
+  const lastResult = session.results.at(-1);
+  const { electorate } = lastResult ? withCountedElectorate(session, lastResult) : session;
+  const memberName = (id: string) => electorate.find(({ personId }) => personId === id)?.name ?? id;
   return (
     <>
       {mandates.length > 0 && (
         <>
-          <h2>{words.deputies}</h2>
+          <h2>{messages.deputies}</h2>
           <ul>
             {mandates.map(({ memberId, name, position }) => (
-              <li>{words.standsIn(name, position, memberOf(memberId))}</li>
+              <li>{messages.standsIn(name, position, memberName(memberId))}</li>
             ))}
           </ul>
         </>
       )}
       {mayRead && (
         <p>
-          <a href={`/sessions/${session.id}/opinions`}>{words.opinions}</a>
+          <a href={`/sessions/${session.id}/opinions`}>{messages.opinions}</a>
         </p>
       )}
     </>
   );
 };
 
-type SessionActsProps = {
-  readonly frame: Frame;
+type SessionActionsProps = {
+  readonly pageContext: PageContext;
   readonly session: Session;
-  /** Whether no ballot that is missing can matter. */
-  readonly idle: boolean;
-  /** Nobody can be late before the opening, so nobody is reminded. */
-  readonly called: boolean;
+  /** Whether the outstanding ballots can no longer affect the result. */
+  readonly canCloseEarly: boolean;
+  /** Voting has not opened yet, so reminders are not offered. */
+  readonly isBeforeOpening: boolean;
 };
 
-/** What whoever runs an open session may do with it. */
-const SessionActs = ({ frame, session, idle, called }: SessionActsProps) => {
-  const words = sessionActWords[frame.language];
-  const acts = [
-    ...(idle ? (["close"] as const) : called ? [] : (["remind"] as const)),
+/** Renders the links for managing an open session. */
+const SessionActions = ({
+  pageContext,
+  session,
+  canCloseEarly,
+  isBeforeOpening,
+}: SessionActionsProps) => {
+  const messages = sessionActionMessages[pageContext.language];
+  const actions = [
+    ...(canCloseEarly ? (["close"] as const) : isBeforeOpening ? [] : (["remind"] as const)),
     "extend" as const,
     ...(session.round === 1 ? (["cancel"] as const) : []),
   ];
   return (
     <section aria-labelledby="acts">
-      <h2 id="acts">{words.heading}</h2>
+      <h2 id="acts">{messages.heading}</h2>
       <LinkList
-        items={acts.map((act) => ({
-          href: `/sessions/${session.id}/${act}`,
-          title: words[act].link,
-          hint: words[act].hint,
+        items={actions.map((action) => ({
+          href: `/sessions/${session.id}/${action}`,
+          title: messages[action].link,
+          hint: messages[action].hint,
         }))}
       />
     </section>

@@ -1,8 +1,8 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the list of sessions and of the page of one. */
-export const sessionWords = catalogue({
+/** Messages for the session list and the session page. */
+export const sessionMessages = defineMessages({
   vi: {
     title: "Phiên bình xét, suy tôn",
     lead: "Mỗi phiên là một lần bỏ phiếu kín cho một danh sách đề nghị.",
@@ -44,7 +44,7 @@ export const sessionWords = catalogue({
       turnoutOf: (cast: number, members: number) => `${cast} trên ${members}`,
       unreached: {
         title: (names: string) => `Thư chưa tới: ${names}`,
-        open: `Những người này có thể chưa bỏ phiếu được. Xin hỏi lại địa chỉ thư của họ, báo người quản trị sửa địa chỉ hoặc chuyển vai trò nếu cần, rồi gửi lại thư mời. Nếu đến giờ đóng mà thư mời vẫn chưa tới, phiên tự gia hạn ${sessionRules.daysForUnreached} ngày làm việc, nhiều nhất ${sessionRules.timesForUnreached} lần một vòng.`,
+        open: `Những người này có thể chưa bỏ phiếu được. Xin hỏi lại địa chỉ thư của họ, báo người quản trị sửa địa chỉ hoặc chuyển vai trò nếu cần, rồi gửi lại thư mời. Nếu đến giờ đóng mà thư mời vẫn chưa tới, phiên tự gia hạn ${sessionRules.autoExtensionWorkingDays} ngày làm việc, nhiều nhất ${sessionRules.maxAutoExtensions} lần một vòng.`,
         tied: "Phiên đang chờ chủ tọa quyết định. Xin hỏi lại địa chỉ thư, rồi báo người quản trị sửa địa chỉ hoặc chuyển vai trò; thư mời kế tiếp tự gửi tới địa chỉ mới.",
         over: "Những người này chưa nhận được thư báo về phiên. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
         again: "Gửi lại thư mời",
@@ -107,68 +107,68 @@ export const sessionWords = catalogue({
   },
   en: {
     title: "Voting sessions",
-    lead: "A session is one secret vote over a list of nominations.",
+    lead: "A session is one secret vote on a list of nominations.",
     power: {
-      title: "Who can do what alone",
-      vote: "Voting: members only, each by a link of their own, or whoever the member has named. Nobody sees who has voted, who chose what, or any count before the closing.",
-      run: "Opening, extending, reminding: the leader of a cluster alone for its sessions, the appraisal desk for the council’s. Every member is told, and the minutes say so.",
+      title: "What one person can do alone",
+      vote: "Voting: only members, each with their own link, or a deputy they have named. No one can see who has voted, who chose what, or any count before the session closes.",
+      run: "Opening, extending and reminding: a cluster’s leader for that cluster’s sessions, and the appraisal desk for the council’s. Every member is notified, and the minutes record it.",
       written:
-        "Written opinions: nobody alone can make a ballot of one. What a cluster’s leader types in the desk reads again; what the desk types in a member of the council does. The member is told at once, and the member’s own ballot always goes first.",
+        "Written opinions: no one can turn one into a ballot alone. The desk checks what a cluster’s leader enters, and a council member checks what the desk enters. The member is notified immediately, and their own ballot always takes priority.",
       cancel:
-        "Cancelling: once a ballot is in the box nobody who votes in the session can cancel it, only the desk.",
+        "Cancelling: once a ballot has been cast, only the desk can cancel the session, and no one who votes in it.",
       seats:
-        "Roles that pass on while a session is open: one person cannot pass on so many seats that their new holders could decide the vote.",
+        "Handing over roles while a session is open: one person cannot hand over so many seats that the new holders could decide the vote.",
     },
-    none: "No session yet.",
+    none: "No sessions yet.",
     open: (body: string) => `Open a session of ${body}`,
-    waits: "Nominations stand before this body.",
-    noneWaits: "No nomination waits.",
-    scale: (year, cluster) => `Scale of ${year} – ${cluster}`,
+    waits: "Nominations are waiting for this body’s vote.",
+    noneWaits: "No nominations are waiting.",
+    scale: (year, cluster) => `Scoring scale for ${year} – ${cluster}`,
     earlier: "See earlier sessions",
     columns: { title: "Session", body: "Voting body", closes: "Closes", state: "State" },
     states: {
       called: "Not open yet",
-      open: "Taking ballots",
-      tied: "Waits for the chair",
+      open: "Open for voting",
+      tied: "Waiting for the chair",
       counted: "Counted",
       announced: "Announced",
       cancelled: "Cancelled",
     },
     show: {
       season: "Season",
-      opens: "Ballots from",
+      opens: "Voting opens",
       closes: "Closes",
       closesBy: "Closes at the latest",
       state: "State",
       round: "Round",
       members: "Members",
-      turnout: "Have voted",
+      turnout: "Turnout",
       turnoutOf: (cast: number, members: number) => `${cast} of ${members}`,
       unreached: {
-        title: (names: string) => `No mail has reached: ${names}`,
-        open: `These people may not have been able to vote. Ask for the right address, have an administrator mend it or pass the role on if needed, then send the invitation again. If it still has not arrived at the closing, the session goes on by itself for ${sessionRules.daysForUnreached} working days, ${sessionRules.timesForUnreached} times a round at most.`,
-        tied: "The session waits for its chair. Ask for the right address, then have an administrator mend it or pass the role on; the next mail goes to the new address by itself.",
-        over: "These people have not been told of the session. Please tell them in another way, and have an administrator mend the address.",
+        title: (names: string) => `Emails could not be delivered to: ${names}`,
+        open: `These people may have been unable to vote. Ask for the correct address, have an administrator correct it or hand over the role if needed, then send the invitation again. If it has still not arrived by the closing time, the session is extended automatically by ${sessionRules.autoExtensionWorkingDays} working days, at most ${sessionRules.maxAutoExtensions} times per round.`,
+        tied: "The session is waiting for its chair. Ask for the correct address, then have an administrator correct it or hand over the role. The next email is sent to the new address automatically.",
+        over: "These people have not been notified about the session. Please contact them another way, and have an administrator correct the address.",
         again: "Send the invitation again",
-        registry: "Open the roles",
+        registry: "View the roles",
       },
-      turnoutSecret: "The system tells how many have voted, never who.",
+      turnoutSecret: "The system shows how many have voted, but never who.",
       openedBy: "Opened by",
       note: "Preparatory note",
       list: "Nominees",
       listColumns: { name: "Nominee", award: "Award", province: "Province" },
       secondRound: (count: number) =>
-        `A second round is open on ${count} nominees who were equal at the last place.`,
+        `A second round is open for ${count} nominees who tied for the last place.`,
       counting:
-        "Counted; the results are on their way to the nominations. Result and minutes are here in a few minutes.",
+        "The votes have been counted and the results are being applied to the nominations. The result and minutes will appear here in a few minutes.",
       tied: (names: string) =>
-        `After the last round these are still equal at the last place: ${names}. The chair was asked by mail to decide; the minutes are here after that.`,
-      cancelled: "Cancelled; the nominations wait for another session.",
-      opensLater: (at: string) => `The invitations are out; ballots are taken from ${at}.`,
-      notYet: "The result and the minutes are on this page after closing and counting.",
+        `After the last round, these nominees are still tied for the last place: ${names}. The chair has been asked by email to decide. The minutes will appear here afterwards.`,
+      cancelled: "Cancelled. The nominations will wait for another session.",
+      opensLater: (at: string) => `The invitations have been sent. Voting opens at ${at}.`,
+      notYet:
+        "The result and the minutes will appear on this page after the session is closed and counted.",
       ended: "Being counted",
-      endedNext:
-        "No ballots are taken any more. Load this page again in a few minutes for the result.",
+      endedNext: "Voting has ended. Reload this page in a few minutes to see the result.",
       results: "Result",
       resultsOf: (award: string) => `Result: ${award}`,
       columns: {
@@ -186,16 +186,16 @@ export const sessionWords = catalogue({
       neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
       quorum: (present: number, mayVote: number, quorum: number) =>
         mayVote === 0
-          ? "No member may vote, because each is of the unit or province of every nominee on the list."
-          : `${present} of ${mayVote} ${mayVote === 1 ? "member" : "members"} who may vote did; at least ${quorum} ${quorum === 1 ? "was" : "were"} needed.`,
+          ? "No member may vote, because each is from the same unit or province as every nominee on the list."
+          : `${present} of ${mayVote} eligible ${mayVote === 1 ? "member" : "members"} voted; at least ${quorum} ${quorum === 1 ? "was" : "were"} needed.`,
       quorate: "There was a quorum.",
       inquorate:
         "There was no quorum, so nothing was decided; the nominations are kept for a later session.",
       unanimousTitle: "A result is unanimous",
       unanimous: (names: string) =>
-        `Every ballot said the same on: ${names}. What those who voted chose there is therefore known.`,
+        `All ballots made the same choice for: ${names}. The result therefore reveals how each voter voted on them.`,
       digest: "Fingerprint of the result",
-      minutes: "Take the minutes (PDF)",
+      minutes: "Download the minutes (PDF)",
     },
     absence: {
       deputies: "Deputies",

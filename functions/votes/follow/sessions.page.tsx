@@ -1,37 +1,41 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../../schemas/registry.ts";
-import type { SessionHead } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { type ShapeName, StateTag } from "../../platform/components/state-tag.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { shownState, type ShownState } from "../../../schemas/rules/rounds.rules.ts";
-import { sessionWords } from "./sessions.messages.ts";
+import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import {
+  sessionDisplayState,
+  type SessionDisplayState,
+} from "../../../schemas/rules/rounds.rules.ts";
+import { sessionMessages } from "./sessions.messages.ts";
 
-/** A season with what the viewer may see and open in it. */
+/** A season with its visible sessions and the bodies for which the viewer may open one. */
 export type SeasonSessions = {
   readonly season: Season;
-  readonly sessions: readonly SessionHead[];
+  readonly sessions: readonly SessionSummary[];
   readonly openable: readonly {
     readonly kind: "council" | "cluster";
     readonly name: string;
-    readonly waits: boolean;
+    readonly hasWaitingNominations: boolean;
   }[];
 };
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly seasons: readonly SeasonSessions[];
   readonly now: Instant;
-  /** The clusters of this year that the viewer leads, and for which the viewer says by what they score. */
-  readonly leads: readonly Cluster[];
-  /** Where earlier ones are, if there are any. */
-  readonly earlier: string | undefined;
+  /** This year's clusters that the viewer leads, and whose scoring scale the viewer sets. */
+  readonly ledClusters: readonly Cluster[];
+  /** URL of the next page, with earlier sessions, if there is one. */
+  readonly earlierUrl: string | undefined;
 };
 
-export const stateShapes: Readonly<Record<ShownState, ShapeName>> = {
+/** The icon shape of the status tag for each displayed session state. */
+export const sessionStateShapes: Readonly<Record<SessionDisplayState, IconName>> = {
   called: "ring",
   open: "dot",
   tied: "half",
@@ -40,69 +44,69 @@ export const stateShapes: Readonly<Record<ShownState, ShapeName>> = {
   cancelled: "cross",
 };
 
-/** The sessions that the viewer may see, by season, and the way to open another. */
-export const SessionsPage = ({ frame, seasons, now, leads, earlier }: Props) => {
-  const { language } = frame;
-  const words = sessionWords[language];
+/** Renders the sessions that the viewer may see, by season, with links to open new ones. */
+export const SessionsPage = ({ pageContext, seasons, now, ledClusters, earlierUrl }: Props) => {
+  const { language } = pageContext;
+  const messages = sessionMessages[language];
   return (
-    <Layout frame={frame} title={words.title} width="board">
-      <PageHead title={words.title} lead={words.lead} />
-      {seasons.length === 0 && <p class="empty">{words.none}</p>}
+    <Layout pageContext={pageContext} title={messages.title} width="board">
+      <PageHead title={messages.title} lead={messages.lead} />
+      {seasons.length === 0 && <p class="empty">{messages.none}</p>}
       {seasons.map(({ season, sessions, openable }) => (
         <section aria-labelledby={season.id}>
           <h2 id={season.id}>{season.name}</h2>
           <DataTable
             caption={season.name}
             captionHidden
-            empty={words.none}
+            empty={messages.none}
             columns={[
-              { key: "title", title: words.columns.title },
-              { key: "body", title: words.columns.body },
-              { key: "closes", title: words.columns.closes },
-              { key: "state", title: words.columns.state },
+              { key: "title", title: messages.columns.title },
+              { key: "body", title: messages.columns.body },
+              { key: "closes", title: messages.columns.closes },
+              { key: "state", title: messages.columns.state },
             ]}
             rows={sessions.map((session) => ({
               title: <a href={`/sessions/${session.id}`}>{session.title}</a>,
               body: session.bodyName,
-              closes: dateAndTime(session.closesAt, language),
+              closes: formatDateTime(session.closesAt, language),
               state: (
                 <StateTag
-                  shape={stateShapes[shownState(session, now)]}
-                  text={words.states[shownState(session, now)]}
+                  shape={sessionStateShapes[sessionDisplayState(session, now)]}
+                  text={messages.states[sessionDisplayState(session, now)]}
                 />
               ),
             }))}
           />
-          {openable.map(({ kind, name, waits }) => (
+          {openable.map(({ kind, name, hasWaitingNominations }) => (
             <div class="acts">
-              <span>{waits ? words.waits : words.noneWaits}</span>
-              {waits && (
+              <span>{hasWaitingNominations ? messages.waits : messages.noneWaits}</span>
+              {hasWaitingNominations && (
                 <ButtonLink
                   kind="secondary"
                   href={`/sessions/new?season=${season.id}&body=${kind}`}
                 >
-                  {words.open(name)}
+                  {messages.open(name)}
                 </ButtonLink>
               )}
             </div>
           ))}
         </section>
       ))}
-      {earlier !== undefined && (
+      {earlierUrl !== undefined && (
         <p>
-          <a href={earlier}>{words.earlier}</a>
+          <a href={earlierUrl}>{messages.earlier}</a>
         </p>
       )}
-      {leads.map(({ id, year, name }) => (
+      {ledClusters.map(({ id, year, name }) => (
         <p>
-          <a href={`/registry/clusters/${year}/${id}/scale`}>{words.scale(year, name)}</a>
+          <a href={`/registry/clusters/${year}/${id}/scale`}>{messages.scale(year, name)}</a>
         </p>
       ))}
       <section aria-labelledby="power">
-        <h2 id="power">{words.power.title}</h2>
+        <h2 id="power">{messages.power.title}</h2>
         <ul>
-          {(["vote", "run", "written", "cancel", "seats"] as const).map((what) => (
-            <li>{words.power[what]}</li>
+          {(["vote", "run", "written", "cancel", "seats"] as const).map((topic) => (
+            <li>{messages.power[topic]}</li>
           ))}
         </ul>
       </section>

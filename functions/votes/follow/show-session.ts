@@ -1,20 +1,20 @@
 import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { findSeenSession, namesOf } from "../find-session.ts";
-import { pendingOf } from "../pending-ballots.ts";
-import { toldOf, type ToldOpinion } from "../opinion/opinion-story.rules.ts";
-import { shownState, votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import { deputiesIn } from "../seats.ts";
-import { mayRunSession, opinionReader } from "../session-body.rules.ts";
-import { unreachedIn } from "../unreached.rules.ts";
-import { SessionPage, type SessionAct } from "./session.page.tsx";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadVisibleSession, loadSessionActorNames } from "../find-session.ts";
+import { loadPendingBallots } from "../pending-ballots.ts";
+import { toOpinionSummary, type OpinionSummary } from "../opinion/opinion-story.rules.ts";
+import { sessionDisplayState, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { loadMandates } from "../seats.ts";
+import { mayManageSession, getOpinionReaderRole } from "../session-body.rules.ts";
+import { listUnreachedNames } from "../unreached.rules.ts";
+import { SessionPage, type SessionAction } from "./session.page.tsx";
 
-type SessionVisit = Pick<SignedInVisit, "params" | "query" | "frame" | "viewer">;
+type SessionPageRequest = Pick<SignedInRequest, "params" | "query" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -26,76 +26,79 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** One session as a page. */
+/** Handles the page of one voting session. */
 export const showSession =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ params, query, frame, viewer }: SessionVisit): Promise<Reply> => {
-    const { session, season, clusters } = await findSeenSession(world)(viewer, params["id"]);
-    const mayRun = mayRunSession(viewer, session, clusters);
-    const [box, opinions, mandates, run, mails] = await Promise.all([
-      world.ballotBoxes.find(session.id, session.round),
-      opinionsOf(world, session),
-      shownDeputies(world, session),
-      mayRun && session.state === "open" ? pendingOf(world)(session) : undefined,
-      mayRun ? world.mailRecords.about(session.id) : [],
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ params, query, pageContext, viewer }: SessionPageRequest): Promise<Reply> => {
+    const { session, season, clusters } = await loadVisibleSession(deps)(viewer, params["id"]);
+    const mayRun = mayManageSession(viewer, session, clusters);
+    const [box, opinions, mandates, management, mails] = await Promise.all([
+      deps.ballotBoxes.find(session.id, session.round),
+      loadOpinionSummaries(deps, session),
+      loadVisibleDeputies(deps, session),
+      mayRun && session.state === "open" ? loadPendingBallots(deps)(session) : undefined,
+      mayRun ? deps.mailRecords.listBySubject(session.id) : [],
     ]);
-    const names = await namesOf(world, session, opinions);
-    return show(
+    const names = await loadSessionActorNames(deps, session, opinions);
+    return htmlReply(
       SessionPage({
-        frame,
+        pageContext,
         session,
         seasonName: season.name,
         box,
         names,
         openedBy: names.get(session.openedBy) ?? session.openedBy,
-        run,
-        unreached: mayRun ? unreachedIn(session, mails, world.clock.now()) : [],
-        said: saidIn(query),
-        shown: shownState(session, world.clock.now()),
+        management,
+        unreached: mayRun ? listUnreachedNames(session, mails, deps.clock.now()) : [],
+        confirmedAction: parseConfirmedAction(query),
+        displayState: sessionDisplayState(session, deps.clock.now()),
         mandates,
         opinions,
-        readsOpinions: opinionReader(viewer, session, clusters) !== undefined,
+        readsOpinions: getOpinionReaderRole(viewer, session, clusters) !== undefined,
       }),
     );
   };
 
-/** The papers that were typed in for absent members: of the open round, or of all that were counted. */
-const opinionsOf = async (
-  { ballotBoxes }: Pick<World, "ballotBoxes">,
+/**
+ * Loads the written opinions of the open round, or those of all rounds once the result is
+ * announced.
+ */
+const loadOpinionSummaries = async (
+  { ballotBoxes }: Pick<Deps, "ballotBoxes">,
   session: Session,
-): Promise<ToldOpinion[]> => {
+): Promise<OpinionSummary[]> => {
   const { id, round, state, results } = session;
-  const ended = results.flatMap(({ opinions = [] }) => opinions);
-  if (state !== "open") return state === "announced" ? ended : [];
+  const countedOpinions = results.flatMap(({ opinions = [] }) => opinions);
+  if (state !== "open") return state === "announced" ? countedOpinions : [];
   const found = await Promise.all(
-    votersOf(asHeld(session), round).map(({ personId }) =>
-      ballotBoxes.opinion(id, round, personId),
+    roundVoters(withCurrentHolders(session), round).map(({ personId }) =>
+      ballotBoxes.findOpinion(id, round, personId),
     ),
   );
-  return found.flatMap((opinion) => (opinion ? toldOf(opinion) : []));
+  return found.flatMap((opinion) => (opinion ? toOpinionSummary(opinion) : []));
 };
 
 /**
- * While a round is open nothing is told of a seat that was passed on: a deputy who is gone, or one
- * who is new, would tell whether a ballot had been cast for it.
+ * Loads the deputies to display. While a round is open, seats that were handed over are omitted,
+ * because a change of deputy would reveal whether the seat had voted.
  */
-const shownDeputies = async (world: Pick<World, "seating">, session: Session) => {
+const loadVisibleDeputies = async (deps: Pick<Deps, "seating">, session: Session) => {
   if (session.state !== "open") return session.results.at(-1)?.mandates ?? [];
-  const passed = new Set(
+  const handedOverIds = new Set(
     (session.passed ?? []).flatMap(({ memberId, personId }) => [memberId, personId]),
   );
-  const standing = await deputiesIn(world)(session, session.round);
-  return standing.filter(({ memberId }) => !passed.has(memberId));
+  const deputies = await loadMandates(deps)(session, session.round);
+  return deputies.filter(({ memberId }) => !handedOverIds.has(memberId));
 };
 
-const acts = ["extend", "remind", "close", "cancel", "elsewhere"] as const;
+const actions = ["extend", "remind", "close", "cancel", "elsewhere"] as const;
 
-const saidIn = (query: URLSearchParams): SessionAct | undefined =>
-  acts.find((act) => act === query.get("said"));
+const parseConfirmedAction = (query: URLSearchParams): SessionAction | undefined =>
+  actions.find((action) => action === query.get("said"));
 
 export const handler = page({
   name: "show-session",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.sessions.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
   run: inject(dependencies, showSession),
 });

@@ -1,10 +1,10 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 
-/** A calculation that no line break parts. */
-const whole = (text: string) => text.replaceAll(" ", "\u00a0");
+/** Uses non-breaking spaces to keep a calculation on one line. */
+const nonBreaking = (text: string) => text.replaceAll(" ", "\u00a0");
 
-/** Fixed words of the minutes of a session; always Vietnamese, whatever the language of the page around it. */
-export const minutesWords = {
+/** The fixed text of a session's minutes. Always Vietnamese, regardless of the page language. */
+export const minutesMessages = {
   place: "Hà Nội",
   code: { council: "BB-HĐTĐKT", cluster: "BB-CTĐ" },
   issuer: {
@@ -12,7 +12,7 @@ export const minutesWords = {
     council: ["HỘI ĐỒNG", "THI ĐUA - KHEN THƯỞNG"],
   },
   subject: (title: string) => `Phiên bỏ phiếu: ${title}`,
-  divided: (day: string) =>
+  clusterRegulationBasis: (day: string) =>
     `Căn cứ Văn bản số 172/LMHTXVN-TCCB ${day} của Liên minh Hợp tác xã Việt Nam về việc phân chia lại các Cụm, Khối thi đua`,
 
   times: (opens: string, closes: string) =>
@@ -20,7 +20,7 @@ export const minutesWords = {
   rounds: (rounds: number) => `Số vòng bỏ phiếu: ${String(rounds).padStart(2, "0")}.`,
   extended: (from: string, to: string, name: string) =>
     `Gia hạn: từ ${from} sang ${to}; người gia hạn: ${name}.`,
-  extendedItself: (from: string, to: string, names: string) =>
+  extendedAutomatically: (from: string, to: string, names: string) =>
     `Gia hạn: từ ${from} sang ${to}; hệ thống tự gia hạn, vì đến giờ đóng thư mời bỏ phiếu chưa tới hoặc tới quá muộn: ${names}.`,
   cancelledBefore: (title: string, name: string, at: string, cast: number, reason: string) =>
     `Phiên trước “${title}” đã bị hủy lúc ${at}, khi trong hòm có ${cast} phiếu chưa mở; người hủy: ${name}; lý do: ${reason.replace(/[\s.;,]+$/u, "")}.`,
@@ -53,7 +53,7 @@ export const minutesWords = {
     members === mayVote
       ? `Tổng số thành viên: ${members}, tất cả được bỏ phiếu.`
       : `Tổng số thành viên: ${members}; được bỏ phiếu: ${mayVote}; còn lại cùng đơn vị hoặc cùng tỉnh với mọi đối tượng, nên không bỏ phiếu.`,
-  took: {
+  participation: {
     remote: (count: number) => `bỏ phiếu qua đường dẫn riêng: ${count}`,
     written: (count: number) => `gửi ý kiến bằng văn bản: ${count}`,
     deputy: (count: number) => `có người thay bỏ phiếu: ${count}`,
@@ -61,20 +61,20 @@ export const minutesWords = {
     recused: (count: number) => `không được bỏ phiếu: ${count}`,
   },
   turnout: (parts: string) => `Tham gia: ${parts}.`,
-  opinions: (story: string) => `Ý kiến bằng văn bản: ${story}.`,
+  opinions: (summary: string) => `Ý kiến bằng văn bản: ${summary}.`,
   absentees: (names: string) => `Không bỏ phiếu ở vòng này: ${names}.`,
   quorum: (present: number, mayVote: number, quorum: number, arithmetic: string) =>
     mayVote === 0
       ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với các đối tượng trong danh sách"
       : `Có ${present} trên ${mayVote} thành viên được bỏ phiếu đã bỏ phiếu; cần ít nhất ${quorum}${arithmetic}`,
   quorumArithmetic: (quorum: number, of: number, mayVote: number, parts: number) =>
-    ` (${whole(`${quorum} × ${of} ≥ ${mayVote} × ${parts}`)})`,
+    ` (${nonBreaking(`${quorum} × ${of} ≥ ${mayVote} × ${parts}`)})`,
   quorate: ": đủ điều kiện.",
   inquorate: ": không đủ điều kiện, các đề nghị được giữ lại cho phiên sau.",
 
   withheld: {
     noQuorum: "Không công bố số phiếu vì không đủ số thành viên bỏ phiếu.",
-    tooFew: `Không công bố số phiếu của đối tượng có dưới ${sessionRules.leastSecret} phiếu, để giữ bí mật lá phiếu.`,
+    tooFew: `Không công bố số phiếu của đối tượng có dưới ${sessionRules.minVotersForSecrecy} phiếu, để giữ bí mật lá phiếu.`,
   },
 
   atLeast: (share: string) => `từ ${share} tổng số thành viên trở lên`,
@@ -83,8 +83,8 @@ export const minutesWords = {
   needed: (needed: number, basis: number) =>
     `xét trên ${basis} thành viên: cần ${needed} phiếu đồng ý`,
   shareArithmetic: (needed: number, basis: number, parts: number, of: number) =>
-    whole(`${needed} × ${of} ≥ ${parts} × ${basis}`),
-  majorityArithmetic: (needed: number, basis: number) => whole(`${needed} × 2 > ${basis}`),
+    nonBreaking(`${needed} × ${of} ≥ ${parts} × ${basis}`),
+  majorityArithmetic: (needed: number, basis: number) => nonBreaking(`${needed} × 2 > ${basis}`),
 
   round: (round: number) => `Vòng ${round}`,
   why: {
@@ -138,7 +138,7 @@ export const minutesWords = {
     frozen: "Giữ lại cho phiên sau, vì đang tạm dừng xét",
     waiting: "Giữ lại cho phiên sau",
   },
-  said: (reason: string, times: number) => `${reason} (${times} phiếu)`,
+  repeatedReason: (reason: string, times: number) => `${reason} (${times} phiếu)`,
   ended: (at: string) => `Phiên kết thúc lúc ${at}.`,
   closing: "Biên bản được lập tự động từ kết quả kiểm phiếu; thư ký và chủ tọa ký xác nhận.",
   closingWithMembers:

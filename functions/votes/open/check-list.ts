@@ -4,85 +4,94 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
 import type { Candidate, Session, Voter } from "../../../schemas/session.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { workersIn } from "../../nominations/describe/reported-figures.rules.ts";
-import { restsSince } from "../../nominations/freeze.rules.ts";
-import { totalOf } from "../../nominations/scores/scores.rules.ts";
-import type { World } from "../../ports/deps.ts";
-import { appliesTo } from "../../../schemas/rules/regulation-scope.rules.ts";
-import { ruleFor, rulesForList } from "../applicable-rule.rules.ts";
-import { hasPlaces } from "../../../schemas/rules/rounds.rules.ts";
-import { recusedFrom } from "../../../schemas/rules/current-voters.rules.ts";
+import { parseWorkerCounts } from "../../nominations/describe/reported-figures.rules.ts";
+import { onHoldSince } from "../../nominations/freeze.rules.ts";
+import { sumScoreColumn } from "../../nominations/scores/scores.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { regulationAppliesTo } from "../../../schemas/rules/regulation-scope.rules.ts";
+import { resolveVoteRule, resolveSessionRules } from "../applicable-rule.rules.ts";
+import { hasLimitedPlaces } from "../../../schemas/rules/rounds.rules.ts";
+import { findRecusals } from "../../../schemas/rules/current-voters.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
-import type { Listing } from "../session-nominations.ts";
-import { whyNotListed, type WhyNotListed } from "./why-not-listed.rules.ts";
+import type { WaitingList } from "../session-nominations.ts";
+import { findIneligibilityReason, type IneligibilityReason } from "./why-not-listed.rules.ts";
 
-/** A nomination that waits and cannot be voted on now. */
-type LeftOut = { readonly nomination: ListedNomination; readonly why: WhyNotListed };
+/** A waiting nomination that cannot be voted on now, with the reason. */
+type IneligibleNomination = {
+  readonly nomination: ListedNomination;
+  readonly why: IneligibilityReason;
+};
 
-/** What a session could vote on, what it could not and why, and who would vote. */
-export type CheckedList = {
-  readonly fit: readonly Candidate[];
-  readonly leftOut: readonly LeftOut[];
-  /** The members of the body, with every recusal among the nominations that wait. */
+/** The nominations that a new session may and may not vote on, with its electorate and rules. */
+export type SessionEligibility = {
+  readonly eligible: readonly Candidate[];
+  readonly ineligible: readonly IneligibleNomination[];
+  /** The members of the body, with their recusals among the waiting nominations. */
   readonly electorate: readonly Voter[];
-  /** Those entered by hand that hold for the body on that day. */
+  /** The manually entered regulations that apply to the body on that day. */
   readonly regulations: readonly VoteRegulation[];
-  /** The rule of each award among the nominations that are fit. */
+  /** The voting rule of each award among the eligible nominations. */
   readonly rules: NonNullable<Session["rules"]>;
 };
 
 /**
- * The day of a session, and who was ticked for it. Only of them it is read what their organisations
- * are called; before anybody was, members count by their offices, and not yet as officers of units.
+ * The session's day and the selected nomination ids. Organisation names are loaded only for
+ * selected nominations. Until some are selected, recusals consider only the members' offices, not
+ * their seats as officers of units.
  */
-type Looking = { readonly day: LocalDate; readonly ticked: readonly string[] };
+type EligibilityOptions = { readonly day: LocalDate; readonly selectedIds: readonly string[] };
 
-/** Looks at each nomination that waits as a session on a day would have to. */
-export const checkList =
-  (world: Pick<World, "registry">) =>
+/**
+ * Checks which waiting nominations a session on a given day may vote on, and builds its electorate
+ * and rules.
+ */
+export const checkSessionEligibility =
+  (deps: Pick<Deps, "registry">) =>
   async (
     season: Season,
     body: SessionBody,
-    { nominations, elsewhere }: Listing,
-    { day, ticked }: Looking,
-  ): Promise<CheckedList> => {
+    { nominations, elsewhere }: WaitingList,
+    { day, selectedIds }: EligibilityOptions,
+  ): Promise<SessionEligibility> => {
     const [offices, entered] = await Promise.all([
-      world.registry.offices(day),
-      world.registry.regulations(),
+      deps.registry.listNonOfficerSeats(day),
+      deps.registry.listRegulations(),
     ]);
     const [candidates, members, campaign] = await Promise.all([
-      candidatesFrom(world)(nominations, ticked),
-      membersWithUnits(world)(body, offices, day, ticked.length > 0),
-      world.registry.campaign(season.campaignId),
+      buildCandidates(deps)(nominations, selectedIds),
+      loadMembersWithUnits(deps)(body, offices, day, selectedIds.length > 0),
+      deps.registry.findCampaign(season.campaignId),
     ]);
     const electorate = members.map(({ units, ...member }) => ({
       ...member,
-      recusedFrom: recusedFrom(units, candidates),
+      recusedFrom: findRecusals(units, candidates),
     }));
-    const voting = {
+    const votingBody = {
       body: body.kind,
       clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
     };
-    const regulations = entered.filter((one) => appliesTo(one, voting) && one.from <= day);
-    const unfit = nominations.flatMap((nomination) => {
-      const rest = restsSince(nomination);
-      const why = whyNotListed({
+    const regulations = entered.filter(
+      (item) => regulationAppliesTo(item, votingBody) && item.from <= day,
+    );
+    const ineligible = nominations.flatMap((nomination) => {
+      const frozenSince = onHoldSince(nomination);
+      const why = findIneligibilityReason({
         candidate: { nominationId: nomination.id },
-        frozen: rest === undefined ? undefined : { at: rest },
+        frozen: frozenSince === undefined ? undefined : { at: frozenSince },
         published: nomination.published,
         campaign,
         electorate,
-        rule: ruleFor(voting, nomination.award, day, regulations),
+        rule: resolveVoteRule(votingBody, nomination.award, day, regulations),
         day,
       });
       return why ? [{ nomination, why }] : [];
     });
-    const out = new Set(unfit.map(({ nomination }) => nomination.id));
-    const fit = candidates.filter(({ nominationId }) => !out.has(nominationId));
+    const ineligibleIds = new Set(ineligible.map(({ nomination }) => nomination.id));
+    const eligible = candidates.filter(({ nominationId }) => !ineligibleIds.has(nominationId));
     return {
-      fit,
-      leftOut: [
-        ...unfit,
+      eligible,
+      ineligible: [
+        ...ineligible,
         ...elsewhere.map(({ nomination, title }) => ({
           nomination,
           why: { kind: "on-another-list", title } as const,
@@ -90,13 +99,13 @@ export const checkList =
       ],
       electorate,
       regulations,
-      rules: rulesForList(voting, fit, day, regulations),
+      rules: resolveSessionRules(votingBody, eligible, day, regulations),
     };
   };
 
-/** The nominees of a list, fixed as their nominations stand now. */
-const candidatesFrom =
-  ({ registry }: Pick<World, "registry">) =>
+/** Converts nominations to session candidates, pinned to their current dossier version. */
+const buildCandidates =
+  ({ registry }: Pick<Deps, "registry">) =>
   async (
     nominations: readonly ListedNomination[],
     ticked: readonly string[],
@@ -104,8 +113,9 @@ const candidatesFrom =
     const ids = nominations
       .filter(({ id }) => ticked.includes(id))
       .map(({ nominee }) => nominee.organisationId);
-    const organisations = await registry.organisations([...new Set(ids)]);
-    const nameOf = (id: string) => organisations.find((one) => one.id === id)?.name ?? id;
+    const organisations = await registry.findOrganisations([...new Set(ids)]);
+    const organisationName = (id: string) =>
+      organisations.find((item) => item.id === id)?.name ?? id;
     return nominations.flatMap(({ id, nominee, award, province, visit, ...nomination }) =>
       nomination.dossierHash === undefined || nomination.dossierVersion === 0
         ? []
@@ -116,25 +126,25 @@ const candidatesFrom =
               name: nominee.name,
               award,
               organisationId: nominee.organisationId,
-              organisationName: nameOf(nominee.organisationId),
+              organisationName: organisationName(nominee.organisationId),
               province,
               visit,
               dossierVersion: nomination.dossierVersion,
               dossierHash: nomination.dossierHash,
               ...(nomination.against !== undefined && { against: nomination.against }),
-              ...scoresOf(nomination),
-              ...workersOf(nomination, award),
+              ...scoreFields(nomination),
+              ...workforceField(nomination, award),
             },
           ],
     );
   };
 
-const scoresOf = ({
+const scoreFields = ({
   appraisedScore,
   scoreSheet,
 }: Pick<ListedNomination, "appraisedScore" | "scoreSheet">) => {
-  const ownScore = totalOf(scoreSheet?.lines ?? [], "self");
-  const checkedScore = totalOf(scoreSheet?.lines ?? [], "checked");
+  const ownScore = sumScoreColumn(scoreSheet?.lines ?? [], "self");
+  const checkedScore = sumScoreColumn(scoreSheet?.lines ?? [], "checked");
   return {
     ...(appraisedScore !== undefined && { appraisedScore }),
     ...(ownScore !== undefined && { ownScore }),
@@ -142,32 +152,37 @@ const scoresOf = ({
   };
 };
 
-/** Only where there are places that it can decide about. */
-const workersOf = ({ report }: Pick<ListedNomination, "report">, award: AwardCode) => {
-  const workers = hasPlaces({ award }) ? workersIn(report?.figures ?? {}) : undefined;
+/** Workforce figures are needed only for awards with limited places, where they can break a tie. */
+const workforceField = ({ report }: Pick<ListedNomination, "report">, award: AwardCode) => {
+  const workers = hasLimitedPlaces({ award })
+    ? parseWorkerCounts(report?.figures ?? {})
+    : undefined;
   return workers && { workers };
 };
 
 type Member = Omit<Voter, "recusedFrom"> & { readonly units: readonly Organisation[] };
 
-/** The members of a body on a day, each with the organisations on whose nominees they may not vote. */
-const membersWithUnits =
-  ({ registry }: Pick<World, "registry">) =>
+/**
+ * Loads a body's members on a day, each with the organisations whose nominees they are recused
+ * from.
+ */
+const loadMembersWithUnits =
+  ({ registry }: Pick<Deps, "registry">) =>
   async (
     body: SessionBody,
     offices: readonly PersonRole[],
     day: LocalDate,
-    asOfficers: boolean,
+    includeOfficerSeats: boolean,
   ): Promise<Member[]> => {
     const members = await Promise.all(
-      membersOf(body, offices).map(async ({ personId, role, organisationId }) => {
-        const seats = asOfficers
-          ? await registry.seatsOf(personId, day)
-          : offices.filter((one) => one.personId === personId);
+      selectMembers(body, offices).map(async ({ personId, role, organisationId }) => {
+        const seats = includeOfficerSeats
+          ? await registry.listSeatsByPerson(personId, day)
+          : offices.filter((item) => item.personId === personId);
         const ids = [organisationId, ...seats.map((seat) => seat.organisationId)];
         const [person, units] = await Promise.all([
-          registry.person(personId),
-          registry.organisations([...new Set(ids)]),
+          registry.findPerson(personId),
+          registry.findOrganisations([...new Set(ids)]),
         ]);
         return (
           person && {
@@ -184,11 +199,11 @@ const membersWithUnits =
     return members.filter((member) => member !== undefined);
   };
 
-const membersOf = (body: SessionBody, offices: readonly PersonRole[]): PersonRole[] => {
+const selectMembers = (body: SessionBody, offices: readonly PersonRole[]): PersonRole[] => {
   const members =
     body.kind === "council"
-      ? (["council-chair", "council-member"] as const).flatMap((wanted) =>
-          offices.filter(({ role }) => role === wanted),
+      ? (["council-chair", "council-member"] as const).flatMap((memberRole) =>
+          offices.filter(({ role }) => role === memberRole),
         )
       : body.cluster.members.flatMap((member) =>
           offices.filter(

@@ -1,26 +1,26 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import type { Extension } from "../../../schemas/session-acts.ts";
+import type { RoundExtension } from "../../../schemas/session-acts.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
-  beforeVoting,
-  deadline,
-  mailId,
+  votingNoteBlocks,
+  deadlineRow,
+  toMailId,
   paragraph,
-  said,
-  sessionFacts,
-  sessionLetter,
-  toVote,
-  type BallotOf,
-  type SessionReader,
+  paragraphForRelation,
+  sessionFactsBlock,
+  buildSessionMail,
+  voteButton,
+  type BallotRelation,
+  type SessionMailRecipient,
 } from "../session.mails.ts";
 
-const words = {
+const messages = {
   extended: {
     subject: (due: string, title: string) => `Gia hạn bỏ phiếu đến ${due}: ${title}`,
-    tell: (from: string, to: string) =>
+    intro: (from: string, to: string) =>
       `Phiên bỏ phiếu đã được gia hạn: giờ đóng phiên chuyển từ ${from} sang ${to}.`,
     voted: {
       own: () => "Phiếu của ông/bà đã ở trong hòm và vẫn còn nguyên; ông/bà không cần làm gì thêm.",
@@ -43,67 +43,83 @@ const words = {
   },
   unreached: {
     subject: (title: string) => `Thư mời bỏ phiếu chưa tới, phiên được gia hạn: ${title}`,
-    tell: (names: string, to: string) =>
+    intro: (names: string, to: string) =>
       `Đến giờ đóng phiên, thư mời bỏ phiếu chưa tới hoặc tới quá muộn: ${names}. Để không ai mất quyền bỏ phiếu vì lỗi thư, hệ thống đã tự gia hạn phiên đến ${to}. Phiếu đã bỏ vẫn còn nguyên; mọi thành viên đều được báo giờ đóng mới.`,
     next: "Xin ông/bà hỏi lại địa chỉ thư của những người này, rồi mở trang phiên để gửi lại thư mời. Nếu địa chỉ sai hoặc người đó đã nghỉ, xin báo người quản trị sửa địa chỉ hoặc chuyển vai trò.",
-    silence: (times: number) =>
+    limitNote: (times: number) =>
       `Phiên tự gia hạn nhiều nhất ${times} lần trong một vòng; sau đó phiên đóng và được kiểm phiếu. Hệ thống không cho biết ai đã hay chưa bỏ phiếu.`,
     button: "Mở trang phiên và gửi lại thư mời",
   },
 };
 
-/** Tells a member or a deputy of more time: with a new link, or that the ballot which was cast stands. */
-export const ballotExtended = (
+/**
+ * Builds the email that notifies a member or deputy of an extension. It has a new ballot link, or
+ * confirms that the ballot already cast remains valid.
+ */
+export const buildExtensionMail = (
   session: Session,
-  voter: SessionReader,
-  { number, from, to }: Pick<Extension, "from" | "to"> & { readonly number: number },
-  go: { readonly ballot: string } | { readonly session: string },
-  of: BallotOf,
+  voter: SessionMailRecipient,
+  { number, from, to }: Pick<RoundExtension, "from" | "to"> & { readonly number: number },
+  destination: { readonly ballot: string } | { readonly session: string },
+  relation: BallotRelation,
 ): Mail => {
-  const [before, after] = [dateAndTime(from, "vi"), dateAndTime(to, "vi")];
-  return sessionLetter(
+  const [before, after] = [formatDateTime(from, "vi"), formatDateTime(to, "vi")];
+  return buildSessionMail(
     session,
     "ballot-extended",
-    mailId(`ballot-extended-${session.id}-${number}-${voter.personId}`),
+    toMailId(`ballot-extended-${session.id}-${number}-${voter.personId}`),
     voter,
-    words.extended.subject(shortDate(dayOf(to)), session.title),
+    messages.extended.subject(formatShortDate(toLocalDate(to)), session.title),
     [
-      paragraph(words.extended.tell(before, after)),
-      sessionFacts(session, [
-        { label: words.extended.before, value: before },
-        { label: words.extended.after, value: after },
+      paragraph(messages.extended.intro(before, after)),
+      sessionFactsBlock(session, [
+        { label: messages.extended.before, value: before },
+        { label: messages.extended.after, value: after },
       ]),
-      ...("ballot" in go
-        ? [said(words.extended.link, of), toVote(go.ballot), ...beforeVoting]
+      ...("ballot" in destination
+        ? [
+            paragraphForRelation(messages.extended.link, relation),
+            voteButton(destination.ballot),
+            ...votingNoteBlocks,
+          ]
         : [
-            said(words.extended.voted, of),
-            // A deputy need not be anybody who can sign in.
-            ...(of.as === "deputy"
+            paragraphForRelation(messages.extended.voted, relation),
+            // A deputy may have no account to sign in with.
+            ...(relation.as === "deputy"
               ? []
-              : [{ kind: "button", label: words.extended.see, url: go.session } as const]),
+              : [
+                  {
+                    kind: "button",
+                    label: messages.extended.see,
+                    url: destination.session,
+                  } as const,
+                ]),
           ]),
     ],
   );
 };
 
-/** Tells whoever runs a session that it goes on by itself, because members were never reached. */
-export const votersUnreached = (
+/**
+ * Builds the email that notifies a session's organisers of an automatic extension caused by
+ * undelivered invitations.
+ */
+export const buildUnreachedVotersMail = (
   session: Session,
   { id: personId, name, email }: Person,
-  { number, to, unreached = [] }: Extension & { readonly number: number },
+  { number, to, unreached = [] }: RoundExtension & { readonly number: number },
   url: string,
 ): Mail =>
-  sessionLetter(
+  buildSessionMail(
     session,
     "voters-unreached",
     `voters-unreached-${session.id}-${number}-${personId}`,
     { personId, name, email },
-    words.unreached.subject(session.title),
+    messages.unreached.subject(session.title),
     [
-      paragraph(words.unreached.tell(unreached.join(", "), dateAndTime(to, "vi"))),
-      sessionFacts(session, [deadline(session)]),
-      paragraph(words.unreached.next),
-      { kind: "button", label: words.unreached.button, url },
-      paragraph(words.unreached.silence(sessionRules.timesForUnreached)),
+      paragraph(messages.unreached.intro(unreached.join(", "), formatDateTime(to, "vi"))),
+      sessionFactsBlock(session, [deadlineRow(session)]),
+      paragraph(messages.unreached.next),
+      { kind: "button", label: messages.unreached.button, url },
+      paragraph(messages.unreached.limitNote(sessionRules.maxAutoExtensions)),
     ],
   );

@@ -1,25 +1,25 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Extension } from "../../../schemas/session-acts.ts";
+import type { RoundExtension } from "../../../schemas/session-acts.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
-import { InviteVotersInput, Parked } from "../../../schemas/steps.ts";
+import { InviteVotersInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
 import { step } from "../../platform/step.ts";
-import type { World } from "../../ports/deps.ts";
-import { ballotAsked } from "../ballot-asked.mails.ts";
-import { askingDeputy, ballotAddress, ballotLink } from "../ballot-link.ts";
-import { exchangeSeats, tellSuccessor } from "../pass-seats-on.ts";
-import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { seatMailId } from "../seats.mails.ts";
-import { mayNotStandIn } from "../seats.rules.ts";
-import { changeSeats, deputiesIn, seatedIn } from "../seats.ts";
-import { ballotMailId, ballotReaders } from "../session.mails.ts";
-import { tellKeptBack } from "../tell-kept-back.ts";
-import { ballotExtended, votersUnreached } from "./invite-voters.mails.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildBallotInvitationMail } from "../ballot-asked.mails.ts";
+import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../ballot-link.ts";
+import { transferSeatVotes, notifySuccessor } from "../pass-seats-on.ts";
+import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { seatHandoverMailId } from "../seats.mails.ts";
+import { findDeputyObstacle } from "../seats.rules.ts";
+import { updateSeating, loadMandates, loadRoundElectorate } from "../seats.ts";
+import { ballotInvitationMailId, listBallotRecipients } from "../session.mails.ts";
+import { notifyDeferredNominations } from "../tell-kept-back.ts";
+import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -35,55 +35,57 @@ const dependencies = [
 ];
 
 /**
- * Parks the token, opens the round's box under a key of its own, and mails every voter a link, and the
- * deputies of the round before one of their own; of more time, when the round was extended, it tells
- * everyone. Safe to repeat: box, key and mails are made once, and a box that is full meanwhile ends
- * the wait.
+ * Workflow step that stores the task token, opens the round's ballot box with a new key, and emails
+ * a ballot link to every voter and carried-over deputy. After an extension it sends the extension
+ * notice instead. Idempotent: the box, key and emails are created once. Resumes the workflow
+ * immediately if everyone has already voted.
  */
 export const inviteVoters =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ sessionId, round, taskToken }: InviteVotersInput): Promise<Parked> => {
-    const session = await world.sessions.find(sessionId);
-    if (!session) throw new NotFound(sessionId);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ sessionId, round, taskToken }: InviteVotersInput): Promise<TaskTokenStepOutput> => {
+    const session = await deps.sessions.find(sessionId);
+    if (!session) throw new NotFound(`Session ${sessionId} was not found`);
     if (session.state !== "open" || session.round !== round) {
-      await world.executions.resume(taskToken, { outcome: "closed" });
+      await deps.executions.resume(taskToken, { outcome: "closed" });
       return { parked: false };
     }
-    const listed = await openRound(world, session, taskToken);
-    // Whoever holds a passed seat by now votes in a round that opens; who does not is told why.
-    for (const exchanged of await exchangeSeats(world)(listed)) {
-      if (exchanged.outcome !== "exchanged") await tellSuccessor(world)(listed, exchanged);
+    const storedSession = await openRound(deps, session, taskToken);
+    // Successors to handed-over seats vote in a newly opened round. Those who cannot are notified
+    // of the reason.
+    for (const exchange of await transferSeatVotes(deps)(storedSession)) {
+      if (exchange.outcome !== "exchanged") await notifySuccessor(deps)(storedSession, exchange);
     }
-    const opened = await seatedIn(world)(listed, round);
-    const deputies = await carryDeputies(world, opened);
-    const voters = votersOf(opened, round);
-    // The places may be gone when the results are out; of other awards that is soon enough.
-    if (opened.flagPlaces !== undefined) await tellKeptBack(world)(opened);
+    const opened = await loadRoundElectorate(deps)(storedSession, round);
+    const deputies = await carryOverDeputies(deps, opened);
+    const voters = roundVoters(opened, round);
+    // Notify deferred nominations now if places are limited, since none may be left after the
+    // result. For other awards, the announcement is early enough.
+    if (opened.flagPlaces !== undefined) await notifyDeferredNominations(deps)(opened);
     const number = opened.extensions?.length ?? 0;
     const extension = opened.extensions?.at(-1);
-    await fewAtOnce(
+    await mapInBatches(
       voters,
       (voter) => {
         const deputy = deputies.find(({ memberId }) => memberId === voter.personId);
         return extension?.round === round
-          ? tellOfMoreTime(world, opened, { voter, deputy }, { ...extension, number })
-          : invite(world, opened, voter, deputy);
+          ? notifyExtension(deps, opened, { voter, deputy }, { ...extension, number })
+          : inviteVoter(deps, opened, voter, deputy);
       },
       5,
     );
     if (extension?.round === round && extension.unreached) {
-      await tellWhoRunsIt(world, opened, { ...extension, number });
+      await notifyOrganisers(deps, opened, { ...extension, number });
     }
-    const box = await world.ballotBoxes.find(sessionId, round);
+    const box = await deps.ballotBoxes.find(sessionId, round);
     if (box && box.cast >= box.members) {
-      await world.executions.resume(taskToken, { outcome: "all-voted" });
+      await deps.executions.resume(taskToken, { outcome: "all-voted" });
     }
     return { parked: true };
   };
 
-/** Opens the box of a round, under a key that is made once. */
+/** Stores the task token and opens the round's ballot box. The round's key is created only once. */
 const openRound = async (
-  { sessions, ballotBoxes, ballotKeys }: Pick<World, "ballotBoxes" | "ballotKeys" | "sessions">,
+  { sessions, ballotBoxes, ballotKeys }: Pick<Deps, "ballotBoxes" | "ballotKeys" | "sessions">,
   session: Session,
   taskToken: string,
 ): Promise<Session> => {
@@ -92,93 +94,93 @@ const openRound = async (
   const opened = await sessions.save({
     ...session,
     taskToken,
-    keys: hasKey ? keys : [...keys, await ballotKeys.make(id, round)],
+    keys: hasKey ? keys : [...keys, await ballotKeys.generate(id, round)],
   });
-  const members = votersOf(opened, round).length;
+  const members = roundVoters(opened, round).length;
   await ballotBoxes.open({ sessionId: id, round, state: "open", closesAt, members, cast: 0 });
   return opened;
 };
 
 /**
- * Lets deputies go on in the next round, and answers with those who stand in it. One who may judge
- * nobody of a shorter list stays behind, and the member is asked again. A repeat changes nothing.
+ * Carries the previous round's deputies over to the current round and returns its mandates. A
+ * deputy who is no longer eligible for the shorter list is dropped, and the member is invited
+ * instead. Idempotent.
  */
-const carryDeputies = async (
-  world: Pick<World, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
+const carryOverDeputies = async (
+  deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
   opened: Session,
 ): Promise<Mandate[]> => {
   const { round } = opened;
-  for (const before of round === 1 ? [] : await deputiesIn(world)(opened, round - 1)) {
-    // Once the member was asked, a mandate that is not there was taken back.
-    if (await world.mailer.has(ballotMailId(opened, before.memberId))) continue;
-    await changeSeats(world)(opened, async ({ session, mandates, seen }) => {
-      const member = session.electorate.find(({ personId }) => personId === before.memberId);
-      const next = { ...before, personId: before.deputyId };
-      if (!member || mayNotStandIn({ session, member, next, mandates }, true)) return "left";
-      return world.seating.name({ ...before, round }, world.clock.now(), seen);
+  for (const previous of round === 1 ? [] : await loadMandates(deps)(opened, round - 1)) {
+    // If the member has already been invited, a missing mandate was withdrawn and must not be
+    // restored.
+    if (await deps.mailer.has(ballotInvitationMailId(opened, previous.memberId))) continue;
+    await updateSeating(deps)(opened, async ({ session, mandates, seatingVersion }) => {
+      const member = session.electorate.find(({ personId }) => personId === previous.memberId);
+      const next = { ...previous, personId: previous.deputyId };
+      if (!member || findDeputyObstacle({ session, member, next, mandates }, true)) return "left";
+      return deps.seating.appointDeputy({ ...previous, round }, deps.clock.now(), seatingVersion);
     });
   }
-  return deputiesIn(world)(opened, round);
+  return loadMandates(deps)(opened, round);
 };
 
-const invite = async (
-  { mailer, publicUrl }: Pick<World, "mailer" | "publicUrl">,
+const inviteVoter = async (
+  { mailer, publicUrl }: Pick<Deps, "mailer" | "publicUrl">,
   session: Session,
   voter: Voter,
   deputy: Mandate | undefined,
 ): Promise<void> => {
-  if (deputy) await mailer.send(askingDeputy({ publicUrl }, session, voter, deputy));
-  // Whoever was told of a seat that passed has the ballot already.
-  if (await mailer.has(seatMailId(session, voter.personId))) return;
+  if (deputy) await mailer.send(buildDeputyInvitation({ publicUrl }, session, voter, deputy));
+  // A successor already received the ballot link in the handover email.
+  if (await mailer.has(seatHandoverMailId(session, voter.personId))) return;
   await mailer.send({
-    ...ballotAsked(session, voter, ballotAddress(publicUrl), deputy),
-    link: ballotLink(session, voter),
+    ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy),
+    link: buildBallotLink(session, voter),
   });
 };
 
-const tellOfMoreTime = async (
-  { mailer, ballotBoxes, publicUrl }: Pick<World, "ballotBoxes" | "mailer" | "publicUrl">,
+const notifyExtension = async (
+  { mailer, ballotBoxes, publicUrl }: Pick<Deps, "ballotBoxes" | "mailer" | "publicUrl">,
   session: Session,
   { voter, deputy }: { readonly voter: Voter; readonly deputy: Mandate | undefined },
-  extension: Extension & { readonly number: number },
+  extension: RoundExtension & { readonly number: number },
 ): Promise<void> => {
   const voted = await ballotBoxes.hasVoted(session.id, session.round, voter.personId);
-  for (const { to, of, mandate } of ballotReaders(voter, deputy)) {
-    const go = voted
+  for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
+    const destination = voted
       ? { session: `${publicUrl}/sessions/${session.id}` }
-      : { ballot: ballotAddress(publicUrl) };
+      : { ballot: ballotUrlTemplate(publicUrl) };
     await mailer.send({
-      ...ballotExtended(session, to, extension, go, of),
-      ...(!voted && { link: ballotLink(session, voter, mandate) }),
+      ...buildExtensionMail(session, to, extension, destination, relation),
+      ...(!voted && { link: buildBallotLink(session, voter, mandate) }),
     });
   }
 };
 
-/** Tells whoever opened the session, and the desk, why it goes on and how to reach those members. */
-const tellWhoRunsIt = async (
-  {
-    mailer,
-    registry,
-    clock,
-    publicUrl,
-  }: Pick<World, "clock" | "mailer" | "publicUrl" | "registry">,
+/**
+ * Notifies the session's opener and the desk of an automatic extension, and of how to reach the
+ * affected members.
+ */
+const notifyOrganisers = async (
+  { mailer, registry, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
-  extension: Extension & { readonly number: number },
+  extension: RoundExtension & { readonly number: number },
 ): Promise<void> => {
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-  const desk = await registry.holdersOf(seat, dayOf(clock.now()));
-  const opener = await registry.person(session.openedBy);
+  const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+  const opener = await registry.findPerson(session.openedBy);
   const people = [...(opener ? [opener] : []), ...desk.map(({ person }) => person)];
   const url = `${publicUrl}/sessions/${session.id}`;
-  // One mail for each: a repeat, as for an opener who is of the desk, is not sent.
+  // The email id deduplicates, so an opener who is also on the desk gets only one.
   for (const to of people) {
-    await mailer.send(votersUnreached(session, to, extension, url));
+    await mailer.send(buildUnreachedVotersMail(session, to, extension, url));
   }
 };
 
 export const handler = step({
   name: "invite-voters",
   input: InviteVotersInput,
-  output: Parked,
+  output: TaskTokenStepOutput,
   run: inject(dependencies, inviteVoters),
 });

@@ -5,32 +5,30 @@ import type { Candidate, Voter } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import {
-  ErrorSummary,
-  HiddenNonce,
-  TextArea,
-  TextField,
-} from "../../platform/components/field.tsx";
+import { ErrorSummary, CsrfField, TextArea, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { openingWords } from "./opening.messages.ts";
+import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
-import type { WhyNotListed } from "./why-not-listed.rules.ts";
+import type { IneligibilityReason } from "./why-not-listed.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** Names the session before it exists, so that sending the form twice opens one. */
+  readonly pageContext: PageContext;
+  /**
+   * The new session's id, generated in advance so that submitting the form twice opens only one
+   * session.
+   */
   readonly formId: string;
   readonly bodyName: string;
   readonly seasonName: string;
-  /** What can be voted on, and what waits and cannot. */
-  readonly fit: readonly Candidate[];
-  readonly leftOut: readonly {
+  /** The nominations that may be voted on. */
+  readonly eligible: readonly Candidate[];
+  readonly ineligible: readonly {
     readonly nomination: ListedNomination;
-    readonly why: WhyNotListed;
+    readonly why: IneligibilityReason;
   }[];
   readonly electorate: readonly Voter[];
   readonly quorum: number;
@@ -38,43 +36,43 @@ type Props = {
   readonly errors?: readonly SessionFormError[];
 };
 
-/** Opens a session: what is voted on, by whom, until when. */
+/** Renders the form for opening a session: its nominations, electorate and voting period. */
 export const OpenSessionPage = (props: Props) => {
-  const { frame, formId, bodyName, seasonName, fit, leftOut, form } = props;
-  const { language } = frame;
-  const words = openingWords[language].form;
+  const { pageContext, formId, bodyName, seasonName, eligible, ineligible, form } = props;
+  const { language } = pageContext;
+  const messages = openingMessages[language].form;
   const errors = (props.errors ?? []).map(({ field, problem, names = [] }) => ({
     field,
-    message: words.errors[problem](names.join("; ")),
+    message: messages.errors[problem](names.join("; ")),
   }));
   const fields = { language, errors };
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary language={language} errors={errors} />
-      <PageHead title={words.title} over={seasonName} lead={words.lead(bodyName)} />
-      {fit.length === 0 ? (
+      <PageHead title={messages.title} caption={seasonName} lead={messages.lead(bodyName)} />
+      {eligible.length === 0 ? (
         <p class="empty" id="nominations">
-          {words.empty}
+          {messages.empty}
         </p>
       ) : (
-        <form method="post" action={frame.path}>
-          <HiddenNonce frame={frame} />
+        <form method="post" action={pageContext.path}>
+          <CsrfField pageContext={pageContext} />
           <input type="hidden" name="id" value={formId} />
           <TextField
             {...fields}
             name="title"
-            label={words.name}
-            hint={words.nameHint}
+            label={messages.name}
+            hint={messages.nameHint}
             value={form.title}
             maxlength={200}
           />
           <CheckboxGroup
             {...fields}
             name="nominations"
-            label={words.nominations}
-            hint={words.nominationsHint}
+            label={messages.nominations}
+            hint={messages.nominationsHint}
             values={form.nominations}
-            options={fit.map(({ nominationId, name, award, province }) => ({
+            options={eligible.map(({ nominationId, name, award, province }) => ({
               value: nominationId,
               label: name,
               hint: `${awardTitle(award, language)} · ${province}`,
@@ -83,19 +81,19 @@ export const OpenSessionPage = (props: Props) => {
           <TextArea
             {...fields}
             name="keptReason"
-            label={words.keptReason}
-            hint={words.keptReasonHint}
+            label={messages.keptReason}
+            hint={messages.keptReasonHint}
             value={form.keptReason}
             rows={2}
             optional
           />
-          <LeftOutList language={language} leftOut={leftOut} />
+          <IneligibleNominationList language={language} ineligible={ineligible} />
           <TextField
             {...fields}
             name="opensDate"
             type="date"
-            label={words.opensDate}
-            hint={words.opensDateHint}
+            label={messages.opensDate}
+            hint={messages.opensDateHint}
             value={form.opensDate}
             width="medium"
             optional
@@ -103,8 +101,8 @@ export const OpenSessionPage = (props: Props) => {
           <TextField
             {...fields}
             name="opensTime"
-            label={words.opensTime}
-            hint={words.opensTimeHint}
+            label={messages.opensTime}
+            hint={messages.opensTimeHint}
             value={form.opensTime}
             width="short"
             maxlength={5}
@@ -114,16 +112,16 @@ export const OpenSessionPage = (props: Props) => {
             {...fields}
             name="date"
             type="date"
-            label={words.date}
-            hint={words.dateHint}
+            label={messages.date}
+            hint={messages.dateHint}
             value={form.date}
             width="medium"
           />
           <TextField
             {...fields}
             name="time"
-            label={words.time}
-            hint={words.timeHint}
+            label={messages.time}
+            hint={messages.timeHint}
             value={form.time}
             width="short"
             maxlength={5}
@@ -131,74 +129,87 @@ export const OpenSessionPage = (props: Props) => {
           <TextArea
             {...fields}
             name="note"
-            label={words.note}
-            hint={words.noteHint}
+            label={messages.note}
+            hint={messages.noteHint}
             value={form.note}
             optional
           />
           <TextArea
             {...fields}
             name="agenda"
-            label={words.agenda}
-            hint={words.agendaHint}
+            label={messages.agenda}
+            hint={messages.agendaHint}
             value={form.agenda}
             rows={4}
             optional
           />
-          <Electorate {...props} />
+          <ElectorateTable {...props} />
           <div class="acts">
             <Button name="step" value="preview">
-              {words.button}
+              {messages.button}
             </Button>
           </div>
         </form>
       )}
-      {fit.length === 0 && <LeftOutList language={language} leftOut={leftOut} />}
+      {eligible.length === 0 && (
+        <IneligibleNominationList language={language} ineligible={ineligible} />
+      )}
     </Layout>
   );
 };
 
-const Electorate = ({ frame, fit, electorate, quorum }: Props) => {
-  const words = openingWords[frame.language].form;
-  const recused = ({ recusedFrom }: Voter) =>
-    fit.filter(({ nominationId }) => recusedFrom.includes(nominationId)).map(({ name }) => name);
+const ElectorateTable = ({ pageContext, eligible, electorate, quorum }: Props) => {
+  const messages = openingMessages[pageContext.language].form;
+  const recusedNames = ({ recusedFrom }: Voter) =>
+    eligible
+      .filter(({ nominationId }) => recusedFrom.includes(nominationId))
+      .map(({ name }) => name);
   return (
     <section aria-labelledby="electorate">
-      <h2 id="electorate">{words.electorate}</h2>
-      <p>{words.quorum(quorum, electorate.length)}</p>
+      <h2 id="electorate">{messages.electorate}</h2>
+      <p>{messages.quorum(quorum, electorate.length)}</p>
       <DataTable
-        caption={words.electorate}
+        caption={messages.electorate}
         captionHidden
         columns={[
-          { key: "name", title: words.electorateColumns.name },
-          { key: "recused", title: words.electorateColumns.recused },
+          { key: "name", title: messages.electorateColumns.name },
+          { key: "recused", title: messages.electorateColumns.recused },
         ]}
         rows={electorate.map((voter) => ({
           name: voter.name,
-          recused: recused(voter).join("; ") || "–",
+          recused: recusedNames(voter).join("; ") || "–",
         }))}
       />
     </section>
   );
 };
 
-type LeftOut = { readonly nomination: ListedNomination; readonly why: WhyNotListed };
+type IneligibleNomination = {
+  readonly nomination: ListedNomination;
+  readonly why: IneligibilityReason;
+};
 
-type LeftOutListProps = { readonly language: Language; readonly leftOut: readonly LeftOut[] };
+type IneligibleListProps = {
+  readonly language: Language;
+  readonly ineligible: readonly IneligibleNomination[];
+};
 
-/** The nominations that wait and cannot be voted on now, each with the reason; nothing without any. */
-export const LeftOutList = ({ language, leftOut }: LeftOutListProps) => {
-  const words = openingWords[language];
-  return leftOut.length === 0 ? null : (
+/**
+ * Renders the waiting nominations that cannot be voted on now, each with the reason. Renders
+ * nothing if there are none.
+ */
+export const IneligibleNominationList = ({ language, ineligible }: IneligibleListProps) => {
+  const messages = openingMessages[language];
+  return ineligible.length === 0 ? null : (
     <section aria-labelledby="left-out">
-      <h2 id="left-out">{words.leftOut}</h2>
-      <p>{words.leftOutLead}</p>
+      <h2 id="left-out">{messages.leftOut}</h2>
+      <p>{messages.leftOutLead}</p>
       <SummaryList
-        rows={leftOut.map(({ nomination, why }) => ({
+        rows={ineligible.map(({ nomination, why }) => ({
           label: nomination.nominee.name,
           value: (
             <>
-              {sentence(why, language)}
+              {describeIneligibility(why, language)}
               <div class="hint">{awardTitle(nomination.award, language)}</div>
             </>
           ),
@@ -208,20 +219,22 @@ export const LeftOutList = ({ language, leftOut }: LeftOutListProps) => {
   );
 };
 
-const sentence = (why: WhyNotListed, language: Language): string => {
-  const words = openingWords[language].why;
+const describeIneligibility = (why: IneligibilityReason, language: Language): string => {
+  const messages = openingMessages[language].why;
   switch (why.kind) {
     case "frozen":
-      return words.frozen(shortDate(dayOf(why.since)));
+      return messages.frozen(formatShortDate(toLocalDate(why.since)));
     case "published":
-      return words.published(shortDate(dayOf(why.until)));
+      return messages.published(formatShortDate(toLocalDate(why.until)));
     case "on-another-list":
-      return words["on-another-list"](why.title);
+      return messages["on-another-list"](why.title);
     case "campaign-expired":
-      return why.until === undefined ? words.campaign : words.campaignSince(shortDate(why.until));
+      return why.until === undefined
+        ? messages.campaign
+        : messages.campaignSince(formatShortDate(why.until));
     case "not-secret":
-      return words["not-secret"](why.mayVote, sessionRules.leastSecret);
+      return messages["not-secret"](why.mayVote, sessionRules.minVotersForSecrecy);
     case "out-of-reach":
-      return words["out-of-reach"](why.mayVote, why.needed);
+      return messages["out-of-reach"](why.mayVote, why.needed);
   }
 };

@@ -2,33 +2,40 @@ import { Id } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import { reasonNotAsked } from "../../platform/pure/reason-not-asked.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { bodiesOf, type SessionBody } from "../session-body.rules.ts";
-import { type Listing, listingFor, waitingNominations } from "../session-nominations.ts";
-import { quorumForAll } from "../thresholds.rules.ts";
-import { voteWords } from "../votes.messages.ts";
-import { checkList } from "./check-list.ts";
+import { legacyFormReason } from "../../platform/pure/reason-not-asked.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { listOpenableBodies, type SessionBody } from "../session-body.rules.ts";
+import {
+  type WaitingList,
+  loadWaitingList,
+  loadWaitingListWithHistory,
+} from "../session-nominations.ts";
+import { quorumForList } from "../thresholds.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { checkSessionEligibility } from "./check-list.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import {
   type SessionForm,
   type SessionFormError,
-  suggestedClosing,
-  suggestedTitle,
+  suggestClosingDay,
+  suggestSessionTitle,
 } from "./session-form.rules.ts";
-import { openSession, type Prepared, prepareSession } from "./start-session.ts";
+import { openSession, type PrepareSessionResult, prepareSession } from "./start-session.ts";
 
-type OpenVisit = Pick<SignedInVisit, "method" | "query" | "form" | "frame" | "viewer">;
-type Desk = {
-  readonly visit: OpenVisit;
+type OpenSessionRequest = Pick<
+  SignedInRequest,
+  "method" | "query" | "form" | "pageContext" | "viewer"
+>;
+type FormContext = {
+  readonly visit: OpenSessionRequest;
   readonly season: Season;
   readonly body: SessionBody;
-  readonly waiting: Listing;
+  readonly waiting: WaitingList;
 };
 
 const dependencies = [
@@ -40,72 +47,84 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Opens a session over the nominations that wait: the form on GET; on POST a last look, then the act. */
+/**
+ * Handles the page for opening a session on the waiting nominations. GET shows the form; POST shows
+ * a preview, then opens the session.
+ */
 export const openSessionRoute =
-  (world: DepsFrom<typeof dependencies>) =>
-  async (visit: OpenVisit): Promise<Reply> => {
-    const { method, query, form, viewer } = visit;
-    const season = await world.registry.season(query.get("season") ?? "");
-    if (!season) throw new NotFound("season");
-    const bodies = bodiesOf(viewer, await world.registry.clusters(season.year));
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: OpenSessionRequest): Promise<Reply> => {
+    const { method, query, form, viewer } = request;
+    const season = await deps.registry.findSeason(query.get("season") ?? "");
+    if (!season) throw new NotFound("The requested season was not found");
+    const bodies = listOpenableBodies(viewer, await deps.registry.listClusters(season.year));
     const body = bodies.find(({ kind }) => kind === query.get("body"));
-    if (!body) throw new Forbidden("session");
+    if (!body)
+      throw new Forbidden(
+        `The viewer may not open a session of the requested body in season ${season.id}`,
+      );
     if (method === "GET") {
-      const desk = { visit, season, body, waiting: await listingFor(world)(season, body) };
-      return formPage(world, desk, world.random.id("s"), blank(world, desk), []);
+      const context = {
+        visit: request,
+        season,
+        body,
+        waiting: await loadWaitingList(deps)(season, body),
+      };
+      return showForm(deps, context, deps.random.id("s"), defaultForm(deps, context), []);
     }
-    const waiting = await waitingNominations(world)(season, body);
-    const desk = { visit, season, body, waiting };
+    const waiting = await loadWaitingListWithHistory(deps)(season, body);
+    const context = { visit: request, season, body, waiting };
     const id = Id.safeParse(form.get("id"));
-    if (!id.success || !id.data.startsWith("s-")) throw new InvalidInput("id");
-    const typed = typedIn(form);
+    if (!id.success || !id.data.startsWith("s-"))
+      throw new InvalidInput("The form field id is not a valid session id");
+    const formInput = readFormInput(form);
     const opening = {
       id: id.data,
       season,
       body,
       waiting,
       openedBy: viewer.person.id,
-      form: typed,
+      form: formInput,
     };
     switch (form.getAll("step").join()) {
       case "edit":
-        return formPage(world, desk, id.data, typed, []);
+        return showForm(deps, context, id.data, formInput, []);
       case "open": {
-        const opened = await openSession(world)(opening);
-        if (opened.outcome === "refused") {
-          return formPage(world, desk, id.data, typed, opened.errors);
+        const result = await openSession(deps)(opening);
+        if (result.outcome === "refused") {
+          return showForm(deps, context, id.data, formInput, result.errors);
         }
-        const said = opened.outcome === "elsewhere" ? "?said=elsewhere" : "";
-        return seeOther(`/sessions/${opened.session.id}${said}`);
+        const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
+        return seeOther(`/sessions/${result.session.id}${noticeQuery}`);
       }
       default: {
-        const prepared = await prepareSession(world)(opening);
+        const prepared = await prepareSession(deps)(opening);
         return prepared.outcome === "prepared"
-          ? preview(desk, typed, prepared)
-          : formPage(world, desk, id.data, typed, prepared.errors);
+          ? showPreview(context, formInput, prepared)
+          : showForm(deps, context, id.data, formInput, prepared.errors);
       }
     }
   };
 
-const preview = (
-  { visit, season }: Desk,
+const showPreview = (
+  { visit: request, season }: FormContext,
   form: SessionForm,
-  { session, list }: Extract<Prepared, { outcome: "prepared" }>,
+  { session, list }: Extract<PrepareSessionResult, { outcome: "prepared" }>,
 ): Promise<Reply> =>
-  show(
+  htmlReply(
     PreviewSessionPage({
-      frame: visit.frame,
+      pageContext: request.pageContext,
       session,
       form,
-      leftOut: list.leftOut,
+      ineligible: list.ineligible,
       seasonName: season.name,
-      keptBack: list.fit
+      keptBack: list.eligible
         .filter(({ nominationId }) => !form.nominations.includes(nominationId))
         .map(({ name }) => name),
     }),
   );
 
-const typedIn = (form: URLSearchParams): SessionForm => {
+const readFormInput = (form: URLSearchParams): SessionForm => {
   const text = (name: string) => form.get(name) ?? "";
   return {
     title: text("title"),
@@ -116,51 +135,59 @@ const typedIn = (form: URLSearchParams): SessionForm => {
     date: text("date"),
     time: text("time"),
     nominations: form.getAll("nominations"),
-    keptReason: form.get("keptReason") ?? reasonNotAsked,
+    keptReason: form.get("keptReason") ?? legacyFormReason,
   };
 };
 
-const nameOf = ({ visit, body }: Desk): string =>
-  body.kind === "council" ? voteWords[visit.frame.language].council : body.cluster.name;
+const bodyDisplayName = ({ visit: request, body }: FormContext): string =>
+  body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
 
-const blank = ({ clock }: Pick<World, "clock">, desk: Desk): SessionForm => ({
-  title: suggestedTitle({ season: desk.season, body: desk.body.kind }, desk.visit.frame.language),
+const defaultForm = ({ clock }: Pick<Deps, "clock">, context: FormContext): SessionForm => ({
+  title: suggestSessionTitle(
+    { season: context.season, body: context.body.kind },
+    context.visit.pageContext.language,
+  ),
   note: "",
   agenda: "",
   opensDate: "",
   opensTime: "",
-  date: suggestedClosing(clock.now()),
+  date: suggestClosingDay(clock.now()),
   time: "17:00",
-  nominations: desk.waiting.nominations.map(({ id }) => id),
+  nominations: context.waiting.nominations.map(({ id }) => id),
   keptReason: "",
 });
 
-const formPage = async (
-  world: Pick<World, "clock" | "nominations" | "registry">,
-  desk: Desk,
+const showForm = async (
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+  context: FormContext,
   formId: string,
   form: SessionForm,
   errors: readonly SessionFormError[],
 ): Promise<Reply> => {
-  const { visit, season, body, waiting } = desk;
-  const day = dayOf(world.clock.now());
-  const { fit, leftOut, electorate, rules } = await checkList(world)(season, body, waiting, {
-    day,
-    ticked: errors.length > 0 ? form.nominations : [],
-  });
+  const { visit: request, season, body, waiting } = context;
+  const day = toLocalDate(deps.clock.now());
+  const { eligible, ineligible, electorate, rules } = await checkSessionEligibility(deps)(
+    season,
+    body,
+    waiting,
+    {
+      day,
+      selectedIds: errors.length > 0 ? form.nominations : [],
+    },
+  );
   const markup = OpenSessionPage({
-    frame: visit.frame,
+    pageContext: request.pageContext,
     formId,
-    bodyName: nameOf(desk),
+    bodyName: bodyDisplayName(context),
     seasonName: season.name,
-    fit,
-    leftOut,
+    eligible,
+    ineligible,
     electorate,
-    quorum: quorumForAll(fit, electorate, day, { rules }),
+    quorum: quorumForList(eligible, electorate, day, { rules }),
     form,
     errors,
   });
-  return show(markup, errors.length > 0 ? 422 : 200);
+  return htmlReply(markup, errors.length > 0 ? 422 : 200);
 };
 
 export const handler = page({

@@ -1,7 +1,10 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of opening a session: the form, what cannot go on the list, and the last look. */
-export const openingWords = catalogue({
+/**
+ * Messages for opening a session: the form, the reasons a nomination is ineligible, and the
+ * preview.
+ */
+export const openingMessages = defineMessages({
   vi: {
     form: {
       title: "Mở phiên bỏ phiếu",
@@ -150,104 +153,108 @@ export const openingWords = catalogue({
     form: {
       title: "Open a session",
       lead: (body: string) =>
-        `${body}. The next step shows everything once more; nothing is sent before that.`,
-      name: "Name of the session",
+        `${body}. You can review everything on the next page. Nothing is sent until you confirm.`,
+      name: "Session name",
       nameHint: "Example: Emulation flags of 2022",
       suggested: {
         lead: { cluster: "Vote on", council: "Vote on" },
         general: (year: number) => `the awards of ${year}`,
       },
       note: "Preparatory note",
-      noteHint: "What members should know before they vote; on the ballot and in the mail.",
+      noteHint:
+        "What members should know before they vote. Shown on the ballot and in the invitation email.",
       agenda: "Agenda",
-      agendaHint: "One item a line. Example: Adopt the list of nominees",
+      agendaHint: "One item per line. Example: Adopt the list of nominees",
       opensDate: "Opening day",
       opensDateHint:
-        "Leave empty to take ballots at once. With a later day the invitations still go out now, and say from when members may vote.",
+        "Leave empty to open voting immediately. If you choose a later day, the invitations are still sent now and say when voting opens.",
       opensTime: "Opening time",
       opensTimeHint: "Time in Vietnam, for example 08:00",
       date: "Closing day",
-      dateHint: "Whoever has not voted by then is recorded as absent.",
+      dateHint: "Members who have not voted by then are recorded as absent.",
       time: "Closing time",
       timeHint: "Time in Vietnam, for example 17:00",
       nominations: "Nominees",
-      nominationsHint: "Untick those to be left for a later session, and say why below.",
-      keptReason: "Why some are left for a later session",
+      nominationsHint:
+        "Untick any that you want to leave for a later session, and give the reason below.",
+      keptReason: "Reason for leaving nominees for a later session",
       keptReasonHint:
-        "Needed when you untick any. Whoever nominates gets it by mail; the page of the session and the minutes say it too.",
-      empty: "No nomination of this season waits for this body.",
+        "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
+      empty: "No nominations from this season are waiting for this body.",
       electorate: "Electorate",
       electorateColumns: { name: "Name", unit: "Organisation", recused: "Does not vote on" },
       quorum: (quorum: number, members: number) =>
-        `${members} members; at least ${quorum} have to vote for the session to count.`,
-      places: (places: number) => `${places} flags are left for the cluster in this season.`,
-      button: "Look it over before opening",
+        `${members} members; at least ${quorum} must vote for the session to be valid.`,
+      places: (places: number) => `The cluster has ${places} flags left this season.`,
+      button: "Review before opening",
       errors: {
-        "title-missing": () => "The session needs a name, for example: Emulation flags of 2022",
+        "title-missing": () => "Enter a session name, for example: Emulation flags of 2022",
         "title-long": () => "The name is longer than 200 characters",
         "note-long": () => "The note is longer than 2,000 characters",
         "agenda-lines": () => "The agenda is longer than 20 lines",
         "agenda-line-long": () => "A line of the agenda is longer than 200 characters",
         "opens-unreadable": () =>
-          "Give an opening day and time, for example 12/10/2022 and 08:00, or leave both empty to open at once",
-        "opens-past": () => "The opening day has passed; leave day and time empty to open at once",
-        "opens-too-late": () => "The opening day may be 60 days from today at most",
-        "date-unreadable": () => "Give a closing day and time, for example 16/10/2022 and 17:00",
-        "closes-too-soon": () => "The session has to close at least 10 minutes after its opening",
-        "closes-too-late": () => "A session may stay open for 60 days at most",
+          "Enter an opening day and time, for example 12/10/2022 and 08:00, or leave both empty to open immediately",
+        "opens-past": () =>
+          "The opening day has passed. Leave the day and time empty to open immediately",
+        "opens-too-late": () => "The opening day must be within 60 days of today",
+        "date-unreadable": () => "Enter a closing day and time, for example 16/10/2022 and 17:00",
+        "closes-too-soon": () => "The session must close at least 10 minutes after it opens",
+        "closes-too-late": () => "A session can stay open for at most 60 days",
         "nobody-listed": () => "Tick at least one nomination",
         "not-waiting": () =>
-          "Some nominations no longer wait (withdrawn, or on another list). The list below is the present one",
-        "no-electorate": () => "The registry names no member of this body",
+          "Some nominations are no longer waiting (they were withdrawn or are on another list). The list below has been updated",
+        "no-electorate": () => "The registry lists no members of this body",
         "left-out": (names: string) =>
-          `These cannot go on the list: ${names}. The reasons are below; your other choices are kept`,
+          `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
         "kept-long": () =>
-          "The reason for leaving some to a later session is longer than 1,000 characters",
+          "The reason for leaving nominees for a later session is longer than 1,000 characters",
         "no-places-of-kind": (names: string) =>
-          `The cluster has no flag left this season for this kind of nominee; untick: ${names}`,
-        "no-places": () => "The cluster has put forward all its flags; please untick the flags",
+          `The cluster has no flags left this season for this kind of nominee. Untick: ${names}`,
+        "no-places": () => "The cluster has used all its flags. Untick the flag nominations",
       },
     },
     leftOut: "Not on the list this time",
     leftOutLead: "These nominations stay as they are and wait for a later session.",
     why: {
       frozen: (day: string) =>
-        `On hold since ${day}, because something connected with it is not concluded; it may go on a later list when it goes on.`,
+        `On hold since ${day}, because a related matter is unresolved. It can go on a later list once the hold is lifted.`,
       published: (day: string) =>
-        `Published until the end of ${day}, so that anybody may object; open the session after that.`,
+        `Published for public objections until the end of ${day}. Open the session after that.`,
       "on-another-list": (title: string) => `On the list of another session: ${title}.`,
-      campaign: "The campaign of this season is not in force on the day of the session.",
+      campaign: "This season’s campaign is not in force on the day of the session.",
       campaignSince: (day: string) =>
-        `The campaign of this season ended on ${day}, before the day of the session.`,
+        `This season’s campaign ended on ${day}, before the day of the session.`,
       "not-secret": (mayVote: number, least: number) =>
-        `Without those of the same unit or province ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote; it takes ${least} for a vote to be secret.`,
+        `Excluding those from the same unit or province, ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote. A secret vote needs at least ${least}.`,
       "out-of-reach": (mayVote: number, needed: number) =>
-        `It takes ${needed} agreeing votes and ${mayVote} may vote, so it cannot pass even if everybody agrees.`,
+        `It needs ${needed} votes in favour, but only ${mayVote} may vote, so it cannot pass even if everyone agrees.`,
     },
     preview: {
-      title: "Look it over before the session opens",
-      lead: "Nothing has been sent yet. Opening fixes the list and the electorate, and the invitations go out at once.",
+      title: "Review the session before opening it",
+      lead: "Nothing has been sent yet. Opening the session fixes the list and the electorate, and sends the invitations immediately.",
       session: "Session",
-      opens: "Ballots from",
+      opens: "Voting opens",
       atOnce: "as soon as the invitations are sent",
       voters: "Who is invited",
-      invited: (invited: number) => `${invited} members get a mail with a link of their own.`,
+      invited: (invited: number) =>
+        `${invited} members will each receive an email with their own link.`,
       notInvited: (names: string) =>
-        `Not invited, being of the unit or province of every nominee: ${names}.`,
+        `Not invited, because they are from the same unit or province as every nominee: ${names}.`,
       recusedFrom: (names: string) => `Does not vote on: ${names}`,
       fromAll: "Votes on every nominee",
       quorum: (quorum: number, mayVote: number) =>
-        `The session counts if at least ${quorum} of the ${mayVote} invited vote.`,
+        `The session is valid if at least ${quorum} of the ${mayVote} invited members vote.`,
       list: "What is voted on",
-      columns: { name: "Nominee", award: "Award", mayVote: "May vote", needed: "Must agree" },
+      columns: { name: "Nominee", award: "Award", mayVote: "May vote", needed: "Votes needed" },
       neededOf: (needed: number, basis: number) => `${needed}/${basis}`,
       keptBack: (names: string, reason: string) =>
         `Left for a later session, as you chose: ${names}.${reason && ` Reason: ${reason}`}`,
-      rules: "How it is counted",
-      ruleDay: (day: string) => `By the rules in force on ${day}.`,
+      rules: "How the votes are counted",
+      ruleDay: (day: string) => `Under the rules in force on ${day}.`,
       regulated: (number: string, issuer: string) =>
-        `Among them is regulation ${number} of ${issuer}.`,
+        `They include regulation ${number} issued by ${issuer}.`,
       passing: {
         percent: (percent: number) => `Passes if ${percent}% or more agree`,
         share: (parts: number, of: number) => `Passes if ${parts}/${of} or more agree`,
@@ -255,31 +262,32 @@ export const openingWords = catalogue({
       },
       basis: {
         counted: {
-          "without-recused": "of all members who may vote on the nominee, absent ones included",
-          "all-members": "of all members, absent and recused ones included",
+          "without-recused":
+            "out of all members who may vote on the nominee, including absent members",
+          "all-members": "out of all members, including absent and recused members",
         },
         "left-out": {
-          "without-recused": "of the members who voted on the nominee",
-          "all-members": "of the members who voted on the nominee and those who are recused",
+          "without-recused": "out of the members who voted on the nominee",
+          "all-members": "out of the members who voted on the nominee and those who are recused",
         },
       },
       ties: {
-        "by-score": "Nominees are ranked by agreeing votes, then by appraised score.",
-        "votes-only": "Nominees are ranked by agreeing votes only, not by appraised score.",
+        "by-score": "Nominees are ranked by votes in favour, then by appraised score.",
+        "votes-only": "Nominees are ranked by votes in favour only, not by appraised score.",
       },
       returning: (parts: number, of: number) =>
         `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
       rounds: (rounds: number) =>
         rounds === 1
-          ? "Between equals at the last place the chair decides at once, without another round."
-          : `Equals at the last place are voted on again, ${rounds} rounds at most; then the chair decides.`,
+          ? "If there is a tie for the last place, the chair decides without another round."
+          : `Nominees tied for the last place are voted on again, for at most ${rounds} rounds in total. After that, the chair decides.`,
       places: (places: number) => `The cluster may still put forward ${places} flags.`,
       source: (source: string) => `Basis: ${source}.`,
-      defaultSource: "A default of the system; no regulation confirms it yet.",
-      unconfirmed: "Not compared with the text of the decree.",
-      then: "List and electorate cannot be changed after the opening; the session can be extended, reminded of, or cancelled until it is counted.",
+      defaultSource: "This is a system default that no regulation has confirmed yet.",
+      unconfirmed: "Not yet checked against the text of the decree.",
+      then: "The list and the electorate cannot be changed after opening. Until the count, you can extend or cancel the session and send reminders.",
       open: "Open the session and send the invitations",
-      edit: "Change something",
+      edit: "Make changes",
     },
   },
 });

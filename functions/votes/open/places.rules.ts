@@ -1,55 +1,65 @@
 import type { Candidate, Session } from "../../../schemas/session.ts";
 import type { PlacesByKind } from "../../../schemas/vote-rule.ts";
 import { finalResults } from "../results.rules.ts";
-import { hasPlaces, isUnderWay, withPlaceKinds } from "../../../schemas/rules/rounds.rules.ts";
+import {
+  hasLimitedPlaces,
+  isSessionUnfinished,
+  withPlaceKinds,
+} from "../../../schemas/rules/rounds.rules.ts";
 
-/** What limits the flags of a cluster in one season. */
-type Quota = {
+/** The inputs that limit a cluster's flags in one season. */
+type FlagQuota = {
   readonly seasonPlaces: number;
   readonly byKind: PlacesByKind | undefined;
   /** The cluster's member alliances. */
   readonly allianceIds: readonly string[];
-  /** The cluster's other sessions of the season. */
+  /** The cluster's other sessions in the season. */
   readonly earlier: readonly Session[];
 };
 
 /**
- * Flags that a cluster may still put forward. Those given count, and those that an unfinished session
- * may still give. A division by kind applies only where it fits within the season's number.
+ * Returns how many flags a cluster may still award, after subtracting those already awarded and
+ * those an unfinished session may award. The split by kind applies only if it fits within the
+ * season's total.
  */
-export const placesLeft = (
-  quota: Quota,
+export const remainingFlagPlaces = (
+  quota: FlagQuota,
 ): { readonly flagPlaces: number; readonly placesByKind?: PlacesByKind } => {
   const { seasonPlaces, byKind, earlier } = quota;
   const flagPlaces = earlier.reduce(
-    (left, session) => left - placesTaken(session, session.candidates, session.flagPlaces),
+    (remaining, session) =>
+      remaining - countPlacesTaken(session, session.candidates, session.flagPlaces),
     seasonPlaces,
   );
   if (!byKind || byKind.alliance + byKind.cooperative === 0) return { flagPlaces };
   const placesByKind = {
-    alliance: placesLeftOfKind(quota, "alliance", byKind.alliance),
-    cooperative: placesLeftOfKind(quota, "cooperative", byKind.cooperative),
+    alliance: remainingPlacesOfKind(quota, "alliance", byKind.alliance),
+    cooperative: remainingPlacesOfKind(quota, "cooperative", byKind.cooperative),
   };
   const total = placesByKind.alliance + placesByKind.cooperative;
   return total > flagPlaces ? { flagPlaces } : { flagPlaces: total, placesByKind };
 };
 
-const placesLeftOfKind = (
-  { allianceIds, earlier }: Quota,
+const remainingPlacesOfKind = (
+  { allianceIds, earlier }: FlagQuota,
   kind: keyof PlacesByKind,
   places: number,
 ): number =>
-  earlier.reduce((left, session) => {
+  earlier.reduce((remaining, session) => {
     const ofKind = withPlaceKinds(session.candidates, allianceIds).filter(
       ({ placeKind }) => placeKind === kind,
     );
     const offered = session.placesByKind?.[kind] ?? session.flagPlaces;
-    return Math.max(0, left - placesTaken(session, ofKind, offered));
+    return Math.max(0, remaining - countPlacesTaken(session, ofKind, offered));
   }, places);
 
-const placesTaken = (session: Session, candidates: readonly Candidate[], offered = 0): number => {
-  const ids = new Set(candidates.filter(hasPlaces).map(({ nominationId }) => nominationId));
-  if (isUnderWay(session)) return Math.min(offered, ids.size);
+const countPlacesTaken = (
+  session: Session,
+  candidates: readonly Candidate[],
+  offered = 0,
+): number => {
+  const ids = new Set(candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId));
+  if (isSessionUnfinished(session)) return Math.min(offered, ids.size);
   return finalResults(session).filter(
     ({ outcome, nominationId }) => outcome === "chosen" && ids.has(nominationId),
   ).length;

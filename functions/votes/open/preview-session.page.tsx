@@ -5,89 +5,99 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { describeRule } from "../describe-rule.rules.ts";
-import { sessionWords } from "../follow/sessions.messages.ts";
-import { hasPlaces, votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { quorumForAll, reachOf } from "../thresholds.rules.ts";
-import { voteWords } from "../votes.messages.ts";
-import { LeftOutList } from "./open-session.page.tsx";
-import { openingWords } from "./opening.messages.ts";
+import { describeVoteRule } from "../describe-rule.rules.ts";
+import { sessionMessages } from "../follow/sessions.messages.ts";
+import { hasLimitedPlaces, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { quorumForList, computePassRequirement } from "../thresholds.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { IneligibleNominationList } from "./open-session.page.tsx";
+import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm } from "./session-form.rules.ts";
-import type { WhyNotListed } from "./why-not-listed.rules.ts";
+import type { IneligibilityReason } from "./why-not-listed.rules.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** As it would be opened. */
+  readonly pageContext: PageContext;
+  /** The session that confirming would open. Not stored yet. */
   readonly session: Session;
   readonly seasonName: string;
   readonly form: SessionForm;
-  /** What could be voted on and was not ticked. */
+  /** Names of the eligible nominees that were not selected. */
   readonly keptBack: readonly string[];
-  readonly leftOut: readonly {
+  readonly ineligible: readonly {
     readonly nomination: ListedNomination;
-    readonly why: WhyNotListed;
+    readonly why: IneligibilityReason;
   }[];
 };
 
-/** Everything that opening a session will do, before any of it is done. */
+/**
+ * Renders the preview of a session before it is opened: its details, voters, nominees and counting
+ * rules.
+ */
 export const PreviewSessionPage = (props: Props) => {
-  const { frame, session, seasonName, keptBack, leftOut } = props;
-  const { language } = frame;
-  const words = openingWords[language].preview;
+  const { pageContext, session, seasonName, keptBack, ineligible } = props;
+  const { language } = pageContext;
+  const messages = openingMessages[language].preview;
   return (
-    <Layout frame={frame} title={words.title}>
-      <PageHead title={words.title} over={seasonName} lead={words.lead} />
-      <Facts frame={frame} session={session} />
-      <Invited frame={frame} session={session} />
-      <ListToVote language={language} session={session} />
+    <Layout pageContext={pageContext} title={messages.title}>
+      <PageHead title={messages.title} caption={seasonName} lead={messages.lead} />
+      <SessionSummary pageContext={pageContext} session={session} />
+      <InvitedVoters pageContext={pageContext} session={session} />
+      <NomineeTable language={language} session={session} />
       {keptBack.length > 0 && (
-        <p>{words.keptBack(keptBack.join("; "), session.keptBack?.reason ?? "")}</p>
+        <p>{messages.keptBack(keptBack.join("; "), session.keptBack?.reason ?? "")}</p>
       )}
-      <LeftOutList language={language} leftOut={leftOut} />
-      <SessionRules language={language} session={session} />
-      <Confirm {...props} />
+      <IneligibleNominationList language={language} ineligible={ineligible} />
+      <CountingRules language={language} session={session} />
+      <ConfirmOpening {...props} />
     </Layout>
   );
 };
 
-const Facts = ({ frame: { language }, session }: Pick<Props, "frame" | "session">) => {
-  const { show } = sessionWords[language];
-  const words = openingWords[language].preview;
+const SessionSummary = ({
+  pageContext: { language },
+  session,
+}: Pick<Props, "pageContext" | "session">) => {
+  const { show } = sessionMessages[language];
+  const messages = openingMessages[language].preview;
   const { title, bodyName, calledAt, opensAt, closesAt, note, agenda = [] } = session;
-  const opens = calledAt === undefined ? words.atOnce : dateAndTime(opensAt, language);
+  const opens = calledAt === undefined ? messages.atOnce : formatDateTime(opensAt, language);
   return (
     <SummaryList
       rows={[
-        { label: words.session, value: title },
-        { label: sessionWords[language].columns.body, value: bodyName },
-        { label: words.opens, value: opens },
-        { label: show.closes, value: dateAndTime(closesAt, language) },
+        { label: messages.session, value: title },
+        { label: sessionMessages[language].columns.body, value: bodyName },
+        { label: messages.opens, value: opens },
+        { label: show.closes, value: formatDateTime(closesAt, language) },
         ...(agenda.length === 0
           ? []
-          : [{ label: openingWords[language].form.agenda, value: agenda.join("\n") }]),
+          : [{ label: openingMessages[language].form.agenda, value: agenda.join("\n") }]),
         ...(note === "" ? [] : [{ label: show.note, value: note }]),
       ]}
     />
   );
 };
 
-const Invited = ({ frame: { language }, session }: Pick<Props, "frame" | "session">) => {
-  const words = openingWords[language].preview;
+const InvitedVoters = ({
+  pageContext: { language },
+  session,
+}: Pick<Props, "pageContext" | "session">) => {
+  const messages = openingMessages[language].preview;
   const { candidates, electorate, opensAt } = session;
-  const invited = votersOf(session, 1);
-  const rest = electorate.filter((voter) => !invited.includes(voter));
-  const nameOf = (id: string) => candidates.find((one) => one.nominationId === id)?.name ?? id;
+  const invited = roundVoters(session, 1);
+  const notInvited = electorate.filter((voter) => !invited.includes(voter));
+  const candidateName = (id: string) =>
+    candidates.find((candidate) => candidate.nominationId === id)?.name ?? id;
   return (
     <section aria-labelledby="invited">
-      <h2 id="invited">{words.voters}</h2>
+      <h2 id="invited">{messages.voters}</h2>
       <p>
-        {words.invited(invited.length)}{" "}
-        {words.quorum(
-          quorumForAll(candidates, electorate, dayOf(opensAt), session),
+        {messages.invited(invited.length)}{" "}
+        {messages.quorum(
+          quorumForList(candidates, electorate, toLocalDate(opensAt), session),
           invited.length,
         )}
       </p>
@@ -96,31 +106,33 @@ const Invited = ({ frame: { language }, session }: Pick<Props, "frame" | "sessio
           label: name,
           value:
             recusedFrom.length === 0
-              ? words.fromAll
-              : words.recusedFrom(recusedFrom.map(nameOf).join("; ")),
+              ? messages.fromAll
+              : messages.recusedFrom(recusedFrom.map(candidateName).join("; ")),
         }))}
       />
-      {rest.length > 0 && <p>{words.notInvited(rest.map(({ name }) => name).join("; "))}</p>}
+      {notInvited.length > 0 && (
+        <p>{messages.notInvited(notInvited.map(({ name }) => name).join("; "))}</p>
+      )}
     </section>
   );
 };
 
-const Confirm = ({ frame, session, form }: Props) => {
-  const words = openingWords[frame.language].preview;
+const ConfirmOpening = ({ pageContext, session, form }: Props) => {
+  const messages = openingMessages[pageContext.language].preview;
   return (
     <ConfirmStep
-      frame={frame}
-      action={frame.path}
-      act={words.open}
-      preview={{ step: "open", edit: words.edit }}
+      pageContext={pageContext}
+      action={pageContext.path}
+      submitLabel={messages.open}
+      preview={{ step: "open", edit: messages.edit }}
       values={{ ...form, id: session.id }}
     >
-      <p>{words.then}</p>
+      <p>{messages.then}</p>
     </ConfirmStep>
   );
 };
 
-type ListToVoteProps = {
+type NomineeTableProps = {
   readonly language: Language;
   readonly session: Pick<
     Session,
@@ -128,21 +140,21 @@ type ListToVoteProps = {
   >;
 };
 
-/** What a session votes on, and how many must agree to each nominee, before anybody has voted. */
-const ListToVote = ({ language, session }: ListToVoteProps) => {
-  const words = openingWords[language].preview;
-  const day = dayOf(session.opensAt);
+/** Renders a session's nominees, with the number of eligible voters and votes needed for each. */
+const NomineeTable = ({ language, session }: NomineeTableProps) => {
+  const messages = openingMessages[language].preview;
+  const day = toLocalDate(session.opensAt);
   return (
     <DataTable
-      caption={words.list}
+      caption={messages.list}
       columns={[
-        { key: "name", title: words.columns.name },
-        { key: "award", title: words.columns.award },
-        { key: "mayVote", title: words.columns.mayVote, numeric: true },
-        { key: "needed", title: words.columns.needed, numeric: true },
+        { key: "name", title: messages.columns.name },
+        { key: "award", title: messages.columns.award },
+        { key: "mayVote", title: messages.columns.mayVote, numeric: true },
+        { key: "needed", title: messages.columns.needed, numeric: true },
       ]}
       rows={session.candidates.map((candidate) => {
-        const { mayVote, needed, basis } = reachOf(
+        const { mayVote, needed, basis } = computePassRequirement(
           candidate,
           session.electorate,
           sessionRule(session, candidate.award, day),
@@ -151,14 +163,14 @@ const ListToVote = ({ language, session }: ListToVoteProps) => {
           name: candidate.name,
           award: awardTitle(candidate.award, language),
           mayVote: String(mayVote),
-          needed: words.neededOf(needed, basis),
+          needed: messages.neededOf(needed, basis),
         };
       })}
     />
   );
 };
 
-type SessionRulesProps = {
+type CountingRulesProps = {
   readonly language: Language;
   readonly session: Pick<
     Session,
@@ -166,33 +178,35 @@ type SessionRulesProps = {
   >;
 };
 
-/** How a session will be counted: the rule of each of its awards on its day, with where it stands. */
-const SessionRules = ({ language, session }: SessionRulesProps) => {
-  const words = openingWords[language].preview;
-  const day = dayOf(session.opensAt);
+/** Renders the voting rule of each award on the session's opening day, with its legal source. */
+const CountingRules = ({ language, session }: CountingRulesProps) => {
+  const messages = openingMessages[language].preview;
+  const day = toLocalDate(session.opensAt);
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
   const { regulations = [] } = session;
   return (
     <section aria-labelledby="rules">
-      <h2 id="rules">{words.rules}</h2>
-      <p>{words.ruleDay(shortDate(day))}</p>
+      <h2 id="rules">{messages.rules}</h2>
+      <p>{messages.ruleDay(formatShortDate(day))}</p>
       {regulations.map(({ number, issuer }) => (
-        <p>{words.regulated(number, issuer)}</p>
+        <p>{messages.regulated(number, issuer)}</p>
       ))}
       {awards.map((award) => (
         <>
           <h3>{awardTitle(award, language)}</h3>
           <ul>
-            {describeRule(sessionRule(session, award, day), hasPlaces({ award }), language).map(
-              (line) => (
-                <li>{line}</li>
-              ),
-            )}
+            {describeVoteRule(
+              sessionRule(session, award, day),
+              hasLimitedPlaces({ award }),
+              language,
+            ).map((line) => (
+              <li>{line}</li>
+            ))}
           </ul>
         </>
       ))}
-      {session.flagPlaces !== undefined && <p>{words.places(session.flagPlaces)}</p>}
-      {session.placesByKind && <p>{voteWords[language].placesByKind(session.placesByKind)}</p>}
+      {session.flagPlaces !== undefined && <p>{messages.places(session.flagPlaces)}</p>}
+      {session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
     </section>
   );
 };

@@ -1,4 +1,4 @@
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { AwardCodeSchema } from "../../../schemas/nomination.ts";
 import {
@@ -10,27 +10,27 @@ import {
 } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { after, dayOf } from "../../../schemas/values/dates.ts";
-import { atWork } from "../../../schemas/values/working-days.ts";
-import { openingWords } from "./opening.messages.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import { nextWorkingTime } from "../../../schemas/values/working-days.ts";
+import { openingMessages } from "./opening.messages.ts";
 
-/** The form as it was filled in. */
+/** The fields of the form for opening a session. */
 export type SessionForm = {
   readonly title: string;
   readonly note: string;
-  /** A line each. */
+  /** One item per line. */
   readonly agenda: string;
-  /** Both empty: the session opens at once. */
+  /** If this and `opensTime` are empty, the session opens immediately. */
   readonly opensDate: string;
   readonly opensTime: string;
   readonly date: string;
   readonly time: string;
   readonly nominations: readonly string[];
-  /** Why others that wait are left for a later session. */
+  /** Why the unselected nominations are deferred to a later session. */
   readonly keptReason: string;
 };
 
-/** What is wrong with the form, by field. */
+/** A validation error on one field of the session form. */
 export type SessionFormError = {
   readonly field: "title" | "note" | "agenda" | "opensDate" | "date" | "nominations" | "keptReason";
   readonly problem:
@@ -53,15 +53,14 @@ export type SessionFormError = {
     | "no-places-of-kind"
     | "kept-missing"
     | "kept-long";
-  /** Nominees that it is about. */
+  /** Names of the nominees that the error concerns. */
   readonly names?: readonly string[];
 };
 
-/** A session form that can be acted on, or what is wrong with it. */
-type ReadSessionForm =
+type ParseSessionFormResult =
   | {
       readonly outcome: "complete";
-      /** When ballots are taken from; `now` unless a later time was typed. */
+      /** When voting opens: now, unless a later time was entered. */
       readonly opensAt: Instant;
       readonly closesAt: Instant;
       readonly agenda: readonly string[];
@@ -69,102 +68,115 @@ type ReadSessionForm =
     }
   | { readonly outcome: "incomplete"; readonly errors: readonly SessionFormError[] };
 
-/** Reads what was typed; `now` decides whether the closing is soon or late enough. */
-export const readSessionForm = (typed: SessionForm, now: Instant): ReadSessionForm => {
-  const title = Line.parse(typed.title);
-  const note = Prose.parse(typed.note);
-  const keptReason = Prose.parse(typed.keptReason);
-  const agenda = agendaLines(typed.agenda);
-  const opensAt = openingTime(typed, now);
-  const closesAt = closingTime(typed.date, typed.time);
+/**
+ * Normalises and validates the session form. The opening and closing times are checked against
+ * `now`.
+ */
+export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSessionFormResult => {
+  const title = Line.parse(formInput.title);
+  const note = Prose.parse(formInput.note);
+  const keptReason = Prose.parse(formInput.keptReason);
+  const agenda = parseAgendaLines(formInput.agenda);
+  const opensAt = parseOpeningTime(formInput, now);
+  const closesAt = parseVietnamDateTime(formInput.date, formInput.time);
   const errors: SessionFormError[] = [
     ...(title === "" ? [{ field: "title", problem: "title-missing" } as const] : []),
     ...(title.length > 200 ? [{ field: "title", problem: "title-long" } as const] : []),
-    ...(typed.nominations.length === 0
+    ...(formInput.nominations.length === 0
       ? [{ field: "nominations", problem: "nobody-listed" } as const]
       : []),
-    ...(keptReason.length > sessionRules.longestWhy
+    ...(keptReason.length > sessionRules.maxExplanationLength
       ? [{ field: "keptReason", problem: "kept-long" } as const]
       : []),
-    ...openingErrors(opensAt, now),
-    ...closingErrors(closesAt, opensAt ?? now),
+    ...validateOpeningTime(opensAt, now),
+    ...validateClosingTime(closesAt, opensAt ?? now),
     ...(note.length > 2000 ? [{ field: "note", problem: "note-long" } as const] : []),
-    ...agendaErrors(agenda),
+    ...validateAgenda(agenda),
   ];
   if (opensAt === undefined || closesAt === undefined || errors.length > 0) {
     return { outcome: "incomplete", errors };
   }
-  const form = { ...typed, title, note, keptReason, agenda: agenda.join("\n") };
+  const form = { ...formInput, title, note, keptReason, agenda: agenda.join("\n") };
   return { outcome: "complete", opensAt: opensAt > now ? opensAt : now, closesAt, agenda, form };
 };
 
-const agendaLines = (typed: string): string[] =>
-  typed
+const parseAgendaLines = (formInput: string): string[] =>
+  formInput
     .split(/\r?\n/u)
     .map((line) => Line.parse(line))
     .filter((line) => line !== "");
 
-const agendaErrors = (agenda: readonly string[]): SessionFormError[] => {
-  if (agenda.length > sessionRules.agendaLines)
+const validateAgenda = (agenda: readonly string[]): SessionFormError[] => {
+  if (agenda.length > sessionRules.maxAgendaLines)
     return [{ field: "agenda", problem: "agenda-lines" }];
-  return agenda.some((line) => line.length > sessionRules.agendaLine)
+  return agenda.some((line) => line.length > sessionRules.maxAgendaLineLength)
     ? [{ field: "agenda", problem: "agenda-line-long" }]
     : [];
 };
 
-const openingTime = (
+const parseOpeningTime = (
   { opensDate, opensTime }: Pick<SessionForm, "opensDate" | "opensTime">,
   now: Instant,
 ): Instant | undefined =>
-  opensDate.trim() === "" && opensTime.trim() === "" ? now : closingTime(opensDate, opensTime);
+  opensDate.trim() === "" && opensTime.trim() === ""
+    ? now
+    : parseVietnamDateTime(opensDate, opensTime);
 
-/** A time that has passed since the form was shown opens the session at once. */
-const openingErrors = (opensAt: Instant | undefined, now: Instant): SessionFormError[] => {
+/**
+ * An opening time earlier today is accepted, because it may have passed while the form was open.
+ */
+const validateOpeningTime = (opensAt: Instant | undefined, now: Instant): SessionFormError[] => {
   if (opensAt === undefined) return [{ field: "opensDate", problem: "opens-unreadable" }];
-  if (dayOf(opensAt) < dayOf(now)) return [{ field: "opensDate", problem: "opens-past" }];
-  return opensAt > after(now, sessionRules.longest)
+  if (toLocalDate(opensAt) < toLocalDate(now))
+    return [{ field: "opensDate", problem: "opens-past" }];
+  return opensAt > addSeconds(now, sessionRules.maxOpenSeconds)
     ? [{ field: "opensDate", problem: "opens-too-late" }]
     : [];
 };
 
-const closingErrors = (closesAt: Instant | undefined, opensAt: Instant): SessionFormError[] => {
+const validateClosingTime = (
+  closesAt: Instant | undefined,
+  opensAt: Instant,
+): SessionFormError[] => {
   if (closesAt === undefined) return [{ field: "date", problem: "date-unreadable" }];
-  if (closesAt < after(opensAt, sessionRules.shortest)) {
+  if (closesAt < addSeconds(opensAt, sessionRules.minOpenSeconds)) {
     return [{ field: "date", problem: "closes-too-soon" }];
   }
-  return closesAt > after(opensAt, sessionRules.longest)
+  return closesAt > addSeconds(opensAt, sessionRules.maxOpenSeconds)
     ? [{ field: "date", problem: "closes-too-late" }]
     : [];
 };
 
-type Facts = {
+type TitleInput = {
   readonly season: Pick<Season, "name" | "year" | "awards">;
   readonly body: Session["body"];
 };
 
 /**
- * The name that is suggested for a session: what the body does, and what the season is about. A
- * season's own name often begins with such a verb, which is not said twice; whose session it is
- * stands beside the name wherever that is read.
+ * Suggests a session title from the voting body and the season. The Vietnamese title does not
+ * repeat a verb that the season's name starts with. The body's name is left out, because it is
+ * always shown next to the title.
  */
-export const suggestedTitle = (facts: Facts, language: Language): string =>
-  language === "vi" ? vietnamese(facts) : english(facts);
+export const suggestSessionTitle = (input: TitleInput, language: Language): string =>
+  language === "vi" ? vietnameseTitle(input) : englishTitle(input);
 
-const vietnamese = ({ season: { name, year }, body }: Facts): string => {
-  const { lead, general } = openingWords.vi.form.suggested;
+const vietnameseTitle = ({ season: { name, year }, body }: TitleInput): string => {
+  const { lead, general } = openingMessages.vi.form.suggested;
   const verb = /^(bình xét|suy tôn|xét)([ ,]|$)/iu;
-  const about = name.trim().replace(/^xét (?=tặng|khen thưởng|đề nghị)/iu, "");
-  if (verb.test(about)) return about;
-  if (/^(tặng|khen thưởng|đề nghị)/iu.test(about)) return `${lead[body]} ${lowerFirst(about)}`;
-  return /^năm \d+$/iu.test(about) ? `${lead[body]} ${general(year)}` : `${lead[body]}: ${about}`;
+  const subject = name.trim().replace(/^xét (?=tặng|khen thưởng|đề nghị)/iu, "");
+  if (verb.test(subject)) return subject;
+  if (/^(tặng|khen thưởng|đề nghị)/iu.test(subject)) return `${lead[body]} ${lowerFirst(subject)}`;
+  return /^năm \d+$/iu.test(subject)
+    ? `${lead[body]} ${general(year)}`
+    : `${lead[body]}: ${subject}`;
 };
 
-const english = ({ season: { year, awards }, body }: Facts): string => {
-  const { lead, general } = openingWords.en.form.suggested;
+const englishTitle = ({ season: { year, awards }, body }: TitleInput): string => {
+  const { lead, general } = openingMessages.en.form.suggested;
   const [only, ...others] = awards.flatMap((code) => AwardCodeSchema.safeParse(code).data ?? []);
   return only === undefined || others.length > 0
     ? `${lead[body]} ${general(year)}`
-    : `${lead[body]} ${awardOf(only).name.en}, ${year}`;
+    : `${lead[body]} ${getAward(only).name.en}, ${year}`;
 };
 
 const lowerFirst = (text: string): string =>
@@ -172,15 +184,20 @@ const lowerFirst = (text: string): string =>
 
 const timePattern = /^([01]?\d|2[0-3])(?:[:hg.]|\s)?([0-5]\d)$/u;
 
-/** The moment of a typed day and time in Vietnam; `17:00`, `17h00` and `1700` are the same. */
-export const closingTime = (day: string, time: string): Instant | undefined => {
+/**
+ * Parses a date and a time of day in Vietnam time (UTC+7). Accepts `17:00`, `17h00` and `1700`.
+ * Returns undefined if either is invalid.
+ */
+export const parseVietnamDateTime = (day: string, time: string): Instant | undefined => {
   const [, hour, minute] = timePattern.exec(time.trim().toLowerCase()) ?? [];
   if (!LocalDate.safeParse(day).success || hour === undefined || minute === undefined) return;
   return new Date(`${day}T${hour.padStart(2, "0")}:${minute}:00.000+07:00`).toISOString();
 };
 
-const usualDays = 5;
+const defaultSessionDays = 5;
 
-/** The last day of a session, as a form proposes it: five days on, when people are at work. */
-export const suggestedClosing = (now: Instant): LocalDate =>
-  dayOf(atWork(after(now, usualDays * 86_400)));
+/**
+ * Returns the default closing day for a new session: five days from now, moved to a working day.
+ */
+export const suggestClosingDay = (now: Instant): LocalDate =>
+  toLocalDate(nextWorkingTime(addSeconds(now, defaultSessionDays * 86_400)));

@@ -2,185 +2,208 @@ import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { after, dayOf, secondsBetween } from "../../../schemas/values/dates.ts";
+import { addSeconds, toLocalDate, secondsBetween } from "../../../schemas/values/dates.ts";
 import { StaleWrite, Unavailable } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { withAwards } from "../../nominations/past-awards.ts";
-import type { World } from "../../ports/deps.ts";
-import { hasPlaces, isUnderWay, withPlaceKinds } from "../../../schemas/rules/rounds.rules.ts";
+import { attachPastAwards } from "../../nominations/past-awards.ts";
+import type { Deps } from "../../ports/deps.ts";
+import {
+  hasLimitedPlaces,
+  isSessionUnfinished,
+  withPlaceKinds,
+} from "../../../schemas/rules/rounds.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
-import { waitingNominations, type Waiting } from "../session-nominations.ts";
-import { voteWords } from "../votes.messages.ts";
-import { type CheckedList, checkList } from "./check-list.ts";
-import { placesLeft } from "./places.rules.ts";
-import { readSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
+import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { type SessionEligibility, checkSessionEligibility } from "./check-list.ts";
+import { remainingFlagPlaces } from "./places.rules.ts";
+import { parseSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
 
-/** The session that is open now, or why none was opened; `elsewhere`: another has the whole list. */
-type Opened =
+/**
+ * The opened session, or the validation errors. `elsewhere`: another unfinished session already has
+ * all the selected nominations.
+ */
+type OpenSessionResult =
   | { readonly outcome: "opened" | "elsewhere"; readonly session: Session }
   | { readonly outcome: "refused"; readonly errors: readonly SessionFormError[] };
 
 /**
- * Fixes list and electorate, and starts the vote. Of several sessions that are opened over the same
- * nominees at once, one is; and none with a nominee who leaves or is frozen at that moment.
+ * Stores a new session with its fixed list and electorate, and starts its workflow. Of concurrent
+ * attempts on the same nominees only one succeeds, and none includes a nominee that is withdrawn or
+ * frozen at the same moment.
  */
 export const openSession =
-  (world: Pick<World, "clock" | "executions" | "nominations" | "registry" | "sessions">) =>
-  (opening: Opening): Promise<Opened> =>
+  (deps: Pick<Deps, "clock" | "executions" | "nominations" | "registry" | "sessions">) =>
+  (input: OpenSessionInput): Promise<OpenSessionResult> =>
     retryOnConflict(
-      async (attempt): Promise<Opened> => {
+      async (attempt): Promise<OpenSessionResult> => {
         const waiting =
           attempt === 1
-            ? opening.waiting
-            : await waitingNominations(world)(opening.season, opening.body);
-        // Sent before: what was opened then stands, even if its nominations no longer wait.
-        const before = await world.sessions.find(opening.id);
-        if (before) return start(world, before, opening);
-        const wanted = await asTheyStand(world, opening.form.nominations, waiting);
-        const rest = leftOut(opening.form, waiting, world.clock.now());
-        const all = { ...wanted, nominations: [...wanted.nominations, ...rest] };
-        const prepared = await prepareSession(world)({ ...opening, waiting: all });
+            ? input.waiting
+            : await loadWaitingListWithHistory(deps)(input.season, input.body);
+        // A resubmitted form returns the existing session, even though its nominations are no
+        // longer waiting.
+        const existing = await deps.sessions.find(input.id);
+        if (existing) return startWorkflow(deps, existing, input);
+        const selected = await reloadSelected(deps, input.form.nominations, waiting);
+        const unselected = listUnselected(input.form, waiting, deps.clock.now());
+        const all = { ...selected, nominations: [...selected.nominations, ...unselected] };
+        const prepared = await prepareSession(deps)({ ...input, waiting: all });
         if (prepared.outcome === "refused") {
-          const session = sessionWithAll(opening.form.nominations, waiting);
+          const session = findSessionWithAll(input.form.nominations, waiting);
           return session ? { outcome: "elsewhere", session } : prepared;
         }
-        const candidates = await withAwards(world)(prepared.session.candidates);
-        const session = await openFrom(world, { ...prepared.session, candidates }, wanted);
-        if (session) return start(world, session, opening);
-        throw new StaleWrite(`The nominations of session ${opening.id} changed`);
+        const candidates = await attachPastAwards(deps)(prepared.session.candidates);
+        const session = await tryStoreSession(deps, { ...prepared.session, candidates }, selected);
+        if (session) return startWorkflow(deps, session, input);
+        throw new StaleWrite(
+          `The nominations of session ${input.id} changed while it was being opened`,
+        );
       },
       {
         maxAttempts: 16,
         onExhausted: (cause) => {
-          throw new Unavailable(`The nominations of session ${opening.id} keep changing`, {
+          throw new Unavailable(`The nominations of session ${input.id} keep changing`, {
             cause,
           });
         },
       },
     );
 
-/** Those that were ticked, read again one by one: a list is a moment older. */
-const asTheyStand = async (
-  { nominations }: Pick<World, "nominations">,
-  ticked: readonly string[],
-  waiting: Waiting,
-): Promise<Waiting> => {
-  const listed = waiting.nominations.filter(({ id }) => ticked.includes(id));
+/** Reloads the selected nominations by id, because the listing may be stale. */
+const reloadSelected = async (
+  { nominations }: Pick<Deps, "nominations">,
+  selectedIds: readonly string[],
+  waiting: WaitingListWithHistory,
+): Promise<WaitingListWithHistory> => {
+  const listed = waiting.nominations.filter(({ id }) => selectedIds.includes(id));
   const found = await nominations.findMany(listed.map(({ id }) => id));
-  const here = listed.flatMap(({ id, visit }) =>
-    found.filter((one) => one.id === id && one.visit === visit && one.state === "in-stage"),
+  const stillWaiting = listed.flatMap(({ id, visit }) =>
+    found.filter(
+      (nomination) =>
+        nomination.id === id && nomination.visit === visit && nomination.state === "in-stage",
+    ),
   );
-  return { ...waiting, nominations: here };
+  return { ...waiting, nominations: stillWaiting };
 };
 
-/** The session as it was written; undefined when its list does not stand any more. */
-const openFrom = async (
-  { sessions }: Pick<World, "sessions">,
+/** Stores the new session. Returns undefined if its nominations changed concurrently. */
+const tryStoreSession = async (
+  { sessions }: Pick<Deps, "sessions">,
   session: Session,
-  list: Waiting,
+  list: WaitingListWithHistory,
 ): Promise<Session | undefined> => {
   try {
-    return await sessions.open(session, list);
+    return await sessions.create(session, list);
   } catch (error) {
-    // Of transactions that meet, one may hear that the store was busy.
+    // Conflicting transactions can also fail as `Unavailable`.
     if (error instanceof StaleWrite || error instanceof Unavailable) return undefined;
     throw error;
   }
 };
 
-/** A session under way that has everybody who was ticked. */
-const sessionWithAll = (ticked: readonly string[], { earlier }: Waiting): Session | undefined =>
+/** Finds an unfinished session that contains all the selected nominations. */
+const findSessionWithAll = (
+  selectedIds: readonly string[],
+  { earlier }: WaitingListWithHistory,
+): Session | undefined =>
   earlier.find(
     (session) =>
-      isUnderWay(session) &&
-      ticked.length > 0 &&
-      ticked.every((id) => session.candidates.some(({ nominationId }) => nominationId === id)),
+      isSessionUnfinished(session) &&
+      selectedIds.length > 0 &&
+      selectedIds.every((id) => session.candidates.some(({ nominationId }) => nominationId === id)),
   );
 
-/** The workflow waits from now on, also for a session that opens later. */
-const start = async (
-  { executions, clock }: Pick<World, "clock" | "executions">,
+/** Starts the session's workflow now, even if voting opens later. */
+const startWorkflow = async (
+  { executions, clock }: Pick<Deps, "clock" | "executions">,
   session: Session,
-  { openedBy }: Opening,
+  { openedBy }: OpenSessionInput,
 ) => {
-  if (session.openedBy !== openedBy) throw new StaleWrite("another session bears this id");
+  if (session.openedBy !== openedBy)
+    throw new StaleWrite(`Session ${session.id} already exists and was opened by another user`);
   await executions.startSession(session, secondsBetween(clock.now(), session.closesAt));
   return { outcome: "opened", session } as const;
 };
 
-/** Who opens a session of what; `id` comes from the form, so that sending it twice opens one. */
-type Opening = {
+/** The input for opening a session. `id` comes from the form and makes resubmission idempotent. */
+type OpenSessionInput = {
   readonly id: Id;
   readonly season: Season;
   readonly body: SessionBody;
-  readonly waiting: Waiting;
+  readonly waiting: WaitingListWithHistory;
   readonly openedBy: string;
   readonly form: SessionForm;
 };
 
-/** The session as it would be opened, with the whole list that it was chosen from; or why not. */
-export type Prepared =
-  | { readonly outcome: "prepared"; readonly session: Session; readonly list: CheckedList }
+/**
+ * The session that would be opened, with the eligibility of all waiting nominations, or the
+ * validation errors.
+ */
+export type PrepareSessionResult =
+  | { readonly outcome: "prepared"; readonly session: Session; readonly list: SessionEligibility }
   | { readonly outcome: "refused"; readonly errors: readonly SessionFormError[] };
 
-/** Fixes list and electorate of a session from what was typed, and changes nothing yet. */
+/** Validates the form and builds a session with its list, electorate and rules. Writes nothing. */
 export const prepareSession =
-  (world: Pick<World, "clock" | "nominations" | "registry">) =>
-  async (opening: Opening): Promise<Prepared> => {
-    const { season, body, waiting } = opening;
-    const now = world.clock.now();
-    const read = readSessionForm(opening.form, now);
-    if (read.outcome === "incomplete") return { outcome: "refused", errors: read.errors };
-    const list = await checkList(world)(season, body, waiting, {
-      day: dayOf(read.opensAt),
-      ticked: read.form.nominations,
+  (deps: Pick<Deps, "clock" | "nominations" | "registry">) =>
+  async (input: OpenSessionInput): Promise<PrepareSessionResult> => {
+    const { season, body, waiting } = input;
+    const now = deps.clock.now();
+    const parsed = parseSessionForm(input.form, now);
+    if (parsed.outcome === "incomplete") return { outcome: "refused", errors: parsed.errors };
+    const list = await checkSessionEligibility(deps)(season, body, waiting, {
+      day: toLocalDate(parsed.opensAt),
+      selectedIds: parsed.form.nominations,
     });
-    // The leader usually has a voter, so the request cache holds it by now.
+    // The leading organisation usually has a voter, so it is already in the request cache.
     const leader =
-      body.kind === "cluster" ? await world.registry.organisation(body.cluster.leader) : undefined;
-    const wanted = new Set(read.form.nominations);
-    const candidates = list.fit.filter(({ nominationId }) => wanted.has(nominationId));
-    const wrong = listError(wanted, list);
-    if (wrong) return { outcome: "refused", errors: [wrong] };
+      body.kind === "cluster"
+        ? await deps.registry.findOrganisation(body.cluster.leader)
+        : undefined;
+    const selectedIds = new Set(parsed.form.nominations);
+    const candidates = list.eligible.filter(({ nominationId }) => selectedIds.has(nominationId));
+    const selectionError = validateSelection(selectedIds, list);
+    if (selectionError) return { outcome: "refused", errors: [selectionError] };
 
-    const kept = new Set(leftOut(opening.form, waiting, now).map(({ id }) => id));
-    const keptBack = list.fit.filter(({ nominationId }) => kept.has(nominationId));
+    const deferredIds = new Set(listUnselected(input.form, waiting, now).map(({ id }) => id));
+    const keptBack = list.eligible.filter(({ nominationId }) => deferredIds.has(nominationId));
     const names = keptBack.map(({ name }) => name);
-    if (names.length > 0 && read.form.keptReason === "") {
+    if (names.length > 0 && parsed.form.keptReason === "") {
       return {
         outcome: "refused",
         errors: [{ field: "keptReason", problem: "kept-missing", names }],
       };
     }
-    const placed = listWithPlaces(opening, candidates, list);
-    const noPlaces = placesError(placed);
+    const placed = withFlagPlaces(input, candidates, list);
+    const noPlaces = validatePlaces(placed);
     if (noPlaces) return { outcome: "refused", errors: [noPlaces] };
-    const { opensAt, closesAt, agenda, form } = read;
+    const { opensAt, closesAt, agenda, form } = parsed;
     const regulations = list.regulations.filter(({ awards }) =>
       candidates.some(({ award }) => awards.includes(award)),
     );
     const session: Session = {
-      id: opening.id,
+      id: input.id,
       body: body.kind,
       ...(body.kind === "cluster" && { clusterId: body.cluster.id }),
       ...(leader && { leader: { organisationId: leader.id, province: leader.province } }),
-      bodyName: body.kind === "cluster" ? body.cluster.name : voteWords.vi.council,
+      bodyName: body.kind === "cluster" ? body.cluster.name : voteMessages.vi.council,
       seasonId: season.id,
       title: form.title,
       note: form.note,
       ...(agenda.length > 0 && { agenda: [...agenda] }),
-      ...cancelledBefore(waiting.earlier, wanted),
+      ...findEarlierCancellations(waiting.earlier, selectedIds),
       ...(regulations.length > 0 && { regulations }),
       rules: Object.fromEntries(candidates.map(({ award }) => [award, list.rules[award]])),
       ...(keptBack.length > 0 && {
         keptBack: {
-          reason: read.form.keptReason,
+          reason: parsed.form.keptReason,
           nominees: keptBack.map(({ nominationId, name }) => ({ nominationId, name })),
         },
       }),
       electorate: list.electorate.map((voter) => ({
         ...voter,
-        recusedFrom: voter.recusedFrom.filter((id) => wanted.has(id)),
+        recusedFrom: voter.recusedFrom.filter((id) => selectedIds.has(id)),
       })),
       ...placed,
       opensAt,
@@ -191,56 +214,75 @@ export const prepareSession =
       state: "open",
       keys: [],
       results: [],
-      openedBy: opening.openedBy,
+      openedBy: input.openedBy,
       version: 0,
     };
     return { outcome: "prepared", session, list };
   };
 
-/** What the minutes tell, and what keeps whoever fears a result from cancelling until it fits. */
-const cancelledBefore = (
+/**
+ * Lists earlier sessions on any of the same nominees that were cancelled after ballots were cast.
+ * The minutes report them, and they prevent cancelling repeatedly to avoid a result.
+ */
+const findEarlierCancellations = (
   earlier: readonly Session[],
-  wanted: ReadonlySet<string>,
+  selectedIds: ReadonlySet<string>,
 ): Pick<Session, "cancelledBefore"> => {
-  const before = earlier.flatMap(({ state, cancelled, title, candidates }) =>
+  const cancellations = earlier.flatMap(({ state, cancelled, title, candidates }) =>
     state === "cancelled" &&
     cancelled?.cast !== undefined &&
-    candidates.some(({ nominationId }) => wanted.has(nominationId))
+    candidates.some(({ nominationId }) => selectedIds.has(nominationId))
       ? [{ ...cancelled, title }]
       : [],
   );
-  return before.length === 0 ? {} : { cancelledBefore: before };
+  return cancellations.length === 0 ? {} : { cancelledBefore: cancellations };
 };
 
-/** A form may have been shown before what came since: that goes on the next list by itself. */
-const secondsToBeSeen = 3600;
+/**
+ * Nominations newer than this may have arrived after the form was shown, so omitting them needs no
+ * reason.
+ */
+const newNominationGraceSeconds = 3600;
 
-/** What has waited and was not ticked: of whatever could be voted on, whoever opens has to say why. */
-const leftOut = (form: SessionForm, { nominations }: Waiting, now: Instant): ListedNomination[] =>
+/**
+ * Returns the waiting nominations that were not selected. The opener must give a reason for those
+ * that are eligible.
+ */
+const listUnselected = (
+  form: SessionForm,
+  { nominations }: WaitingListWithHistory,
+  now: Instant,
+): ListedNomination[] =>
   nominations.filter(
-    ({ id, since }) => !form.nominations.includes(id) && since <= after(now, -secondsToBeSeen),
+    ({ id, since }) =>
+      !form.nominations.includes(id) && since <= addSeconds(now, -newNominationGraceSeconds),
   );
 
-/** What was ticked and cannot be voted on: it no longer waits, or something keeps it off the list. */
-const listError = (
-  wanted: ReadonlySet<string>,
-  { fit, leftOut, electorate }: CheckedList,
+/**
+ * Returns an error if a selected nomination is no longer waiting or is ineligible, or if the
+ * electorate is empty.
+ */
+const validateSelection = (
+  selectedIds: ReadonlySet<string>,
+  { eligible, ineligible, electorate }: SessionEligibility,
 ): SessionFormError | undefined => {
-  const out = leftOut.filter(
-    ({ nomination, why }) => wanted.has(nomination.id) && why.kind !== "on-another-list",
+  const selectedIneligible = ineligible.filter(
+    ({ nomination, why }) => selectedIds.has(nomination.id) && why.kind !== "on-another-list",
   );
-  const there = fit.filter(({ nominationId }) => wanted.has(nominationId)).length + out.length;
-  if (there !== wanted.size) return { field: "nominations", problem: "not-waiting" };
+  const waitingCount =
+    eligible.filter(({ nominationId }) => selectedIds.has(nominationId)).length +
+    selectedIneligible.length;
+  if (waitingCount !== selectedIds.size) return { field: "nominations", problem: "not-waiting" };
   if (electorate.length === 0) return { field: "nominations", problem: "no-electorate" };
-  if (out.length === 0) return undefined;
-  const names = out.map(({ nomination }) => nomination.nominee.name);
+  if (selectedIneligible.length === 0) return undefined;
+  const names = selectedIneligible.map(({ nomination }) => nomination.nominee.name);
   return { field: "nominations", problem: "left-out", names };
 };
 
 type PlacedList = Pick<Session, "candidates" | "flagPlaces" | "placesByKind">;
 
 /** A nominee for whom no place is left could only lose, so it is not put to a vote. */
-const placesError = ({
+const validatePlaces = ({
   candidates,
   flagPlaces,
   placesByKind,
@@ -255,16 +297,19 @@ const placesError = ({
     : undefined;
 };
 
-/** The session's list with its places. The council has no quota, nor has a list without flags. */
-const listWithPlaces = (
-  { season, body, waiting }: Opening,
+/**
+ * Adds the remaining flag places to the session's list. Council sessions and lists without flags
+ * have no quota.
+ */
+const withFlagPlaces = (
+  { season, body, waiting }: OpenSessionInput,
   candidates: Session["candidates"],
-  { rules }: CheckedList,
+  { rules }: SessionEligibility,
 ): PlacedList => {
-  const flag = candidates.find(hasPlaces);
+  const flag = candidates.find(hasLimitedPlaces);
   if (body.kind === "council" || !flag) return { candidates };
   const allianceIds = body.cluster.members;
-  const places = placesLeft({
+  const places = remainingFlagPlaces({
     seasonPlaces: season.flagsPerCluster,
     byKind: rules[flag.award]?.placesByKind,
     allianceIds,

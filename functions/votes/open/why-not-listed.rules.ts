@@ -5,11 +5,11 @@ import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
 import type { Candidate, Voter } from "../../../schemas/session.ts";
 import type { VoteRule } from "../../../schemas/vote-rule.ts";
-import { dayOf, inForce } from "../../../schemas/values/dates.ts";
-import { reachOf } from "../thresholds.rules.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { computePassRequirement } from "../thresholds.rules.ts";
 
-/** Why a nomination that waits cannot go on the list of a session. */
-export type WhyNotListed =
+/** Why a waiting nomination cannot be put on a session's list. */
+export type IneligibilityReason =
   | { readonly kind: "frozen"; readonly since: Instant }
   | { readonly kind: "published"; readonly until: Instant }
   | { readonly kind: "on-another-list"; readonly title: string }
@@ -17,12 +17,12 @@ export type WhyNotListed =
   | { readonly kind: "not-secret"; readonly mayVote: number }
   | { readonly kind: "out-of-reach"; readonly mayVote: number; readonly needed: number };
 
-/** What is known of a nomination that waits, and of the session that it would go before. */
-export type ListFacts = {
+/** The facts about a waiting nomination and a planned session that determine eligibility. */
+export type EligibilityFacts = {
   readonly candidate: Pick<Candidate, "nominationId">;
-  /** The mark that keeps it where it is. */
+  /** Set if the nomination is frozen. */
   readonly frozen: Pick<Freeze, "at"> | undefined;
-  /** Until when anybody may object. */
+  /** The end of the public objection period. */
   readonly published?: Pick<NonNullable<Nomination["published"]>, "until"> | undefined;
   readonly campaign: Pick<Campaign, "from" | "until"> | undefined;
   readonly electorate: readonly Pick<Voter, "recusedFrom">[];
@@ -31,17 +31,22 @@ export type ListFacts = {
   readonly day: LocalDate;
 };
 
-/** The first thing that keeps a nomination off the list; undefined when it may be voted on. */
-export const whyNotListed = (facts: ListFacts): WhyNotListed | undefined => {
+/**
+ * Returns the first reason a nomination cannot be put on a session's list, or undefined if it is
+ * eligible.
+ */
+export const findIneligibilityReason = (
+  facts: EligibilityFacts,
+): IneligibilityReason | undefined => {
   const { candidate, frozen, published, campaign, electorate, rule, day } = facts;
   if (frozen) return { kind: "frozen", since: frozen.at };
-  if (published && dayOf(published.until) >= day)
+  if (published && toLocalDate(published.until) >= day)
     return { kind: "published", until: published.until };
-  if (campaign === undefined || !inForce(campaign, day)) {
+  if (campaign === undefined || !isInForce(campaign, day)) {
     const until = campaign?.until;
     return { kind: "campaign-expired", ...(until !== undefined && { until }) };
   }
-  const { mayVote, needed, passable } = reachOf(candidate, electorate, rule);
-  if (mayVote < sessionRules.leastSecret) return { kind: "not-secret", mayVote };
+  const { mayVote, needed, passable } = computePassRequirement(candidate, electorate, rule);
+  if (mayVote < sessionRules.minVotersForSecrecy) return { kind: "not-secret", mayVote };
   return passable ? undefined : { kind: "out-of-reach", mayVote, needed };
 };

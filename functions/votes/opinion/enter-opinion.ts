@@ -4,37 +4,44 @@ import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { after } from "../../../schemas/values/dates.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
-import type { World } from "../../ports/deps.ts";
-import { ballotPaper, readAnswers, type TypedAnswers } from "../ballot/ballot.rules.ts";
-import { findOpinionSession } from "../find-session.ts";
-import { candidatesOf, votersOf } from "../../../schemas/rules/rounds.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
+import type { Deps } from "../../ports/deps.ts";
+import {
+  buildBallotPaper,
+  parseBallotAnswers,
+  type BallotFormInput,
+} from "../ballot/ballot.rules.ts";
+import { loadSessionForOpinions } from "../find-session.ts";
+import { roundCandidates, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { absenceRuleFor } from "../seats.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import type { OpinionReader } from "../session-body.rules.ts";
-import { OpinionStandingPage, type ShownStanding } from "./opinion-standing.page.tsx";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import type { OpinionReaderRole } from "../session-body.rules.ts";
+import { OpinionStatusPage, type DisplayedOpinionStatus } from "./opinion-standing.page.tsx";
 import { OpinionPage } from "./opinion.page.tsx";
-import { awaitedScan, scanAwaiting, standingOf } from "./opinion.rules.ts";
-import { bytesOf, recordReading } from "./record-reading.ts";
-import { requestedPage } from "./scan-pages.rules.ts";
+import { getScanUploadStatus, buildScanPollQuery, getOpinionStatus } from "./opinion.rules.ts";
+import { loadScanBytes, recordReading } from "./record-reading.ts";
+import { getRequestedScanPage } from "./scan-pages.rules.ts";
 
-type OpinionVisit = Pick<
-  SignedInVisit,
-  "method" | "params" | "query" | "form" | "frame" | "viewer" | "path"
+type OpinionRequest = Pick<
+  SignedInRequest,
+  "method" | "params" | "query" | "form" | "pageContext" | "viewer" | "path"
 >;
-type Reading = {
-  readonly visit: OpinionVisit;
+type OpinionContext = {
+  readonly visit: OpinionRequest;
   readonly session: Session;
   readonly member: Voter;
-  readonly reader: OpinionReader;
+  readonly reader: OpinionReaderRole;
   readonly opinion: WrittenOpinion | undefined;
   readonly scans: readonly OpinionScan[];
-  /** The paper that is read: the newest for whoever types it in, the same one for whoever compares. */
+  /**
+   * The scan being read: the newest one for the first reader, and the one already entered for the
+   * second.
+   */
   readonly scan: PinnedScan | undefined;
 };
 
@@ -53,166 +60,206 @@ const dependencies = [
   providers.sessions,
   providers.stampBallot,
 ];
-type OpinionWorld = DepsFrom<typeof dependencies>;
+type OpinionFixture = DepsFrom<typeof dependencies>;
 
 /**
- * The paper of one absent member: its scan, and what two people read on it, each for themselves. Nothing
- * that it answers depends on whether the member has voted.
+ * Handles the page on which two readers independently enter an absent member's written opinion from
+ * its scan. The response never depends on whether the member has voted.
  */
 export const enterOpinionRoute =
-  (world: OpinionWorld) =>
-  async (visit: OpinionVisit): Promise<Reply> => {
-    const { viewer, params, frame, method } = visit;
-    const { session, reader } = await findOpinionSession(world)(viewer, params["id"]);
-    const member = votersOf(asHeld(session), session.round).find(
+  (deps: OpinionFixture) =>
+  async (request: OpinionRequest): Promise<Reply> => {
+    const { viewer, params, pageContext, method } = request;
+    const { session, reader } = await loadSessionForOpinions(deps)(viewer, params["id"]);
+    const member = roundVoters(withCurrentHolders(session), session.round).find(
       ({ personId }) => personId === params["person"],
     );
-    if (!member) throw new NotFound("member");
-    const opinion = await world.ballotBoxes.opinion(session.id, session.round, member.personId);
-    const own = member.personId === viewer.person.id || maybeOnePerson(member, viewer.person);
-    if (reader === "compares" && (!opinion || own)) throw new NotFound("member");
+    if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
+    const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
+    const isOwnOpinion =
+      member.personId === viewer.person.id || mayBeSamePerson(member, viewer.person);
+    if (reader === "compares" && (!opinion || isOwnOpinion))
+      throw new NotFound(
+        `The viewer has no written opinion to check for this member in session ${session.id}`,
+      );
     const scans =
-      reader === "enters" ? await world.opinionScans.of(session.id, member.personId) : [];
-    const scan = (opinion?.ready === undefined ? newestOf(scans) : undefined) ?? opinion?.scan;
-    const reading = { visit, session, member, reader, opinion, scans, scan };
+      reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
+    const scan =
+      (opinion?.ready === undefined ? latestAcceptedScan(scans) : undefined) ?? opinion?.scan;
+    const context = { visit: request, session, member, reader, opinion, scans, scan };
 
-    const now = world.clock.now();
-    const open = session.state === "open" && session.closesAt > now;
-    // Two people who agree a minute before the closing would leave the member no time to vote.
-    const late = session.closesAt < after(now, sessionRules.secondsToAnswerOpinion);
-    if (visit.path.endsWith("/scan")) return scanOf(world, reading, open);
+    const now = deps.clock.now();
+    const isOpen = session.state === "open" && session.closesAt > now;
+    // An opinion entered just before closing would leave the member no time to vote instead.
+    const isTooLate = session.closesAt < addSeconds(now, sessionRules.secondsToAnswerOpinion);
+    if (request.path.endsWith("/scan")) return redirectToScan(deps, context, isOpen);
     if (absenceRuleFor(session).written !== "counted")
       return seeOther(`/sessions/${session.id}/opinions`);
-    const known = open ? opinion && standingOf(opinion) : "closed";
-    const stands = reader === "enters" && late && known !== "agreed" && open ? "late" : known;
-    if (stands === "closed" || stands === "agreed" || stands === "late") {
-      const seen =
-        opinion && readersOf(opinion).includes(viewer.person.id)
-          ? { href: `${pathOf(frame)}/scan`, scan: opinion.scan }
+    const storedStatus = isOpen ? opinion && getOpinionStatus(opinion) : "closed";
+    const status =
+      reader === "enters" && isTooLate && storedStatus !== "agreed" && isOpen
+        ? "late"
+        : storedStatus;
+    if (status === "closed" || status === "agreed" || status === "late") {
+      const visibleScan =
+        opinion && readerIds(opinion).includes(viewer.person.id)
+          ? { href: `${pagePathname(pageContext)}/scan`, scan: opinion.scan }
           : undefined;
-      const standing = { frame, session, member, standing: { stands }, scan: seen } as const;
-      return show(OpinionStandingPage(standing), method === "POST" ? 409 : 200);
+      const pageProps = {
+        pageContext,
+        session,
+        member,
+        opinionStatus: { status },
+        scan: visibleScan,
+      } as const;
+      return htmlReply(OpinionStatusPage(pageProps), method === "POST" ? 409 : 200);
     }
-    return method === "POST" ? posted(world, reading) : opened(world, reading, {}, 200);
+    return method === "POST"
+      ? handleOpinionPost(deps, context)
+      : showOpinionForm(deps, context, {}, 200);
   };
 
-const newestOf = (scans: readonly OpinionScan[]): PinnedScan | undefined => {
+const latestAcceptedScan = (scans: readonly OpinionScan[]): PinnedScan | undefined => {
   const last = scans.findLast(({ state }) => state === "accepted");
   if (last?.state !== "accepted") return undefined;
   const { sessionId: _session, personId: _person, receivedAt: _at, state: _state, ...pin } = last;
   return pin;
 };
 
-/** The scan for whoever reads it now; after the closing, for the two who have read it. */
-const scanOf = async (
-  { files }: Pick<World, "files">,
-  { visit, opinion, scan }: Reading,
-  open: boolean,
+/**
+ * Redirects to the scan. Once the session has closed, only the opinion's two readers may see it.
+ */
+const redirectToScan = async (
+  { files }: Pick<Deps, "files">,
+  { visit: request, opinion, scan }: OpinionContext,
+  isOpen: boolean,
 ): Promise<Reply> => {
-  const seen = open || readersOf(opinion).includes(visit.viewer.person.id);
-  if (!scan || !seen) throw new NotFound("scan");
-  return seeOther(await files.viewUrl(requestedPage(scan, visit.query)));
+  const mayView = isOpen || readerIds(opinion).includes(request.viewer.person.id);
+  if (!scan || !mayView)
+    throw new NotFound("The scan does not exist or is not visible to the viewer");
+  return seeOther(await files.createViewUrl(getRequestedScanPage(scan, request.query)));
 };
 
-const readersOf = (opinion: WrittenOpinion | undefined): (string | undefined)[] => [
+const readerIds = (opinion: WrittenOpinion | undefined): (string | undefined)[] => [
   opinion?.entered.by,
   opinion?.compared?.by,
 ];
 
-type Returned = Pick<
+type FormState = Pick<
   Parameters<typeof OpinionPage>[0],
-  "typed" | "errors" | "differences" | "notOffered" | "scanGone"
+  "formInput" | "errors" | "differences" | "notOffered" | "scanReplaced"
 >;
 
-const opened = async (
-  world: OpinionWorld,
-  reading: Reading,
-  returned: Returned,
+const showOpinionForm = async (
+  deps: OpinionFixture,
+  context: OpinionContext,
+  formState: FormState,
   status: number,
 ): Promise<Reply> => {
-  const { visit, session, member, reader, scans, scan } = reading;
-  const { frame, query } = visit;
-  const here = `/sessions/${session.id}/opinions/${member.personId}`;
-  const back = `${world.publicUrl}${here}?${scanAwaiting(scans.length)}`;
-  const awaited = reader === "enters" ? awaitedScan(query, scans) : undefined;
-  return show(
+  const { visit: request, session, member, reader, scans, scan } = context;
+  const { pageContext, query } = request;
+  const pagePath = `/sessions/${session.id}/opinions/${member.personId}`;
+  const returnUrl = `${deps.publicUrl}${pagePath}?${buildScanPollQuery(scans.length)}`;
+  const awaited = reader === "enters" ? getScanUploadStatus(query, scans) : undefined;
+  return htmlReply(
     OpinionPage({
-      frame,
+      pageContext,
       session,
       member,
       reader,
       awaited,
       scan,
-      paper: ballotPaper(session, member, session.round),
-      standing: standingFor(reading),
-      typed: await typedBefore(world, reading),
+      paper: buildBallotPaper(session, member, session.round),
+      standing: statusForReader(context),
+      formInput: await loadOwnReading(deps, context),
       ...(reader === "enters" && {
-        upload: await world.files.opinionForm(session.id, member.personId, back),
-        addPage: await world.files.opinionForm(session.id, member.personId, back, "add"),
+        upload: await deps.files.createOpinionUploadForm(session.id, member.personId, returnUrl),
+        addPage: await deps.files.createOpinionUploadForm(
+          session.id,
+          member.personId,
+          returnUrl,
+          "add",
+        ),
       }),
       ...(awaited?.outcome === "checking" && {
-        refresh: `${here}?${scanAwaiting(scans.length, awaited.look + 1)}`,
+        refresh: `${pagePath}?${buildScanPollQuery(scans.length, awaited.poll + 1)}`,
       }),
-      ...returned,
+      ...formState,
     }),
     status,
   );
 };
 
-/** Whoever compares is not told that the paper was typed in: they are here because it was. */
-const standingFor = ({ session, reader, opinion, scan }: Reading): ShownStanding | undefined => {
+/**
+ * Returns the status notice to show. The second reader gets none for `entered`, which is the reason
+ * they are here.
+ */
+const statusForReader = ({
+  session,
+  reader,
+  opinion,
+  scan,
+}: OpinionContext): DisplayedOpinionStatus | undefined => {
   if (!opinion || opinion.scan.id !== scan?.id) return undefined;
-  const stands = standingOf(opinion);
-  if (stands === "entered" && reader === "compares") return undefined;
-  const names = candidatesOf(session, session.round)
+  const status = getOpinionStatus(opinion);
+  if (status === "entered" && reader === "compares") return undefined;
+  const names = roundCandidates(session, session.round)
     .filter(({ nominationId }) => opinion.differing?.includes(nominationId))
     .map(({ name }) => name);
-  return { stands, names };
+  return { status, names };
 };
 
-/** What the same person has typed from the same scan before; never what the other one has. */
-const typedBefore = async (
-  world: Pick<World, "files" | "readingSealer">,
-  { visit, reader, opinion, scan }: Reading,
-): Promise<TypedAnswers | undefined> => {
-  const own = reader === "enters" ? opinion?.entered : opinion?.compared;
-  if (!opinion || opinion.scan.id !== scan?.id || own?.by !== visit.viewer.person.id) return;
-  const { answers } = world.readingSealer.open(own.sealed, await bytesOf(world)(opinion.scan));
-  return Object.fromEntries(answers.map(({ nominationId, ...typed }) => [nominationId, typed]));
+/** Loads the viewer's own earlier reading of the same scan. Never returns the other reader's. */
+const loadOwnReading = async (
+  deps: Pick<Deps, "files" | "readingSealer">,
+  { visit: request, reader, opinion, scan }: OpinionContext,
+): Promise<BallotFormInput | undefined> => {
+  const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
+  if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)
+    return;
+  const { answers } = deps.readingSealer.decrypt(
+    ownReading.sealed,
+    await loadScanBytes(deps)(opinion.scan),
+  );
+  return Object.fromEntries(
+    answers.map(({ nominationId, ...formInput }) => [nominationId, formInput]),
+  );
 };
 
-const posted = async (world: OpinionWorld, reading: Reading): Promise<Reply> => {
-  const { visit, session, member, reader, scan } = reading;
-  const { form, frame, viewer } = visit;
-  const read = readAnswers(ballotPaper(session, member, session.round), [...form.entries()]);
-  const { typed } = read;
-  if (read.outcome === "not-offered" || form.getAll("step").join() !== "record") {
-    return opened(world, reading, { typed, notOffered: true }, 400);
+const handleOpinionPost = async (deps: OpinionFixture, context: OpinionContext): Promise<Reply> => {
+  const { visit: request, session, member, reader, scan } = context;
+  const { form, pageContext, viewer } = request;
+  const parsed = parseBallotAnswers(buildBallotPaper(session, member, session.round), [
+    ...form.entries(),
+  ]);
+  const { formInput } = parsed;
+  if (parsed.outcome === "not-offered" || form.getAll("step").join() !== "record") {
+    return showOpinionForm(deps, context, { formInput, notOffered: true }, 400);
   }
-  const scanGone = scan?.id !== form.get("scan");
-  if (!scan || scanGone || read.outcome === "incomplete") {
-    const errors = read.outcome === "incomplete" ? read.errors : [];
-    return opened(world, reading, { typed, errors, scanGone }, 422);
+  const scanReplaced = scan?.id !== form.get("scan");
+  if (!scan || scanReplaced || parsed.outcome === "incomplete") {
+    const errors = parsed.outcome === "incomplete" ? parsed.errors : [];
+    return showOpinionForm(deps, context, { formInput, errors, scanReplaced }, 422);
   }
   const by = viewer.person.id;
-  const { answers } = read;
-  const recorded = await recordReading(world)(session, { member, scan, reader, by, answers });
-  if (recorded.outcome === "other-paper") {
-    return opened(world, reading, { typed, scanGone: true }, 422);
+  const { answers } = parsed;
+  const result = await recordReading(deps)(session, { member, scan, reader, by, answers });
+  if (result.outcome === "other-paper") {
+    return showOpinionForm(deps, context, { formInput, scanReplaced: true }, 422);
   }
-  if (recorded.outcome !== "kept") {
-    const standing = { stands: recorded.outcome };
-    return show(OpinionStandingPage({ frame, session, member, standing }), 409);
+  if (result.outcome !== "kept") {
+    const opinionStatus = { status: result.outcome };
+    return htmlReply(OpinionStatusPage({ pageContext, session, member, opinionStatus }), 409);
   }
-  const { opinion, differences } = recorded;
+  const { opinion, differences } = result;
   return differences.length === 0
-    ? seeOther(pathOf(frame))
-    : opened(world, { ...reading, opinion }, { typed, differences }, 422);
+    ? seeOther(pagePathname(pageContext))
+    : showOpinionForm(deps, { ...context, opinion }, { formInput, differences }, 422);
 };
 
 export const handler = page({
   name: "enter-opinion",
   for: "signed-in",
-  ahead: ({ params: { id = "" } }) => providers.sessions.get().find(id),
+  prefetch: ({ params: { id = "" } }) => providers.sessions.get().find(id),
   run: inject(dependencies, enterOpinionRoute),
 });

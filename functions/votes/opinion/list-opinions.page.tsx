@@ -1,56 +1,66 @@
-import type { SessionHead } from "../../../schemas/session.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import type { OpinionReader } from "../session-body.rules.ts";
-import type { OpinionStanding } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { OpinionReaderRole } from "../session-body.rules.ts";
+import type { OpinionStatus } from "./opinion.rules.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 
-/** A member as far as this page may tell. */
+/** A member's row on the written opinions page. Never says whether the member has voted. */
 export type AbsentMember = {
   readonly personId: string;
   readonly name: string;
-  /** How far a paper has come that was typed in for the member. */
-  readonly standing?: OpinionStanding;
+  /** The status of the member's written opinion, if one was entered. */
+  readonly opinionStatus?: OpinionStatus;
   readonly deputy?: string;
 };
 
 type Props = {
-  readonly frame: Frame;
-  readonly session: SessionHead;
-  readonly reader: OpinionReader;
-  /** It still takes ballots. */
+  readonly pageContext: PageContext;
+  readonly session: SessionSummary;
+  readonly reader: OpinionReaderRole;
+  /** The session still accepts ballots. */
   readonly open: boolean;
-  /** The rules count written opinions. */
+  /** The session's rules count written opinions. */
   readonly counted: boolean;
   readonly members: readonly AbsentMember[];
 };
 
-/** Whose paper is to be typed in or compared, and how far each has come. */
-export const ListOpinionsPage = ({ frame, session, reader, open, counted, members }: Props) => {
-  const words = opinionWords[frame.language];
+/**
+ * Renders the members whose written opinions the viewer may enter or check, with the status of
+ * each.
+ */
+export const ListOpinionsPage = ({
+  pageContext,
+  session,
+  reader,
+  open,
+  counted,
+  members,
+}: Props) => {
+  const messages = opinionMessages[pageContext.language];
   return (
-    <Layout frame={frame} title={words.title}>
-      <PageHead title={words.title} over={session.title} lead={words.lead} />
-      {!counted && <Notice kind="warning" title={words.notCounted} />}
-      {counted && !open && <Notice kind="info" title={words.closed} />}
-      {open && counted && <p class="hint">{words.chooseHint}</p>}
-      <h2>{words.choose[reader]}</h2>
-      {members.length === 0 && <p class="empty">{words.nothing}</p>}
+    <Layout pageContext={pageContext} title={messages.title}>
+      <PageHead title={messages.title} caption={session.title} lead={messages.lead} />
+      {!counted && <Notice kind="warning" title={messages.notCounted} />}
+      {counted && !open && <Notice kind="info" title={messages.closed} />}
+      {open && counted && <p class="hint">{messages.chooseHint}</p>}
+      <h2>{messages.choose[reader]}</h2>
+      {members.length === 0 && <p class="empty">{messages.nothing}</p>}
       <LinkList
-        items={members.map(({ personId, name, standing, deputy }) => ({
+        items={members.map(({ personId, name, opinionStatus, deputy }) => ({
           href: `/sessions/${session.id}/opinions/${personId}`,
           title: name,
-          hint: standing
-            ? words.hints[standing]
+          hint: opinionStatus
+            ? messages.hints[opinionStatus]
             : deputy === undefined
               ? undefined
-              : words.deputed(deputy),
+              : messages.deputed(deputy),
         }))}
       />
       <p>
-        <a href={`/sessions/${session.id}`}>{words.backToSession}</a>
+        <a href={`/sessions/${session.id}`}>{messages.backToSession}</a>
       </p>
     </Layout>
   );

@@ -1,17 +1,17 @@
 import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { findOpinionSession } from "../find-session.ts";
-import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadSessionForOpinions } from "../find-session.ts";
+import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { absenceRuleFor } from "../seats.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
-import { standingOf } from "./opinion.rules.ts";
+import { getOpinionStatus } from "./opinion.rules.ts";
 
-type ListVisit = Pick<SignedInVisit, "params" | "frame" | "viewer">;
+type ListOpinionsRequest = Pick<SignedInRequest, "params" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -21,50 +21,56 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** The members whose papers the viewer types in, or compares. It asks for no marker of any voter. */
+/**
+ * Handles the page that lists the members whose written opinions the viewer may enter or check.
+ * Reads no voter markers.
+ */
 export const listOpinions =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ params, frame, viewer }: ListVisit): Promise<Reply> => {
-    const { session, reader } = await findOpinionSession(world)(viewer, params["id"]);
-    const open = session.state === "open" && session.closesAt > world.clock.now();
-    const all = await absentMembers(world, session);
-    // What was typed in is compared by others than its member; nobody types for the second reader.
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ params, pageContext, viewer }: ListOpinionsRequest): Promise<Reply> => {
+    const { session, reader } = await loadSessionForOpinions(deps)(viewer, params["id"]);
+    const open = session.state === "open" && session.closesAt > deps.clock.now();
+    const all = await loadMemberRows(deps, session);
+    // The first reader of an open session sees every member. Otherwise, list only entered opinions,
+    // except the viewer's own.
     const members = all.filter(
-      ({ personId, standing }) =>
-        (open && reader === "enters") || (standing && personId !== viewer.person.id),
+      ({ personId, opinionStatus }) =>
+        (open && reader === "enters") || (opinionStatus && personId !== viewer.person.id),
     );
     const counted = absenceRuleFor(session).written === "counted";
-    return show(ListOpinionsPage({ frame, session, reader, open, counted, members }));
+    return htmlReply(ListOpinionsPage({ pageContext, session, reader, open, counted, members }));
   };
 
 /**
- * Each seat by whoever holds it now. Of one that was passed on no deputy is told: it would tell that
- * nobody had voted for it.
+ * Loads the current holder of each seat. The deputy of a handed-over seat is omitted, because it
+ * would reveal that the seat had not voted.
  */
-const absentMembers = (
-  world: Pick<World, "ballotBoxes" | "seating">,
+const loadMemberRows = (
+  deps: Pick<Deps, "ballotBoxes" | "seating">,
   session: Session,
 ): Promise<AbsentMember[]> => {
   const { id, round, passed = [] } = session;
-  const members = votersOf(asHeld(session), round).map(async ({ personId, name }) => {
-    const isNew = passed.some((one) => one.personId === personId);
-    const [opinion, mandate] = await Promise.all([
-      world.ballotBoxes.opinion(id, round, personId),
-      isNew ? undefined : world.seating.deputy(id, round, personId),
-    ]);
-    return {
-      personId,
-      name,
-      ...(opinion && { standing: standingOf(opinion) }),
-      ...(mandate && { deputy: mandate.name }),
-    };
-  });
+  const members = roundVoters(withCurrentHolders(session), round).map(
+    async ({ personId, name }) => {
+      const isSuccessor = passed.some((handover) => handover.personId === personId);
+      const [opinion, mandate] = await Promise.all([
+        deps.ballotBoxes.findOpinion(id, round, personId),
+        isSuccessor ? undefined : deps.seating.findMandate(id, round, personId),
+      ]);
+      return {
+        personId,
+        name,
+        ...(opinion && { opinionStatus: getOpinionStatus(opinion) }),
+        ...(mandate && { deputy: mandate.name }),
+      };
+    },
+  );
   return Promise.all(members);
 };
 
 export const handler = page({
   name: "list-opinions",
   for: "signed-in",
-  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, listOpinions),
 });

@@ -2,122 +2,136 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import type { World } from "../../ports/deps.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
-import { ballotAddress, ballotLink } from "../ballot-link.ts";
-import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import { seatedIn } from "../seats.ts";
-import type { OpinionReader } from "../session-body.rules.ts";
-import type { SessionReader } from "../session.mails.ts";
-import { opinionEntered, toCompare } from "./opinion.mails.ts";
-import { standingOf } from "./opinion.rules.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../ballot-link.ts";
+import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { loadRoundElectorate } from "../seats.ts";
+import type { OpinionReaderRole } from "../session-body.rules.ts";
+import type { SessionMailRecipient } from "../session.mails.ts";
+import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.ts";
+import { getOpinionStatus } from "./opinion.rules.ts";
 
-/** What mails about a paper are made of. */
-export type TellingOfPapers = Pick<
-  World,
+/** Dependencies for building the emails about a written opinion. */
+export type OpinionMailDeps = Pick<
+  Deps,
   "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating"
 >;
 
 /**
- * The mails to everybody whom a paper concerns after somebody has read it: the member; whoever may compare;
- * and the other reader, where the two do not agree. Nobody is told the same twice.
+ * Builds the emails that follow a reading of a written opinion: to the member, to possible second
+ * readers, and to the other reader if the two readings differ. Omits emails that were already
+ * queued.
  */
-export const mailsAbout =
-  (world: TellingOfPapers) =>
+export const buildOpinionMails =
+  (deps: OpinionMailDeps) =>
   async (
     session: Session,
     member: Voter,
     opinion: WrittenOpinion,
-    reader: OpinionReader,
+    reader: OpinionReaderRole,
   ): Promise<Mail[]> => {
     const mails = [
-      await toMember(world, session, member, opinion),
-      ...(await toReaders(world, session, member, opinion, reader)),
+      await buildMemberMail(deps, session, member, opinion),
+      ...(await buildReaderMails(deps, session, member, opinion, reader)),
     ];
-    const written = await Promise.all(mails.map(({ id }) => world.mailer.has(id)));
-    return mails.filter((_mail, at) => written[at] !== true);
+    const alreadyQueued = await Promise.all(mails.map(({ id }) => deps.mailer.has(id)));
+    return mails.filter((_mail, index) => alreadyQueued[index] !== true);
   };
 
-/** It is written whether or not the member has voted; only what it says depends on that. */
-const toMember = async (
-  world: TellingOfPapers,
-  listed: Session,
+/** Always sent, whether or not the member has voted. Only its content differs. */
+const buildMemberMail = async (
+  deps: OpinionMailDeps,
+  storedSession: Session,
   member: Voter,
   opinion: WrittenOpinion,
 ): Promise<Mail> => {
-  const { id, round } = listed;
-  const session = await seatedIn(world)(listed, round);
-  const asked = session.electorate.some(({ personId }) => personId === member.personId);
-  const voted = await world.ballotBoxes.hasVoted(id, round, member.personId);
+  const { id, round } = storedSession;
+  const session = await loadRoundElectorate(deps)(storedSession, round);
+  const isVoter = session.electorate.some(({ personId }) => personId === member.personId);
+  const voted = await deps.ballotBoxes.hasVoted(id, round, member.personId);
   const { entered: first, compared: second, ready } = opinion;
   const entered = {
     opinion,
-    name: (await readerOf(world, first.by)).name,
-    ...(ready !== undefined && second && { other: (await readerOf(world, second.by)).name }),
+    name: (await loadRecipient(deps, first.by)).name,
+    ...(ready !== undefined && second && { other: (await loadRecipient(deps, second.by)).name }),
   };
-  return asked && !voted
+  return isVoter && !voted
     ? {
-        ...opinionEntered(session, member, entered, { ballot: ballotAddress(world.publicUrl) }),
-        link: ballotLink(session, member),
+        ...buildOpinionEnteredMail(session, member, entered, {
+          ballot: ballotUrlTemplate(deps.publicUrl),
+        }),
+        link: buildBallotLink(session, member),
       }
-    : opinionEntered(session, member, entered, { session: `${world.publicUrl}/sessions/${id}` });
+    : buildOpinionEnteredMail(session, member, entered, {
+        session: `${deps.publicUrl}/sessions/${id}`,
+      });
 };
 
-const toReaders = async (
-  world: TellingOfPapers,
+const buildReaderMails = async (
+  deps: OpinionMailDeps,
   session: Session,
   member: Voter,
   opinion: WrittenOpinion,
-  reader: OpinionReader,
+  reader: OpinionReaderRole,
 ): Promise<Mail[]> => {
-  const url = `${world.publicUrl}/sessions/${session.id}/opinions/${member.personId}`;
-  const asked = { member: member.name, url };
+  const url = `${deps.publicUrl}/sessions/${session.id}/opinions/${member.personId}`;
+  const details = { member: member.name, url };
   const { entered, compared, differing = [] } = opinion;
-  switch (standingOf(opinion)) {
+  switch (getOpinionStatus(opinion)) {
     case "agreed":
       return [];
     case "entered": {
-      const because = { enteredBy: (await readerOf(world, entered.by)).name };
-      const others = await whoMayCompare(world, session, member);
-      return others.map((to) => toCompare(session, to, opinion, { ...asked, because }));
+      const because = { enteredBy: (await loadRecipient(deps, entered.by)).name };
+      const others = await loadSecondReaders(deps, session, member);
+      return others.map((to) =>
+        buildCheckOpinionMail(session, to, opinion, { ...details, because }),
+      );
     }
     case "differs": {
       const other = reader === "enters" ? compared : entered;
-      const to = await readerOf(world, other?.by ?? entered.by);
-      const names = candidatesOf(session, session.round)
+      const to = await loadRecipient(deps, other?.by ?? entered.by);
+      const names = roundCandidates(session, session.round)
         .filter(({ nominationId }) => differing.includes(nominationId))
         .map(({ name }) => name);
-      return [toCompare(session, to, opinion, { ...asked, because: { differing: names } })];
+      return [
+        buildCheckOpinionMail(session, to, opinion, { ...details, because: { differing: names } }),
+      ];
     }
   }
 };
 
-const readerOf = async (
-  { registry }: Pick<World, "registry">,
+const loadRecipient = async (
+  { registry }: Pick<Deps, "registry">,
   personId: string,
-): Promise<SessionReader> => {
-  const person = await registry.person(personId);
+): Promise<SessionMailRecipient> => {
+  const person = await registry.findPerson(personId);
   return { personId, name: person?.name ?? personId, email: person?.email ?? "" };
 };
 
-/** For a cluster the desk; for the council its chair, or the other members when it is the chair's paper. */
-const whoMayCompare = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+/**
+ * Returns the possible second readers: the desk for a cluster; for the council, its chair, or the
+ * other members if the opinion is the chair's.
+ */
+const loadSecondReaders = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
   session: Session,
   { personId: member }: Voter,
-): Promise<SessionReader[]> => {
+): Promise<SessionMailRecipient[]> => {
   if (session.body === "cluster") {
     const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-    return (await registry.holdersOf(seat, dayOf(clock.now()))).map(asReader);
+    return (await registry.listSeatHolders(seat, toLocalDate(clock.now()))).map(toRecipient);
   }
-  const others = asHeld(session).electorate.filter(({ personId }) => personId !== member);
+  const others = withCurrentHolders(session).electorate.filter(
+    ({ personId }) => personId !== member,
+  );
   const chairs = others.filter(({ role }) => role === "council-chair");
   return chairs.length > 0 ? chairs : others;
 };
 
-const asReader = ({ person: { id, name, email } }: SeatHolder): SessionReader => ({
+const toRecipient = ({ person: { id, name, email } }: SeatHolder): SessionMailRecipient => ({
   personId: id,
   name,
   email,

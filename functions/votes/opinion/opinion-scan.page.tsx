@@ -2,37 +2,44 @@ import { maxOpinionFiles, type PinnedScan } from "../../../schemas/ballots/opini
 import type { Language } from "../../../schemas/primitives.ts";
 import { FileList, FileRow } from "../../platform/components/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { UploadForm, type StoreForm } from "../../platform/components/upload-form.tsx";
-import { filesWords } from "../../nominations/papers/files.messages.ts";
-import { refusalWords } from "../../nominations/papers/refusals.messages.ts";
-import type { AwaitedScan } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import { UploadForm, type PresignedUploadForm } from "../../platform/components/upload-form.tsx";
+import { filesMessages } from "../../nominations/papers/files.messages.ts";
+import { describeFileRefusal } from "../../nominations/papers/refusals.messages.ts";
+import type { ScanUploadStatus } from "./opinion.rules.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {
   readonly language: Language;
-  /** Where the newest scan is shown. */
+  /** URL of the newest scan. */
   readonly href: string;
   readonly scan: PinnedScan | undefined;
-  /** Absent for whoever reads a scan that somebody else has sent. */
-  readonly upload: StoreForm | undefined;
-  readonly addPage: StoreForm | undefined;
-  readonly awaited: AwaitedScan | undefined;
+  /** The upload form. Absent for the second reader, who may not replace the scan. */
+  readonly upload: PresignedUploadForm | undefined;
+  readonly addPage: PresignedUploadForm | undefined;
+  readonly uploadStatus: ScanUploadStatus | undefined;
 };
 
 const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
 
-/** The scan of a written opinion: what became of it, and the form that takes one. */
-export const OpinionScanPart = ({ language, href, scan, upload, addPage, awaited }: Props) => {
-  const words = opinionWords[language];
-  const pageWords = filesWords[language];
+/** Renders a written opinion's scan with its upload status and upload forms. */
+export const OpinionScanSection = ({
+  language,
+  href,
+  scan,
+  upload,
+  addPage,
+  uploadStatus,
+}: Props) => {
+  const messages = opinionMessages[language];
+  const pageMessages = filesMessages[language];
   const pages = scan ? scanPages(scan) : [];
   const mayAdd =
-    scan !== undefined && pages.length < maxOpinionFiles && awaited?.outcome !== "checking";
+    scan !== undefined && pages.length < maxOpinionFiles && uploadStatus?.outcome !== "checking";
   return (
     <section id="scan" aria-labelledby="scan-title">
-      <h2 id="scan-title">{words.scanTitle}</h2>
-      <Awaited language={language} awaited={awaited} />
+      <h2 id="scan-title">{messages.scanTitle}</h2>
+      <UploadStatusNotice language={language} uploadStatus={uploadStatus} />
       {scan && (
         <FileList>
           {pages.map((page, index) => (
@@ -40,61 +47,64 @@ export const OpinionScanPart = ({ language, href, scan, upload, addPage, awaited
               language={language}
               name={page.name}
               href={scanPageUrl(href, index)}
-              slot={pages.length > 1 ? pageWords.pageOf(index + 1, pages.length) : undefined}
+              slot={pages.length > 1 ? pageMessages.pageOf(index + 1, pages.length) : undefined}
               bytes={page.size}
               pages={page.pages ?? undefined}
             />
           ))}
         </FileList>
       )}
-      {upload && <p class="hint">{words.scanHint}</p>}
-      {upload && awaited?.outcome !== "checking" && (
+      {upload && <p class="hint">{messages.scanHint}</p>}
+      {upload && uploadStatus?.outcome !== "checking" && (
         <UploadForm
           language={language}
           name="scan"
-          label={words.scanFile}
+          label={messages.scanFile}
           accept={scanTypes}
           form={upload}
-          act={scan ? words.replace : words.send}
+          submitLabel={scan ? messages.replace : messages.send}
         />
       )}
       {addPage && mayAdd && (
         <UploadForm
           language={language}
           name="scan-page"
-          label={pageWords.addPage}
+          label={pageMessages.addPage}
           accept={scanTypes}
           form={addPage}
-          act={pageWords.addPage}
+          submitLabel={pageMessages.addPage}
         />
       )}
     </section>
   );
 };
 
-const Awaited = ({ language, awaited }: Pick<Props, "language" | "awaited">) => {
-  const words = opinionWords[language];
-  switch (awaited?.outcome) {
+const UploadStatusNotice = ({
+  language,
+  uploadStatus,
+}: Pick<Props, "language" | "uploadStatus">) => {
+  const messages = opinionMessages[language];
+  switch (uploadStatus?.outcome) {
     case undefined:
       return null;
     case "checking":
       return (
-        <Notice kind="info" title={words.checking}>
-          <p>{words.checkingNext}</p>
+        <Notice kind="info" title={messages.checking}>
+          <p>{messages.checkingNext}</p>
         </Notice>
       );
     case "slow":
       return (
-        <Notice kind="warning" title={words.slow}>
-          <p>{words.slowNext}</p>
+        <Notice kind="warning" title={messages.slow}>
+          <p>{messages.slowNext}</p>
         </Notice>
       );
     case "received": {
-      const { scan } = awaited;
-      if (scan.state === "accepted") return <Notice kind="done" title={words.received} />;
-      const { why, next } = refusalWords(scan.reason, language);
+      const { scan } = uploadStatus;
+      if (scan.state === "accepted") return <Notice kind="done" title={messages.received} />;
+      const { why, next } = describeFileRefusal(scan.reason, language);
       return (
-        <Notice kind="problem" title={words.refused(scan.name)}>
+        <Notice kind="problem" title={messages.refused(scan.name)}>
           <p>
             {why} {next}
           </p>

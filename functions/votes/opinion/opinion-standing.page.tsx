@@ -1,28 +1,31 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { SessionHead, Voter } from "../../../schemas/session.ts";
+import type { SessionSummary, Voter } from "../../../schemas/session.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import type { OpinionStanding } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { OpinionStatus } from "./opinion.rules.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
-/** How a paper stands for whoever reads it, with the names on which two readings differ. */
-export type ShownStanding = {
-  readonly stands: OpinionStanding | "closed" | "late" | "yourself";
+/**
+ * The status of a written opinion as shown to a reader, with the nominees on which the two readings
+ * differ. `late`: too close to closing. `yourself`: the first reader tried to be the second.
+ */
+export type DisplayedOpinionStatus = {
+  readonly status: OpinionStatus | "closed" | "late" | "yourself";
   readonly names?: readonly string[];
 };
 
 type Props = {
   readonly language: Language;
-  readonly session: SessionHead;
+  readonly session: SessionSummary;
   readonly member: Voter;
-  readonly standing: ShownStanding;
+  readonly opinionStatus: DisplayedOpinionStatus;
 };
 
-const kinds: Readonly<Record<ShownStanding["stands"], NoticeKind>> = {
+const noticeKinds: Readonly<Record<DisplayedOpinionStatus["status"], NoticeKind>> = {
   entered: "info",
   differs: "warning",
   agreed: "done",
@@ -31,58 +34,66 @@ const kinds: Readonly<Record<ShownStanding["stands"], NoticeKind>> = {
   closed: "info",
 };
 
-/** What has become of a member's paper so far, and what comes next. */
-export const OpinionStandingPart = ({ language, session, member, standing }: Props) => {
-  const { title, next } = saidOf(opinionWords[language].stands, session, member, standing);
+/** Renders a notice with a written opinion's status and the next step. */
+export const OpinionStatusNotice = ({ language, session, member, opinionStatus }: Props) => {
+  const { title, next } = statusText(
+    opinionMessages[language].statuses,
+    session,
+    member,
+    opinionStatus,
+  );
   return (
-    <Notice kind={kinds[standing.stands]} title={title}>
+    <Notice kind={noticeKinds[opinionStatus.status]} title={title}>
       <p>{next}</p>
     </Notice>
   );
 };
 
-const saidOf = (
-  words: (typeof opinionWords)["vi"]["stands"],
-  { body }: SessionHead,
+const statusText = (
+  messages: (typeof opinionMessages)["vi"]["statuses"],
+  { body }: SessionSummary,
   { name }: Voter,
-  { stands, names = [] }: ShownStanding,
+  { status, names = [] }: DisplayedOpinionStatus,
 ): { readonly title: string; readonly next: string } => {
-  switch (stands) {
+  switch (status) {
     case "entered":
-      return { title: words.entered, next: words.enteredNext[body] };
+      return { title: messages.entered, next: messages.enteredNext[body] };
     case "differs":
-      return { title: words.differs(names.join("; ")), next: words.differsNext };
+      return { title: messages.differs(names.join("; ")), next: messages.differsNext };
     case "agreed":
-      return { title: words.agreed, next: words.agreedNext(name) };
+      return { title: messages.agreed, next: messages.agreedNext(name) };
     case "yourself":
-      return { title: words.yourself, next: words.yourselfNext };
+      return { title: messages.yourself, next: messages.yourselfNext };
     case "late":
       return {
-        title: words.late,
-        next: words.lateNext(sessionRules.secondsToAnswerOpinion / 3600),
+        title: messages.late,
+        next: messages.lateNext(sessionRules.secondsToAnswerOpinion / 3600),
       };
     case "closed":
-      return { title: words.closed, next: words.closedNext };
+      return { title: messages.closed, next: messages.closedNext };
   }
 };
 
-type OpinionStandingPageProps = Omit<Props, "language"> & {
-  readonly frame: Frame;
-  /** Where the scan is, for whoever has read it. */
+type OpinionStatusPageProps = Omit<Props, "language"> & {
+  readonly pageContext: PageContext;
+  /** The scan and its URL. Set only for the opinion's readers. */
   readonly scan?: { readonly href: string; readonly scan: PinnedScan } | undefined;
 };
 
-/** A paper that is not read any more: two people agree on it, or the session is closed. */
-export const OpinionStandingPage = ({ frame, scan, ...about }: OpinionStandingPageProps) => {
-  const words = opinionWords[frame.language];
-  const { session, member } = about;
+/**
+ * Renders the page shown when a written opinion cannot be entered or changed, for example because
+ * both readers agree or the session is closed.
+ */
+export const OpinionStatusPage = ({ pageContext, scan, ...rest }: OpinionStatusPageProps) => {
+  const messages = opinionMessages[pageContext.language];
+  const { session, member } = rest;
   return (
-    <Layout frame={frame} title={words.of(member.name)}>
-      <PageHead title={words.of(member.name)} over={session.title} />
-      <OpinionStandingPart language={frame.language} {...about} />
-      {scan !== undefined && <ScanLinks language={frame.language} {...scan} />}
+    <Layout pageContext={pageContext} title={messages.of(member.name)}>
+      <PageHead title={messages.of(member.name)} caption={session.title} />
+      <OpinionStatusNotice language={pageContext.language} {...rest} />
+      {scan !== undefined && <ScanLinks language={pageContext.language} {...scan} />}
       <p>
-        <a href={`/sessions/${session.id}/opinions`}>{words.back}</a>
+        <a href={`/sessions/${session.id}/opinions`}>{messages.back}</a>
       </p>
     </Layout>
   );

@@ -1,39 +1,47 @@
-import type { OpinionEnd } from "../../../schemas/ballots/ballot-box.ts";
+import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 
-/** A paper as everybody of the session may know of it: who read it, and what became of it; not whose it is. */
-export type ToldOpinion = Omit<OpinionEnd, "end" | "personId"> & Partial<Pick<OpinionEnd, "end">>;
+/**
+ * What a session's page may show of a written opinion: its readers and outcome, but not whose it
+ * is.
+ */
+export type OpinionSummary = Omit<WrittenOpinionOutcome, "end" | "personId"> &
+  Partial<Pick<WrittenOpinionOutcome, "end">>;
 
-/** A paper of a round that is open. */
-export const toldOf = ({ entered, compared, ready }: WrittenOpinion): ToldOpinion => ({
+/** Reduces a written opinion of the open round to its readers. */
+export const toOpinionSummary = ({ entered, compared, ready }: WrittenOpinion): OpinionSummary => ({
   enteredBy: entered.by,
   ...(ready !== undefined && compared && { comparedBy: compared.by }),
 });
 
 /**
- * How many papers were typed in and by whom, how many somebody else has read alike, and what became of
- * them; a sentence each. While a round is open it says the same whoever has voted.
+ * Summarises a session's written opinions, one sentence each for how many were entered and by whom,
+ * how many a second reader confirmed, and their outcomes. While a round is open, it does not depend
+ * on who has voted.
  */
-export const opinionStory = (
-  opinions: readonly ToldOpinion[],
+export const summarizeOpinions = (
+  opinions: readonly OpinionSummary[],
   names: ReadonlyMap<string, string>,
   language: Language,
 ): string[] => {
   if (opinions.length === 0) return [];
-  const words = opinionWords[language].story;
+  const messages = opinionMessages[language].summary;
   const compared = opinions.flatMap(({ comparedBy }) => comparedBy ?? []);
-  const waiting = opinions.filter((one) => one.end === undefined && one.comparedBy === undefined);
-  const ended = (end: OpinionEnd["end"]) => opinions.filter((one) => one.end === end).length;
-  const namesOf = (ids: readonly string[]) =>
+  const waiting = opinions.filter(
+    (opinion) => opinion.end === undefined && opinion.comparedBy === undefined,
+  );
+  const countWithOutcome = (end: WrittenOpinionOutcome["end"]) =>
+    opinions.filter((opinion) => opinion.end === end).length;
+  const formatNames = (ids: readonly string[]) =>
     [...new Set(ids)].map((id) => names.get(id) ?? id).join("; ");
   return [
-    words.entered(opinions.length, namesOf(opinions.map(({ enteredBy }) => enteredBy))),
-    ...(compared.length > 0 ? [words.compared(compared.length, namesOf(compared))] : []),
-    ...(waiting.length > 0 ? [words.waiting(waiting.length)] : []),
+    messages.entered(opinions.length, formatNames(opinions.map(({ enteredBy }) => enteredBy))),
+    ...(compared.length > 0 ? [messages.compared(compared.length, formatNames(compared))] : []),
+    ...(waiting.length > 0 ? [messages.waiting(waiting.length)] : []),
     ...(["counted", "replaced", "lapsed"] as const).flatMap((end) =>
-      ended(end) > 0 ? [words[end](ended(end))] : [],
+      countWithOutcome(end) > 0 ? [messages[end](countWithOutcome(end))] : [],
     ),
   ];
 };

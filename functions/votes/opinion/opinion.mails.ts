@@ -1,25 +1,25 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { dateAndTime, dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
-  deadline,
+  deadlineRow,
   paragraph,
-  sessionFacts,
-  sessionLetter,
-  type SessionReader,
+  sessionFactsBlock,
+  buildSessionMail,
+  type SessionMailRecipient,
 } from "../session.mails.ts";
 
-const words = {
+const messages = {
   entered: {
     subject: (title: string) => `Có ý kiến bằng văn bản được nhập cho ông/bà: ${title}`,
-    tell: (name: string, at: string) =>
+    intro: (name: string, at: string) =>
       `${name} đã nhập một tờ ý kiến ghi là của ông/bà, kèm bản quét, lúc ${at}.`,
     counts:
       "Ý kiến này chưa phải là phiếu. Nó chỉ vào hòm khi phiên đóng, nếu một người thứ hai đọc bản quét và đọc giống như vậy, và nếu ông/bà không tự bỏ phiếu. Đến lúc đó, lá phiếu của chính ông/bà luôn được ưu tiên.",
     agreed: {
       subject: (title: string) => `Hai người đã đọc tờ ý kiến ghi là của ông/bà: ${title}`,
-      tell: (name: string, other: string) =>
+      intro: (name: string, other: string) =>
         `${name} và ${other} đã đọc tờ ý kiến ghi là của ông/bà, và đọc giống nhau.`,
       counts:
         "Khi phiên đóng, ý kiến này vào hòm thành lá phiếu của ông/bà, trừ khi ông/bà tự bỏ phiếu trước đó.",
@@ -39,18 +39,17 @@ const words = {
       `${name} đã nhập ý kiến bằng văn bản của ${member}, thành viên vắng mặt. Ý kiến chỉ được tính khi một người thứ hai đọc bản quét và đọc giống như vậy. Xin ông/bà mở bản quét và nhập lại những gì ghi trên đó; ông/bà không được xem bản đã nhập.`,
     differs: (member: string, names: string) =>
       `Hai người đọc tờ ý kiến của ${member} khác nhau ở: ${names}. Xin ông/bà xem lại bản quét. Điều ông/bà đã nhập vẫn còn; nếu có chỗ nhầm, xin sửa rồi gửi lại.`,
-    silence:
+    deadlineNote:
       "Nếu đến khi phiên đóng hai người chưa đọc giống nhau, ý kiến này không được tính và biên bản ghi như vậy.",
     button: "Xem bản quét và nhập",
   },
 };
 
 /**
- * Tells a member that somebody typed in a paper as the member's, and once more when somebody else has read
- * the same, with the own ballot link; or with none when no ballot is awaited of the member, which nobody
- * else is told.
+ * Builds the email that tells a member that a written opinion was entered for them or, with
+ * `other`, confirmed by a second reader. It has a ballot link only if the member can still vote.
  */
-export const opinionEntered = (
+export const buildOpinionEnteredMail = (
   session: Session,
   voter: Voter,
   {
@@ -58,67 +57,70 @@ export const opinionEntered = (
     name,
     other,
   }: { readonly opinion: WrittenOpinion; readonly name: string; readonly other?: string },
-  go: { readonly ballot: string } | { readonly session: string },
+  destination: { readonly ballot: string } | { readonly session: string },
 ): Mail => {
-  const { entered } = words;
+  const { entered } = messages;
   const { agreed } = entered;
-  const about = `${opinion.sessionId}-${opinion.round}-${opinion.scan.id}`;
-  return sessionLetter(
+  const idSuffix = `${opinion.sessionId}-${opinion.round}-${opinion.scan.id}`;
+  return buildSessionMail(
     session,
     "opinion-entered",
-    `opinion-${other === undefined ? "entered" : "agreed"}-${about}`,
+    `opinion-${other === undefined ? "entered" : "agreed"}-${idSuffix}`,
     voter,
     (other === undefined ? entered : agreed).subject(session.title),
     [
       paragraph(
         other === undefined
-          ? entered.tell(name, dateAndTime(opinion.entered.at, "vi"))
-          : agreed.tell(name, other),
+          ? entered.intro(name, formatDateTime(opinion.entered.at, "vi"))
+          : agreed.intro(name, other),
       ),
-      sessionFacts(session, [deadline(session)]),
-      ...("ballot" in go
+      sessionFactsBlock(session, [deadlineRow(session)]),
+      ...("ballot" in destination
         ? [
             paragraph((other === undefined ? entered : agreed).counts),
             paragraph(entered.act),
-            { kind: "button", label: entered.button, url: go.ballot } as const,
+            { kind: "button", label: entered.button, url: destination.ballot } as const,
             paragraph(entered.wrong),
           ]
         : [
             paragraph(entered.voted),
-            { kind: "button", label: entered.see, url: go.session } as const,
+            { kind: "button", label: entered.see, url: destination.session } as const,
           ]),
     ],
   );
 };
 
-/** Asks somebody to read a paper a second time, or once more where two have read it differently. */
-export const toCompare = (
+/**
+ * Builds the email that asks for a second reading of a written opinion, or for another look if the
+ * two readings differ.
+ */
+export const buildCheckOpinionMail = (
   session: Session,
-  to: SessionReader,
+  to: SessionMailRecipient,
   { sessionId, scan, round, version }: WrittenOpinion,
-  asked: {
+  details: {
     readonly member: string;
     readonly url: string;
     readonly because: { readonly enteredBy: string } | { readonly differing: readonly string[] };
   },
 ): Mail => {
-  const { compare } = words;
-  const { member, url, because } = asked;
-  const [id, ask] =
+  const { compare } = messages;
+  const { member, url, because } = details;
+  const [id, requestText] =
     "differing" in because
       ? [`differs-${version}`, compare.differs(member, because.differing.join("; "))]
       : ["compare", compare.ask(because.enteredBy, member)];
-  return sessionLetter(
+  return buildSessionMail(
     session,
     "opinion-to-compare",
     `opinion-${id}-${sessionId}-${round}-${scan.id}-${to.personId}`,
     to,
-    compare.subject(member, shortDate(dayOf(session.closesAt)), session.title),
+    compare.subject(member, formatShortDate(toLocalDate(session.closesAt)), session.title),
     [
-      paragraph(ask),
-      sessionFacts(session, [deadline(session)]),
+      paragraph(requestText),
+      sessionFactsBlock(session, [deadlineRow(session)]),
       { kind: "button", label: compare.button, url },
-      paragraph(compare.silence),
+      paragraph(compare.deadlineNote),
     ],
   );
 };

@@ -1,7 +1,10 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the pages where absent members' papers are typed in, compared, and seen by the member. */
-export const opinionWords = catalogue({
+/**
+ * Messages for the pages on which written opinions are entered, checked, and viewed by their
+ * member.
+ */
+export const opinionMessages = defineMessages({
   vi: {
     title: "Ý kiến bằng văn bản",
     lead: "Thành viên vắng mặt có thể gửi giấy ý kiến có chữ ký. Không ai một mình biến tờ giấy đó thành phiếu được: một người nhập, một người khác đọc lại bản quét, thành viên được báo ngay và luôn có thể tự bỏ phiếu.",
@@ -47,7 +50,7 @@ export const opinionWords = catalogue({
       differs: "Hai người đọc khác nhau; cần xem lại bản quét",
       agreed: "Hai người đọc giống nhau; vào hòm khi phiên đóng",
     },
-    stands: {
+    statuses: {
       entered: "Đã ghi; chờ người thứ hai đọc lại bản quét",
       enteredNext: {
         cluster:
@@ -95,7 +98,7 @@ export const opinionWords = catalogue({
       otherwise: "Không đúng, hoặc muốn chọn khác: tự bỏ phiếu",
       back: "Về phiếu bầu",
     },
-    story: {
+    summary: {
       label: "Ý kiến bằng văn bản",
       entered: (count: number, names: string) => `${count} được nhập, người nhập: ${names}`,
       compared: (count: number, names: string) =>
@@ -108,105 +111,106 @@ export const opinionWords = catalogue({
   },
   en: {
     title: "Written opinions",
-    lead: "An absent member may send a signed paper. Nobody alone can make a ballot of it: one person types it in, another reads the scan again, and the member is told at once and may always vote in person.",
-    notCounted: "By the rules of this session a written opinion does not count as a ballot",
-    closed: "The session takes no ballots any more, so no opinion can be entered",
-    choose: { enters: "Member", compares: "Waits for your reading" },
+    lead: "An absent member may send a signed written opinion. No one can turn it into a ballot alone: one person enters it and another checks it against the scan. The member is notified immediately and can always vote instead.",
+    notCounted: "Under this session’s rules, a written opinion does not count as a ballot",
+    closed: "Voting has ended, so no more opinions can be entered",
+    choose: { enters: "Member", compares: "Waiting for your check" },
     chooseHint:
-      "This page is the same whether or not a member has voted. Whoever has voted in person has voted; an opinion that is entered here does not count then.",
-    nothing: "There is no paper to be read again now.",
+      "This page looks the same whether or not a member has voted. If a member votes, their own ballot counts and an opinion entered here does not.",
+    nothing: "There are no opinions to check at the moment.",
     deputed: (name: string) => `Has named a deputy: ${name}. A written opinion does not count.`,
     of: (name: string) => `Written opinion of ${name}`,
     secrecy: {
       enters:
-        "You will know this opinion because you type it, and so will whoever reads it again. Besides you two only the member can see it. Please tell nobody.",
+        "You will see this opinion because you enter it, and so will the person who checks it. Apart from you two, only the member can see it. Please keep it confidential.",
       compares:
-        "Please read the scan and type every answer again. You are not shown what was typed before: the opinion counts only if two people read the same. If the signature or the paper looks odd, please ask the member before you send anything. Please tell nobody.",
+        "Please read the scan and enter every answer again. You are not shown the first entry, because the opinion counts only if two people enter the same answers. If the signature or the document looks suspicious, ask the member before you submit. Please keep the opinion confidential.",
     },
     seeScan: "See the scan",
     scanTitle: "1. Scan of the signed opinion",
     scanHint:
-      "PDF or a picture (JPG, PNG), 20 MB each at most. If the opinion has several pages, send the first, then choose “Add pages” (up to 10 files). It is kept with the session.",
+      "A PDF or an image (JPG, PNG), up to 20 MB each. If the opinion has several pages, upload the first, then choose “Add pages” (up to 10 files). The scan is stored with the session.",
     scanFile: "Choose the scan",
-    send: "Send the scan",
-    replace: "Send another scan instead",
+    send: "Upload the scan",
+    replace: "Upload a different scan",
     checking: "The scan is being checked",
-    checkingNext: "It takes a few seconds. This page renews itself.",
-    slow: "The check takes longer than usual",
-    slowNext: "The file has arrived and will be checked. Load this page again in a minute.",
+    checkingNext: "This takes a few seconds. The page reloads automatically.",
+    slow: "The check is taking longer than usual",
+    slowNext: "The file has arrived and will be checked. Reload this page in a minute.",
     received: "The scan was received",
-    refused: (name: string) => `The file “${name}” was not taken`,
+    refused: (name: string) => `The file “${name}” was not accepted`,
     answersTitle: "2. Answer for each nominee",
-    answersLead: "Enter what the paper says. Where it says nothing, choose “Abstain”.",
-    scanFirst: "Send the scan first, then enter the answers here.",
-    opinion: (name: string) => `Answer on ${name}`,
+    answersLead: "Enter what the document says. Where it gives no answer, choose “Abstain”.",
+    scanFirst: "Upload the scan first, then enter the answers here.",
+    opinion: (name: string) => `Answer for ${name}`,
     recused:
-      "Does not vote on this nominee: same unit or province. What the paper says about it is not entered.",
-    record: { enters: "Record it and tell the member", compares: "Send what I read" },
+      "The member does not vote on this nominee (same unit or province). Any answer in the document is not entered.",
+    record: { enters: "Save and notify the member", compares: "Submit my reading" },
     back: "Back to the written opinions",
     backToSession: "Back to the session",
     hints: {
-      entered: "Entered; a second person has to read it",
-      differs: "Two people read it differently; the scan has to be looked at again",
-      agreed: "Two people read the same; goes into the box at the closing",
+      entered: "Entered; waiting for a second reader",
+      differs: "The two readings differ; the scan needs another look",
+      agreed: "Both readings match; will be cast when the session closes",
     },
-    stands: {
-      entered: "Recorded; a second person has to read the scan",
+    statuses: {
+      entered: "Saved. A second person must now check the scan",
       enteredNext: {
         cluster:
-          "The member and the appraisal desk were told by mail. The opinion does not count before the desk has read the same on the scan. If you mistyped something, correct it below and send it again.",
+          "The member and the appraisal desk have been notified by email. The opinion does not count until the desk has entered the same answers from the scan. If you made a mistake, correct it below and submit again.",
         council:
-          "The member was told by mail, and another member of the council was asked to read it. The opinion does not count before that person has read the same. If you mistyped something, correct it below and send it again.",
+          "The member has been notified by email, and another council member has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
       },
-      differs: (names: string) => `Two people read it differently on: ${names}`,
+      differs: (names: string) => `The two readings differ on: ${names}`,
       differsNext:
-        "Both are told. What you typed is kept. Please look at the scan again; if something was mistyped, correct it and send it again.",
-      agreed: "Two people have read the same",
+        "Both readers have been notified, and your entries are saved. Please look at the scan again. If you made a mistake, correct it and submit again.",
+      agreed: "Both readings match",
       agreedNext: (name: string) =>
-        `The opinion goes into the box when the session closes, unless ${name} votes in person. Nobody can change it any more, not even whoever entered it.`,
+        `The opinion will be cast as a ballot when the session closes, unless ${name} votes first. It can no longer be changed, even by the person who entered it.`,
       yourself: "You entered this opinion yourself",
-      yourselfNext: "Somebody else has to read the scan. Nothing was recorded now.",
-      late: "The session closes soon, so no opinion can be entered any more",
+      yourselfNext: "Someone else must check the scan. Nothing was recorded.",
+      late: "The session closes soon, so no more opinions can be entered",
       lateNext: (hours: number) =>
-        `A member needs at least ${hours} hours to see what was entered and to vote in person if it is wrong. Please extend the session first, or ask the member to vote. Nothing was recorded now; the scan is kept.`,
+        `A member needs at least ${hours} hours to see what was entered and to vote if it is wrong. Please extend the session first, or ask the member to vote. Nothing was recorded, but the scan has been kept.`,
       closed: "The session is closed",
       closedNext:
-        "It takes no ballots any more. Nothing was recorded now. The page of the session tells how many opinions counted.",
+        "Voting has ended, so nothing was recorded. The session page shows how many opinions were counted.",
     },
     errors: {
       choice: (name: string) =>
-        `The other person read another answer on ${name}; please look at the scan again`,
+        `The other reader entered a different answer for ${name}. Please look at the scan again`,
       reason: (name: string, other: string) =>
-        `What ${name} has to supplement reads “${other}” to the other person; please look at the scan again, and type the same if it is right`,
+        `The other reader entered “${other}” as what ${name} needs to add. Please look at the scan again, and enter the same text if it is correct`,
     },
-    notOffered: "Something came that the form does not offer, so nothing was recorded.",
-    notOfferedNext: "Valid answers are kept below. Please check and send again.",
-    scanMissing: "The scan is not the one that was looked at; please look at it and send again",
+    notOffered:
+      "The submission contains a value that the form does not offer, so nothing was recorded.",
+    notOfferedNext: "Your valid answers are shown below. Please check them and submit again.",
+    scanMissing:
+      "The scan has changed since you opened this page. Please look at it and submit again",
     own: {
       title: "The written opinion that was entered for you",
       lead: "Please compare it with what you wrote.",
       enteredBy: "Entered by",
-      comparedBy: "Read again, and the same, by",
-      nobody: "Nobody yet; the opinion does not count",
+      comparedBy: "Checked and confirmed by",
+      nobody: "No one yet, so the opinion does not count",
       scan: "Scan",
       receipt: "Receipt",
       receiptUse:
-        "With it you can check that your opinion was counted as it is. Give it to nobody.",
+        "You can use the receipt to check that your opinion was counted correctly. Do not share it with anyone.",
       choice:
-        "If it is right you may confirm it, and cast this ballot now. It is sealed and cannot be changed any more.",
-      checked: "I have compared this with my paper and confirm it",
-      confirm: "It is right: cast this ballot",
-      otherwise: "It is not right, or I choose otherwise: vote in person",
+        "If it is correct, you can confirm it and cast this ballot now. It is then sealed and cannot be changed.",
+      checked: "I have compared this with my written opinion and confirm it",
+      confirm: "It is correct: cast this ballot",
+      otherwise: "It is wrong, or I want to vote differently: go to the ballot",
       back: "Back to the ballot",
     },
-    story: {
+    summary: {
       label: "Written opinions",
       entered: (count: number, names: string) => `${count} entered, by ${names}`,
-      compared: (count: number, names: string) =>
-        `${count} read the same by a second person: ${names}`,
-      waiting: (count: number) => `${count} not read alike yet, so not counted`,
+      compared: (count: number, names: string) => `${count} confirmed by a second reader: ${names}`,
+      waiting: (count: number) => `${count} not yet confirmed, so not counted`,
       counted: (count: number) => `${count} counted`,
-      replaced: (count: number) => `${count} not counted, because the member had a ballot`,
+      replaced: (count: number) => `${count} not counted, because the member had already voted`,
       lapsed: (count: number) => `${count} lapsed, not counted`,
     },
   },

@@ -1,116 +1,123 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import { Choice, type SessionHead, type Voter } from "../../../schemas/session.ts";
+import { VoteChoice, type SessionSummary, type Voter } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import {
   ErrorSummary,
   type FieldError,
-  HiddenNonce,
+  CsrfField,
   TextArea,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { StoreForm } from "../../platform/components/upload-form.tsx";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import type { AnswerError, BallotPaper, TypedAnswers } from "../ballot/ballot.rules.ts";
-import { ballotWords } from "../ballot/ballot.messages.ts";
-import type { OpinionReader } from "../session-body.rules.ts";
-import { voteWords } from "../votes.messages.ts";
-import { OpinionScanPart } from "./opinion-scan.page.tsx";
-import { OpinionStandingPart, type ShownStanding } from "./opinion-standing.page.tsx";
-import type { AwaitedScan, Difference } from "./opinion.rules.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import type { PresignedUploadForm } from "../../platform/components/upload-form.tsx";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import type { AnswerError, BallotPaper, BallotFormInput } from "../ballot/ballot.rules.ts";
+import { ballotMessages } from "../ballot/ballot.messages.ts";
+import type { OpinionReaderRole } from "../session-body.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { OpinionScanSection } from "./opinion-scan.page.tsx";
+import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-standing.page.tsx";
+import type { ScanUploadStatus, ReadingDifference } from "./opinion.rules.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  readonly session: SessionHead;
+  readonly pageContext: PageContext;
+  readonly session: SessionSummary;
   readonly member: Voter;
-  readonly reader: OpinionReader;
+  readonly reader: OpinionReaderRole;
   readonly paper: BallotPaper;
   readonly scan: PinnedScan | undefined;
-  /** For whoever types the paper in. */
-  readonly addPage?: StoreForm;
-  readonly upload?: StoreForm;
-  readonly awaited: AwaitedScan | undefined;
-  /** Where to look again in a moment, while a scan is being checked. */
+  /** The upload forms (`addPage` and `upload`) are set only for the first reader. */
+  readonly addPage?: PresignedUploadForm;
+  readonly upload?: PresignedUploadForm;
+  readonly awaited: ScanUploadStatus | undefined;
+  /** URL to reload automatically while a scan is being checked. */
   readonly refresh?: string;
-  readonly standing?: ShownStanding | undefined;
-  readonly typed?: TypedAnswers | undefined;
+  readonly standing?: DisplayedOpinionStatus | undefined;
+  readonly formInput?: BallotFormInput | undefined;
   readonly errors?: readonly AnswerError[];
-  readonly differences?: readonly Difference[];
-  /** Something came that the form does not offer. */
+  readonly differences?: readonly ReadingDifference[];
+  /** The submission contained a value that the form does not offer. */
   readonly notOffered?: boolean;
-  /** The scan that was looked at is not the newest any more. */
-  readonly scanGone?: boolean;
+  /** The scan was replaced after the form was shown. */
+  readonly scanReplaced?: boolean;
 };
 
-/** Where an absent member's paper is read, by the first and by the second person: the scan, then what it says. */
+/**
+ * Renders the page on which the first or second reader enters an absent member's written opinion:
+ * the scan, then the answers.
+ */
 export const OpinionPage = (props: Props) => {
-  const { frame, session, member, reader, scan, upload, awaited, refresh, standing } = props;
-  const { language } = frame;
-  const words = opinionWords[language];
-  const problems = problemsOf(props);
+  const { pageContext, session, member, reader, scan, upload, awaited, refresh, standing } = props;
+  const { language } = pageContext;
+  const messages = opinionMessages[language];
+  const problems = toFieldErrors(props);
   return (
     <Layout
-      frame={frame}
-      title={words.of(member.name)}
+      pageContext={pageContext}
+      title={messages.of(member.name)}
       script="upload"
       {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
     >
       <ErrorSummary language={language} errors={problems} />
       {props.notOffered === true && (
-        <Notice kind="problem" title={words.notOffered}>
-          <p>{words.notOfferedNext}</p>
+        <Notice kind="problem" title={messages.notOffered}>
+          <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
-      <PageHead title={words.of(member.name)} over={session.title} lead={words.secrecy[reader]} />
+      <PageHead
+        title={messages.of(member.name)}
+        caption={session.title}
+        lead={messages.secrecy[reader]}
+      />
       {standing && (
-        <OpinionStandingPart
+        <OpinionStatusNotice
           language={language}
           session={session}
           member={member}
-          standing={standing}
+          opinionStatus={standing}
         />
       )}
-      <OpinionScanPart
+      <OpinionScanSection
         language={language}
-        href={`${pathOf(frame)}/scan`}
+        href={`${pagePathname(pageContext)}/scan`}
         scan={scan}
         addPage={props.addPage}
         upload={upload}
-        awaited={awaited}
+        uploadStatus={awaited}
       />
-      <h2>{words.answersTitle}</h2>
-      {/* While a scan is checked the page renews itself, and would lose what was being typed. */}
+      <h2>{messages.answersTitle}</h2>
+      {/* While a scan is being checked the page reloads itself, which would discard any input. */}
       {scan === undefined || refresh !== undefined ? (
-        <p>{words.scanFirst}</p>
+        <p>{messages.scanFirst}</p>
       ) : (
         <OpinionAnswers {...props} scan={scan} problems={problems} />
       )}
       <p>
-        <a href={`/sessions/${session.id}/opinions`}>{words.back}</a>
+        <a href={`/sessions/${session.id}/opinions`}>{messages.back}</a>
       </p>
     </Layout>
   );
 };
 
-const problemsOf = (props: Props): FieldError[] => {
-  const { frame, paper, errors = [], differences = [], scanGone = false } = props;
-  const words = opinionWords[frame.language];
-  const nameOf = (id: string) =>
+const toFieldErrors = (props: Props): FieldError[] => {
+  const { pageContext, paper, errors = [], differences = [], scanReplaced = false } = props;
+  const messages = opinionMessages[pageContext.language];
+  const candidateName = (id: string) =>
     paper.candidates.find(({ nominationId }) => nominationId === id)?.name ?? "";
   return [
-    ...(scanGone ? [{ field: "scan", message: words.scanMissing }] : []),
+    ...(scanReplaced ? [{ field: "scan", message: messages.scanMissing }] : []),
     ...errors.map(({ nominationId, part, problem }) => ({
       field: `${part}-${nominationId}`,
-      message: ballotWords[frame.language].errors[problem](nameOf(nominationId)),
+      message: ballotMessages[pageContext.language].errors[problem](candidateName(nominationId)),
     })),
-    ...differences.map((one) => ({
-      field: `${one.part}-${one.nominationId}`,
+    ...differences.map((difference) => ({
+      field: `${difference.part}-${difference.nominationId}`,
       message:
-        one.part === "choice"
-          ? words.errors.choice(nameOf(one.nominationId))
-          : words.errors.reason(nameOf(one.nominationId), one.other),
+        difference.part === "choice"
+          ? messages.errors.choice(candidateName(difference.nominationId))
+          : messages.errors.reason(candidateName(difference.nominationId), difference.other),
     })),
   ];
 };
@@ -120,38 +127,45 @@ type OpinionAnswersProps = Props & {
   readonly problems: readonly FieldError[];
 };
 
-/** One question for each nominee, as the paper answers it; those of the member's own told apart. */
-const OpinionAnswers = ({ frame, reader, paper, scan, typed, problems }: OpinionAnswersProps) => {
-  const { language } = frame;
-  const words = opinionWords[language];
-  const ballot = ballotWords[language];
+/** Renders one question per nominee, with a note instead where the member is recused. */
+const OpinionAnswers = ({
+  pageContext,
+  reader,
+  paper,
+  scan,
+  formInput,
+  problems,
+}: OpinionAnswersProps) => {
+  const { language } = pageContext;
+  const messages = opinionMessages[language];
+  const ballot = ballotMessages[language];
   return (
-    <form class="ballot" method="post" action={pathOf(frame)}>
-      <HiddenNonce frame={frame} />
+    <form class="ballot" method="post" action={pagePathname(pageContext)}>
+      <CsrfField pageContext={pageContext} />
       <input type="hidden" name="scan" value={scan.id} />
-      <p>{words.answersLead}</p>
+      <p>{messages.answersLead}</p>
       {paper.places !== undefined && (
         <p>
           <strong>{ballot.places(paper.places)}</strong>
         </p>
       )}
-      {paper.candidates.map(({ nominationId: id, name }, at) => (
+      {paper.candidates.map(({ nominationId: id, name }, index) => (
         <section aria-labelledby={`name-${id}`}>
-          <h3 id={`name-${id}`}>{`${at + 1}. ${name}`}</h3>
+          <h3 id={`name-${id}`}>{`${index + 1}. ${name}`}</h3>
           {paper.recused.has(id) ? (
             <p>
-              <strong>{words.recused}</strong>
+              <strong>{messages.recused}</strong>
             </p>
           ) : (
             <RadioGroup
               language={language}
               name={`choice-${id}`}
-              label={words.opinion(name)}
+              label={messages.opinion(name)}
               errors={problems}
-              value={typed?.[id]?.choice}
-              options={Choice.options.map((choice) => ({
+              value={formInput?.[id]?.choice}
+              options={VoteChoice.options.map((choice) => ({
                 value: choice,
-                label: voteWords[language].choices[choice],
+                label: voteMessages[language].choices[choice],
                 ...(choice === "return" && {
                   more: (
                     <TextArea
@@ -159,7 +173,7 @@ const OpinionAnswers = ({ frame, reader, paper, scan, typed, problems }: Opinion
                       name={`reason-${id}`}
                       label={ballot.reason}
                       errors={problems}
-                      value={typed?.[id]?.reason}
+                      value={formInput?.[id]?.reason}
                       rows={3}
                     />
                   ),
@@ -171,7 +185,7 @@ const OpinionAnswers = ({ frame, reader, paper, scan, typed, problems }: Opinion
       ))}
       <div class="acts">
         <Button name="step" value="record">
-          {words.record[reader]}
+          {messages.record[reader]}
         </Button>
       </div>
     </form>

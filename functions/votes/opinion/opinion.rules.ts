@@ -1,64 +1,86 @@
 import type { OpinionScan } from "../../../schemas/ballots/opinion.ts";
-import type { Answer } from "../../../schemas/session.ts";
+import type { BallotAnswer } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 
-/** A scan that was just sent: judged by now, still being checked, or late. */
-export type AwaitedScan =
+/**
+ * The status of a scan that was just uploaded: checked (`received`), still being checked, or taking
+ * longer than usual. `look` counts the polls.
+ */
+export type ScanUploadStatus =
   | { readonly outcome: "received"; readonly scan: OpinionScan }
-  | { readonly outcome: "checking"; readonly look: number }
+  | { readonly outcome: "checking"; readonly poll: number }
   | { readonly outcome: "slow" };
 
-/** How often a page looks by itself before it leaves looking to the person. */
-const mostLooks = 10;
+/** How many times the page reloads itself before asking the user to do so. */
+const maxPolls = 10;
 
-/** The query that an upload returns to: it says how many scans were known before. */
-export const scanAwaiting = (known: number, look = 1): string => `had=${known}&look=${look}`;
+/**
+ * Builds the query string that an upload returns to: how many scans existed before it, and the poll
+ * count.
+ */
+export const buildScanPollQuery = (scanCount: number, look = 1): string =>
+  `had=${scanCount}&look=${look}`;
 
-/** What became of the scan that an address speaks of; undefined when it speaks of none. */
-export const awaitedScan = (
+/**
+ * Returns the status of the upload that the query string refers to, or undefined if it refers to
+ * none.
+ */
+export const getScanUploadStatus = (
   query: URLSearchParams,
   scans: readonly OpinionScan[],
-): AwaitedScan | undefined => {
-  const had = Number(query.get("had") ?? "none");
-  const look = Number(query.get("look") ?? "none");
-  if (!Number.isInteger(had) || !Number.isInteger(look)) return undefined;
-  const scan = scans.slice(Math.max(0, had)).at(-1);
+): ScanUploadStatus | undefined => {
+  const scanCountBefore = Number(query.get("had") ?? "none");
+  const poll = Number(query.get("look") ?? "none");
+  if (!Number.isInteger(scanCountBefore) || !Number.isInteger(poll)) return undefined;
+  const scan = scans.slice(Math.max(0, scanCountBefore)).at(-1);
   if (scan) return { outcome: "received", scan };
-  return look < mostLooks ? { outcome: "checking", look } : { outcome: "slow" };
+  return poll < maxPolls ? { outcome: "checking", poll } : { outcome: "slow" };
 };
 
-/** How far a paper has come: read once, read twice and not alike, or a ballot that waits for the closing. */
-export type OpinionStanding = "entered" | "differs" | "agreed";
+/**
+ * The status of a written opinion: read once (`entered`), read twice with differences (`differs`),
+ * or read twice identically and waiting to be cast at closing (`agreed`).
+ */
+export type OpinionStatus = "entered" | "differs" | "agreed";
 
-/** How far a paper has come, which is the same whether or not its member has voted. */
-export const standingOf = ({
+/** Returns a written opinion's status. It does not depend on whether the member has voted. */
+export const getOpinionStatus = ({
   ready,
   compared,
-}: Pick<WrittenOpinion, "ready" | "compared">): OpinionStanding => {
+}: Pick<WrittenOpinion, "ready" | "compared">): OpinionStatus => {
   if (ready !== undefined) return "agreed";
   return compared ? "differs" : "entered";
 };
 
-/** A nominee on whom two people read something else; the other's words where both read a return. */
-export type Difference =
+/**
+ * A nominee on which two readings of an opinion differ. `other` is the other reader's reason, if
+ * only the reasons differ.
+ */
+export type ReadingDifference =
   | { readonly nominationId: string; readonly part: "choice" }
   | { readonly nominationId: string; readonly part: "reason"; readonly other: string };
 
-/** Where a reading is not like another one. Case and marks make no other reason. */
-export const differencesOf = (own: readonly Answer[], other: readonly Answer[]): Difference[] => {
+/**
+ * Lists the nominees on which two readings of an opinion differ. Case and punctuation in reasons
+ * are ignored.
+ */
+export const compareReadings = (
+  own: readonly BallotAnswer[],
+  other: readonly BallotAnswer[],
+): ReadingDifference[] => {
   const ids = new Set([...own, ...other].map(({ nominationId }) => nominationId));
-  return [...ids].flatMap((nominationId): Difference[] => {
-    const mine = own.find((one) => one.nominationId === nominationId);
-    const theirs = other.find((one) => one.nominationId === nominationId);
+  return [...ids].flatMap((nominationId): ReadingDifference[] => {
+    const mine = own.find((answer) => answer.nominationId === nominationId);
+    const theirs = other.find((answer) => answer.nominationId === nominationId);
     if (mine?.choice !== theirs?.choice) return [{ nominationId, part: "choice" }];
     if (mine?.choice !== "return" || theirs?.choice !== "return") return [];
-    return bare(mine.reason) === bare(theirs.reason)
+    return normalizeReason(mine.reason) === normalizeReason(theirs.reason)
       ? []
       : [{ nominationId, part: "reason", other: theirs.reason }];
   });
 };
 
-const bare = (text: string): string =>
+const normalizeReason = (text: string): string =>
   text
     .toLocaleLowerCase("vi")
     .replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, " ")

@@ -1,53 +1,56 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { PaperReading } from "../../../schemas/ballots/written-opinion.ts";
+import type { OpinionTranscription } from "../../../schemas/ballots/written-opinion.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { untickedError } from "../../platform/components/consent.tsx";
-import { CheckboxField, ErrorSummary, HiddenNonce } from "../../platform/components/field.tsx";
+import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { ballotWords } from "../ballot/ballot.messages.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { ballotMessages } from "../ballot/ballot.messages.ts";
 import { HiddenAnswers } from "../hidden-answers.page.tsx";
-import { candidatesOf } from "../../../schemas/rules/rounds.rules.ts";
-import { voteWords } from "../votes.messages.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
   readonly round: number;
-  /** Where the member's ballot is. */
-  readonly ballot: string;
-  readonly reading: PaperReading;
+  /** Path of the member's ballot page. */
+  readonly ballotPath: string;
+  readonly reading: OpinionTranscription;
   readonly scan: PinnedScan;
   readonly enteredBy: string;
   readonly comparedBy: string | undefined;
   /** The member may still vote. */
   readonly open: boolean;
-  /** It was counted, so that its receipt is of use. */
+  /** The opinion was counted, so its receipt is shown. */
   readonly counted: boolean;
-  /** The form was submitted without the choice to cast it. */
+  /** The form was submitted without ticking the confirmation. */
   readonly unticked: boolean;
 };
 
-/** What was typed in as a member's own, for that member alone: to confirm it, or to vote otherwise. */
+/**
+ * Renders the written opinion entered for a member, so that the member can confirm it or vote
+ * differently.
+ */
 export const OwnOpinionPage = (props: Props) => {
-  const { frame, session, round, ballot, reading, open, counted } = props;
-  const { own } = opinionWords[frame.language];
-  const { choices } = voteWords[frame.language];
-  const saidOf = (id: string) => {
+  const { pageContext, session, round, ballotPath, reading, open, counted } = props;
+  const { own } = opinionMessages[pageContext.language];
+  const { choices } = voteMessages[pageContext.language];
+  const formatAnswer = (id: string) => {
     const answer = reading.answers.find(({ nominationId }) => nominationId === id);
-    if (!answer) return ballotWords[frame.language].recused;
+    if (!answer) return ballotMessages[pageContext.language].recused;
     const choice = choices[answer.choice];
     return answer.choice === "return" ? `${choice}: ${answer.reason}` : choice;
   };
-  const errors = open && props.unticked ? [untickedError("step", frame.language)] : [];
+  const errors = open && props.unticked ? [untickedError("step", pageContext.language)] : [];
   return (
-    <Layout frame={frame} title={own.title}>
-      <ErrorSummary language={frame.language} errors={errors} />
-      <PageHead title={own.title} over={session.title} lead={own.lead} />
+    <Layout pageContext={pageContext} title={own.title}>
+      <ErrorSummary language={pageContext.language} errors={errors} />
+      <PageHead title={own.title} caption={session.title} lead={own.lead} />
       <SummaryList
         rows={[
           { label: own.enteredBy, value: props.enteredBy },
@@ -56,15 +59,15 @@ export const OwnOpinionPage = (props: Props) => {
             label: own.scan,
             value: (
               <ScanLinks
-                language={frame.language}
-                href={`${ballot}/opinion/scan`}
+                language={pageContext.language}
+                href={`${ballotPath}/opinion/scan`}
                 scan={props.scan}
               />
             ),
           },
-          ...candidatesOf(session, round).map(({ nominationId, name }) => ({
+          ...roundCandidates(session, round).map(({ nominationId, name }) => ({
             label: name,
-            value: saidOf(nominationId),
+            value: formatAnswer(nominationId),
           })),
           ...(counted && reading.receipt !== undefined
             ? [{ label: own.receipt, value: <strong>{reading.receipt}</strong> }]
@@ -73,13 +76,13 @@ export const OwnOpinionPage = (props: Props) => {
       />
       {counted && <p>{own.receiptUse}</p>}
       {open ? (
-        <form method="post" action={ballot}>
-          <HiddenNonce frame={frame} />
+        <form method="post" action={ballotPath}>
+          <CsrfField pageContext={pageContext} />
           <HiddenAnswers answers={reading.answers} />
           <input type="hidden" name="from" value="opinion" />
           <p>{own.choice}</p>
           <CheckboxField
-            language={frame.language}
+            language={pageContext.language}
             name="step"
             value="cast"
             label={own.checked}
@@ -91,7 +94,7 @@ export const OwnOpinionPage = (props: Props) => {
         </form>
       ) : null}
       <p>
-        <a href={ballot}>{open ? own.otherwise : own.back}</a>
+        <a href={ballotPath}>{open ? own.otherwise : own.back}</a>
       </p>
     </Layout>
   );

@@ -1,86 +1,97 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Answer, Session, Voter } from "../../../schemas/session.ts";
+import type { BallotAnswer, Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts";
-import { maybeOnePerson } from "../../platform/pure/same-person.ts";
+import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { World } from "../../ports/deps.ts";
-import { sealAnswers } from "../drop-ballot.ts";
-import type { OpinionReader } from "../session-body.rules.ts";
-import { mailsAbout, type TellingOfPapers } from "./mails-about.ts";
-import { type Difference, differencesOf } from "./opinion.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { encryptAnswers } from "../drop-ballot.ts";
+import type { OpinionReaderRole } from "../session-body.rules.ts";
+import { buildOpinionMails, type OpinionMailDeps } from "./mails-about.ts";
+import { type ReadingDifference, compareReadings } from "./opinion.rules.ts";
 
-/** What somebody has typed from the paper of a member. */
-type Typed = {
+/** One reader's entry of a member's written opinion. */
+type ReadingInput = {
   readonly member: Voter;
   readonly scan: PinnedScan;
-  readonly reader: OpinionReader;
+  readonly reader: OpinionReaderRole;
   readonly by: string;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly BallotAnswer[];
 };
 
-/** What stands after a reading; `yourself`: whoever typed the paper in cannot compare it. */
-type Recorded =
+/**
+ * The result of recording a reading. `kept`: saved. `yourself`: the first reader cannot be the
+ * second. `other-paper`: the stored opinion belongs to a different scan.
+ */
+type RecordReadingResult =
   | {
       readonly outcome: "kept";
       readonly opinion: WrittenOpinion;
-      /** Where the other person has read something else. */
-      readonly differences: readonly Difference[];
+      /** The differences from the other reader's entry. */
+      readonly differences: readonly ReadingDifference[];
     }
   | { readonly outcome: "closed" | "yourself" | "other-paper" };
 
 /**
- * Keeps what somebody reads on a member's paper. Once two people have read the same it is a ballot, which
- * waits until the round closes, and is not read again. Nothing that is answered depends on whether the
- * member has voted. Safe to repeat.
+ * Saves one reader's entry of a member's written opinion. Once two readings match, the opinion
+ * becomes an encrypted ballot that is cast at closing and can no longer be changed. The result
+ * never depends on whether the member has voted. Idempotent.
  */
 export const recordReading =
   (
-    world: TellingOfPapers &
-      Pick<World, "ballotSealer" | "files" | "random" | "readingSealer" | "stampBallot">,
+    deps: OpinionMailDeps &
+      Pick<Deps, "ballotSealer" | "files" | "random" | "readingSealer" | "stampBallot">,
   ) =>
-  async (session: Session, { member, scan, reader, by, answers }: Typed): Promise<Recorded> => {
+  async (
+    session: Session,
+    { member, scan, reader, by, answers }: ReadingInput,
+  ): Promise<RecordReadingResult> => {
     const { id: sessionId, round } = session;
-    const paper = await bytesOf(world)(scan);
+    const scanBytes = await loadScanBytes(deps)(scan);
     return retryOnConflict(
-      async (): Promise<Recorded> => {
-        const before = await world.ballotBoxes.opinion(sessionId, round, member.personId);
-        if (before?.ready !== undefined)
-          return { outcome: "kept", opinion: before, differences: [] };
-        const stood = before?.scan.id === scan.id ? opened(world, before, paper) : undefined;
-        if (reader === "compares" && !stood) return { outcome: "other-paper" };
-        if (reader === "compares" && stood && (await areOne(world, stood.entered.by, by)))
+      async (): Promise<RecordReadingResult> => {
+        const existing = await deps.ballotBoxes.findOpinion(sessionId, round, member.personId);
+        if (existing?.ready !== undefined)
+          return { outcome: "kept", opinion: existing, differences: [] };
+        const previous =
+          existing?.scan.id === scan.id ? decryptReadings(deps, existing, scanBytes) : undefined;
+        if (reader === "compares" && !previous) return { outcome: "other-paper" };
+        if (reader === "compares" && previous && (await areOne(deps, previous.entered.by, by)))
           return { outcome: "yourself" };
 
-        const now = world.clock.now();
-        const readings = withReading(stood, reader, { by, at: now, answers });
+        const now = deps.clock.now();
+        const readings = withReading(previous, reader, { by, at: now, answers });
         const other = reader === "enters" ? readings.compared : readings.entered;
-        const differences = other ? differencesOf(answers, other.answers) : [];
-        const own = reader === "enters" ? stood?.entered : stood?.compared;
-        if (before && own?.by === by && JSON.stringify(own.answers) === JSON.stringify(answers)) {
-          return { outcome: "kept", opinion: before, differences };
+        const differences = other ? compareReadings(answers, other.answers) : [];
+        const ownPrevious = reader === "enters" ? previous?.entered : previous?.compared;
+        if (
+          existing &&
+          ownPrevious?.by === by &&
+          JSON.stringify(ownPrevious.answers) === JSON.stringify(answers)
+        ) {
+          return { outcome: "kept", opinion: existing, differences };
         }
         const opinion: WrittenOpinion = {
           sessionId,
           round,
           personId: member.personId,
           scan,
-          version: before?.version ?? 0,
-          ...(await sealed(world, session, member, { readings, paper })),
+          version: existing?.version ?? 0,
+          ...(await encryptReadings(deps, session, member, { readings, paper: scanBytes })),
           ...(differences.length > 0 && {
             differing: differences.map(({ nominationId }) => nominationId),
           }),
         };
-        const mails = await mailsAbout(world)(session, member, opinion, reader);
-        const kept = await world.ballotBoxes.keepOpinion(opinion, now, mails);
-        if (kept === "closed") return { outcome: "closed" };
-        if (kept === "kept") {
-          await world.mailer.sendWritten(...mails);
+        const mails = await buildOpinionMails(deps)(session, member, opinion, reader);
+        const saveOutcome = await deps.ballotBoxes.saveOpinion(opinion, now, mails);
+        if (saveOutcome === "closed") return { outcome: "closed" };
+        if (saveOutcome === "kept") {
+          await deps.mailer.sendQueued(...mails);
           const saved = { ...opinion, version: opinion.version + 1 };
           return { outcome: "kept", opinion: saved, differences };
         }
-        throw new StaleWrite(`A written opinion in session ${sessionId} changed`);
+        throw new StaleWrite(`A written opinion in session ${sessionId} was changed concurrently`);
       },
       {
         onExhausted: (cause) => {
@@ -92,76 +103,86 @@ export const recordReading =
     );
   };
 
-/** Whether two accounts are, or may be, one person's. */
+/** Whether two accounts are, or may be, the same person's. */
 const areOne = async (
-  { registry }: Pick<World, "registry">,
-  one: string,
-  other: string,
+  { registry }: Pick<Deps, "registry">,
+  firstId: string,
+  secondId: string,
 ): Promise<boolean> => {
-  if (one === other) return true;
-  const [first, second] = await Promise.all([registry.person(one), registry.person(other)]);
-  return first !== undefined && second !== undefined && maybeOnePerson(first, second);
+  if (firstId === secondId) return true;
+  const [first, second] = await Promise.all([
+    registry.findPerson(firstId),
+    registry.findPerson(secondId),
+  ]);
+  return first !== undefined && second !== undefined && mayBeSamePerson(first, second);
 };
 
-type Reading = { readonly by: string; readonly at: Instant; readonly answers: readonly Answer[] };
+type Reading = {
+  readonly by: string;
+  readonly at: Instant;
+  readonly answers: readonly BallotAnswer[];
+};
 type Readings = { readonly entered: Reading; readonly compared?: Reading };
 
-/** The readings with a new one. Nobody is both readers, also when the own role has changed since. */
+/**
+ * Adds a new reading. One person is never both readers, even if their role has changed in between.
+ */
 const withReading = (
-  stood: Readings | undefined,
-  reader: OpinionReader,
-  own: Reading,
+  previous: Readings | undefined,
+  reader: OpinionReaderRole,
+  reading: Reading,
 ): Readings => {
-  if (reader === "compares" && stood) return { ...stood, compared: own };
-  const compared = stood?.compared?.by === own.by ? undefined : stood?.compared;
-  return { entered: own, ...(compared && { compared }) };
+  if (reader === "compares" && previous) return { ...previous, compared: reading };
+  const compared = previous?.compared?.by === reading.by ? undefined : previous?.compared;
+  return { entered: reading, ...(compared && { compared }) };
 };
 
-const opened = (
-  { readingSealer }: Pick<World, "readingSealer">,
+const decryptReadings = (
+  { readingSealer }: Pick<Deps, "readingSealer">,
   { entered, compared }: WrittenOpinion,
-  paper: Uint8Array,
+  scanBytes: Uint8Array,
 ): Readings => {
-  const open = ({ by, at, sealed }: WrittenOpinion["entered"]): Reading => ({
+  const decrypt = ({ by, at, sealed: ciphertext }: WrittenOpinion["entered"]): Reading => ({
     by,
     at,
-    answers: readingSealer.open(sealed, paper).answers,
+    answers: readingSealer.decrypt(ciphertext, scanBytes).answers,
   });
-  return { entered: open(entered), ...(compared && { compared: open(compared) }) };
+  return { entered: decrypt(entered), ...(compared && { compared: decrypt(compared) }) };
 };
 
-/** The readings as they are kept, and the ballot that they come to when they are alike. */
-const sealed = async (
-  world: Pick<World, "ballotSealer" | "random" | "readingSealer" | "stampBallot">,
+/** Encrypts the readings for storage. If they match, also builds the encrypted ballot. */
+const encryptReadings = async (
+  deps: Pick<Deps, "ballotSealer" | "random" | "readingSealer" | "stampBallot">,
   session: Session,
   { personId }: Voter,
-  { readings, paper }: { readonly readings: Readings; readonly paper: Uint8Array },
+  { readings, paper: scanBytes }: { readonly readings: Readings; readonly paper: Uint8Array },
 ): Promise<Pick<WrittenOpinion, "compared" | "entered" | "ready">> => {
   const { entered, compared } = readings;
-  const seal = ({ by, at, answers }: Reading, receipt?: string) => {
+  const encrypt = ({ by, at, answers }: Reading, receipt?: string) => {
     const reading = { answers: [...answers], ...(receipt !== undefined && { receipt }) };
     const { length } = session.candidates;
-    return { by, at, sealed: world.readingSealer.seal(reading, paper, length) };
+    return { by, at, sealed: deps.readingSealer.encrypt(reading, scanBytes, length) };
   };
-  if (!compared) return { entered: seal(entered) };
-  if (differencesOf(entered.answers, compared.answers).length > 0)
-    return { entered: seal(entered), compared: seal(compared) };
-  const receipt = world.random.receipt();
-  const ballot = await world.stampBallot(sealAnswers(world)(session, entered.answers, receipt));
+  if (!compared) return { entered: encrypt(entered) };
+  if (compareReadings(entered.answers, compared.answers).length > 0)
+    return { entered: encrypt(entered), compared: encrypt(compared) };
+  const receipt = deps.random.receipt();
+  const ballot = await deps.stampBallot(encryptAnswers(deps)(session, entered.answers, receipt));
   const agreed = { personId, enteredBy: entered.by, comparedBy: compared.by, ballot };
   const publicKey = session.keys.find(({ round }) => round === session.round)?.publicKey ?? "";
   return {
-    entered: seal(entered, receipt),
+    entered: encrypt(entered, receipt),
     compared: { by: compared.by, at: compared.at, sealed: "" },
-    ready: world.ballotSealer.wrap(agreed, publicKey),
+    ready: deps.ballotSealer.encryptPending(agreed, publicKey),
   };
 };
 
-/** The paper itself, as it was checked. */
-export const bytesOf =
-  ({ files }: Pick<World, "files">) =>
+/** Loads the bytes of a scan's pinned version. */
+export const loadScanBytes =
+  ({ files }: Pick<Deps, "files">) =>
   async ({ key, versionId }: Pick<PinnedScan, "key" | "versionId">): Promise<Uint8Array> => {
-    const found = await files.receive(key, versionId);
-    if (found === undefined || found === "too-large") throw new NotFound("scan");
+    const found = await files.download(key, versionId);
+    if (found === undefined || found === "too-large")
+      throw new NotFound("The scan file is missing or too large");
     return found.bytes;
   };

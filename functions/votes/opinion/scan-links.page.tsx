@@ -1,7 +1,7 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { filesWords } from "../../nominations/papers/files.messages.ts";
-import { opinionWords } from "./opinion.messages.ts";
+import { filesMessages } from "../../nominations/papers/files.messages.ts";
+import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
 type Props = {
@@ -10,14 +10,14 @@ type Props = {
   readonly scan: PinnedScan;
 };
 
-/** One link for each page of a scanned opinion. */
+/** Renders a link to each page of a scanned opinion. */
 export const ScanLinks = ({ language, href, scan }: Props) => (
   <>
     {scanPages(scan).map((_, index, pages) => (
       <p>
         <a href={scanPageUrl(href, index)} target="_blank" rel="noopener noreferrer">
-          {opinionWords[language].seeScan}
-          {pages.length > 1 && ` – ${filesWords[language].pageOf(index + 1, pages.length)}`}
+          {opinionMessages[language].seeScan}
+          {pages.length > 1 && ` – ${filesMessages[language].pageOf(index + 1, pages.length)}`}
         </a>
       </p>
     ))}

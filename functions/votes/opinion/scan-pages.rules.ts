@@ -1,19 +1,22 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 
-/** The files of a scanned opinion, in order. */
+/** Returns the files of a scanned opinion, in page order. */
 export const scanPages = (scan: PinnedScan): readonly PinnedScan[] => [
   scan,
   ...(scan.laterPages ?? []),
 ];
 
-/** The URL of the page at `index` (from 0) of the scan that `href` shows. */
+/** Returns the URL of one page (zero-based `index`) of the scan at `href`. */
 export const scanPageUrl = (href: string, index: number): string =>
   index === 0 ? href : `${href}?page=${index + 1}`;
 
-/** The page that such a URL names. */
-export const requestedPage = (scan: PinnedScan, query: URLSearchParams): PinnedScan => {
+/**
+ * Returns the page of a scan that the `page` query parameter (one-based) selects. Throws `NotFound`
+ * if there is none.
+ */
+export const getRequestedScanPage = (scan: PinnedScan, query: URLSearchParams): PinnedScan => {
   const page = scanPages(scan)[Number(query.get("page") ?? 1) - 1];
-  if (!page) throw new NotFound("scan");
+  if (!page) throw new NotFound("The requested page of the scan does not exist");
   return page;
 };

@@ -1,14 +1,14 @@
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followBallotLink } from "../ballot-link.ts";
+import { resolveBallotLink } from "../ballot-link.ts";
 import { OwnOpinionPage } from "./own-opinion.page.tsx";
-import { bytesOf } from "./record-reading.ts";
-import { requestedPage } from "./scan-pages.rules.ts";
+import { loadScanBytes } from "./record-reading.ts";
+import { getRequestedScanPage } from "./scan-pages.rules.ts";
 
-type LinkVisit = Pick<Visit, "frame" | "path" | "query"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "pageContext" | "path" | "query"> & { readonly token: string };
 
 const dependencies = [
   providers.ballotBoxes,
@@ -21,30 +21,33 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** What was typed in as a member's own opinion, for whoever holds that member's link: not for a deputy. */
+/**
+ * Shows the written opinion entered for a member, or its scan, through the member's own ballot
+ * link. A deputy is redirected to the ballot.
+ */
 export const showOwnOpinion =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, path, query, token }: LinkVisit): Promise<Reply> => {
-    const followed = await followBallotLink(world)(token);
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { outcome, session, voter, byDeputy, round } = followed;
-    const ballot = `/ballot/${token}`;
-    const opinion = await world.ballotBoxes.opinion(session.id, round, voter.personId);
-    if (!opinion || byDeputy) return seeOther(ballot);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, path, query, token }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveBallotLink(deps)(token);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { outcome, session, voter, byDeputy, round } = resolved;
+    const ballotPath = `/ballot/${token}`;
+    const opinion = await deps.ballotBoxes.findOpinion(session.id, round, voter.personId);
+    if (!opinion || byDeputy) return seeOther(ballotPath);
     const { scan, entered, compared, ready } = opinion;
     if (path.endsWith("/scan"))
-      return seeOther(await world.files.viewUrl(requestedPage(scan, query)));
-    const nameOf = async (id: string) => (await world.registry.person(id))?.name ?? id;
-    return show(
+      return seeOther(await deps.files.createViewUrl(getRequestedScanPage(scan, query)));
+    const loadName = async (id: string) => (await deps.registry.findPerson(id))?.name ?? id;
+    return htmlReply(
       OwnOpinionPage({
-        frame,
+        pageContext,
         session,
         round,
-        ballot,
+        ballotPath,
         scan,
-        reading: world.readingSealer.open(entered.sealed, await bytesOf(world)(scan)),
-        enteredBy: await nameOf(entered.by),
-        comparedBy: ready !== undefined && compared ? await nameOf(compared.by) : undefined,
+        reading: deps.readingSealer.decrypt(entered.sealed, await loadScanBytes(deps)(scan)),
+        enteredBy: await loadName(entered.by),
+        comparedBy: ready !== undefined && compared ? await loadName(compared.by) : undefined,
         open: outcome === "open",
         unticked: query.has("unticked"),
         counted: outcome === "compared",

@@ -2,68 +2,73 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
-import { show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { ReceiptFormPage, ReceiptStandingPage } from "./receipts.page.tsx";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { ReceiptFormPage, ReceiptStatusPage } from "./receipts.page.tsx";
 import {
-  readReceipt,
-  readSessionCode,
-  receiptStanding,
-  type ReceiptStanding,
-  roundsOfReceipts,
+  parseReceipt,
+  parseSessionId,
+  getReceiptStatus,
+  type ReceiptStatus,
+  receiptRounds,
 } from "./receipts.rules.ts";
-import { receiptWords } from "./receipts.messages.ts";
+import { receiptMessages } from "./receipts.messages.ts";
 
-type Asked = Pick<Visit, "method" | "frame" | "query" | "form">;
+type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "form">;
 
 const dependencies = [providers.ballotBoxes, providers.ballotSealer, providers.sessions];
 
-/** Shows whoever holds a receipt, and needs nothing else, what became of its ballot. */
+/**
+ * Handles the public page on which a voter enters a receipt to see what happened to the ballot.
+ * Needs no sign-in.
+ */
 export const checkReceipt =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ method, frame, query, form }: Asked): Promise<Reply> => {
-    const from = method === "POST" ? form : query;
-    const typed = {
-      session: from.get("session") ?? "",
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ method, pageContext, query, form }: ReceiptRequest): Promise<Reply> => {
+    const fields = method === "POST" ? form : query;
+    const formInput = {
+      session: fields.get("session") ?? "",
       receipt: method === "POST" ? (form.get("receipt") ?? "") : "",
     };
-    const id = readSessionCode(typed.session);
-    const receipt = readReceipt(typed.receipt);
-    const session = id === undefined ? undefined : await world.sessions.find(id);
-    if (method === "GET") return show(ReceiptFormPage({ frame, session, typed }));
+    const id = parseSessionId(formInput.session);
+    const receipt = parseReceipt(formInput.receipt);
+    const session = id === undefined ? undefined : await deps.sessions.find(id);
+    if (method === "GET") return htmlReply(ReceiptFormPage({ pageContext, session, formInput }));
     if (id === undefined || receipt === undefined) {
-      const words = receiptWords[frame.language];
+      const messages = receiptMessages[pageContext.language];
       const errors = [
-        ...(id === undefined ? [{ field: "session", message: words.sessionWrong }] : []),
-        ...(receipt === undefined ? [{ field: "receipt", message: words.receiptWrong }] : []),
+        ...(id === undefined ? [{ field: "session", message: messages.sessionWrong }] : []),
+        ...(receipt === undefined ? [{ field: "receipt", message: messages.receiptWrong }] : []),
       ];
-      return show(ReceiptFormPage({ frame, session, typed, errors }), 422);
+      return htmlReply(ReceiptFormPage({ pageContext, session, formInput, errors }), 422);
     }
-    const found = await standing(world, id, session, receipt);
-    if (!session || found.standing === "unknown") {
-      return show(ReceiptFormPage({ frame, session, typed, unknown: true }), 404);
+    const result = await lookUpReceipt(deps, id, session, receipt);
+    if (!session || result.status === "unknown") {
+      return htmlReply(ReceiptFormPage({ pageContext, session, formInput, unknown: true }), 404);
     }
-    return show(ReceiptStandingPage({ frame, session, found }));
+    return htmlReply(ReceiptStatusPage({ pageContext, session, result }));
   };
 
-/** Asks every box that there can be, so that a receipt that is wrong takes as long as a right one. */
-const standing = async (
-  { ballotBoxes, ballotSealer }: Pick<World, "ballotBoxes" | "ballotSealer">,
+/**
+ * Queries the box of every possible round, so that a wrong receipt takes as long as a right one.
+ */
+const lookUpReceipt = async (
+  { ballotBoxes, ballotSealer }: Pick<Deps, "ballotBoxes" | "ballotSealer">,
   id: Id,
   session: Session | undefined,
   receipt: string,
-): Promise<ReceiptStanding> => {
-  const held = await Promise.all(
-    roundsOfReceipts.map((round) =>
-      ballotBoxes.holds(id, round, ballotSealer.id(id, round, receipt)),
+): Promise<ReceiptStatus> => {
+  const isInRound = await Promise.all(
+    receiptRounds.map((round) =>
+      ballotBoxes.hasBallot(id, round, ballotSealer.deriveBallotId(id, round, receipt)),
     ),
   );
-  if (!session) return { standing: "unknown" };
-  return receiptStanding(
+  if (!session) return { status: "unknown" };
+  return getReceiptStatus(
     session,
-    roundsOfReceipts.filter((_, at) => held[at]),
-    (nominationId) => ballotSealer.code(receipt, nominationId),
+    receiptRounds.filter((_, index) => isInRound[index]),
+    (nominationId) => ballotSealer.deriveEntryCode(receipt, nominationId),
   );
 };
 

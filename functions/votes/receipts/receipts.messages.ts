@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which a voter finds the own ballot again, and of the published lists. */
-export const receiptWords = catalogue({
+/** Messages for the receipt check page and the lists of published votes. */
+export const receiptMessages = defineMessages({
   vi: {
     title: "Kiểm tra biên nhận phiếu bầu",
     lead: "Nhập mã biên nhận để biết lá phiếu của ông/bà có ở trong hòm và đã được đếm đúng. Không cần đăng nhập.",
@@ -12,7 +12,7 @@ export const receiptWords = catalogue({
     receiptHint:
       "16 chữ và số, ví dụ ABCD EFGH JKLM 2345. Viết thường, có dấu cách hay gạch nối đều được.",
     act: "Kiểm tra lá phiếu",
-    keptNowhere:
+    privacyNote:
       "Mã không được lưu lại và không vào nhật ký. Ai có mã sẽ biết lựa chọn của ông/bà, nên xin chỉ nhập mã ở nơi riêng tư.",
     sessionWrong:
       "Mã phiên chưa đọc được. Hãy dán đường dẫn trong thư biên nhận, hoặc nhập mã như s-1a2b3c4d5e6f7g8h",
@@ -59,43 +59,43 @@ export const receiptWords = catalogue({
     again: "Kiểm tra một mã khác",
   },
   en: {
-    title: "Check a ballot's receipt",
-    lead: "Type your receipt to see that your ballot is in the box and was counted as cast. No signing in.",
+    title: "Check a ballot receipt",
+    lead: "Enter your receipt to check that your ballot is in the box and was counted as you cast it. You do not need to sign in.",
     session: "Session",
-    sessionCode: "Code or address of the session",
+    sessionCode: "Session code or web address",
     sessionHint:
-      "The code begins with s- and is in the mail with the receipt. The whole address will do.",
+      "The code starts with s- and is in the receipt email. You can also paste the whole web address.",
     receipt: "Receipt",
     receiptHint:
-      "16 letters and figures, for example ABCD EFGH JKLM 2345. Small letters, spaces and dashes do no harm.",
+      "16 letters and digits, for example ABCD EFGH JKLM 2345. Case, spaces and dashes do not matter.",
     act: "Check the ballot",
-    keptNowhere:
-      "The receipt is neither stored nor logged. Whoever has it learns your choices, so please type it where nobody looks on.",
+    privacyNote:
+      "The receipt is not stored or logged. Anyone who has it can see your choices, so enter it where no one can see your screen.",
     sessionWrong:
-      "The session could not be read. Paste the address from the mail with the receipt, or type a code like s-1a2b3c4d5e6f7g8h",
+      "The session was not recognised. Paste the address from the receipt email, or enter a code like s-1a2b3c4d5e6f7g8h",
     receiptWrong:
-      "A receipt has 16 letters and figures, for example ABCD EFGH JKLM 2345; it has no letter I or O, and no figure 0 or 1",
-    unknownTitle: "No ballot of this session has this receipt",
+      "A receipt has 16 letters and digits, for example ABCD EFGH JKLM 2345. It never contains the letters I or O, or the digits 0 or 1",
+    unknownTitle: "No ballot in this session has this receipt",
     unknown:
-      "A letter may be mistyped, or the receipt is of another session. What you typed is kept below; nothing has changed.",
+      "The receipt may be mistyped or belong to another session. What you entered is shown below. Nothing has changed.",
     unknownNext:
-      "Please compare it with the mail. If it is right, tell the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+      "Please compare it with the email. If it is correct, contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
     waitingTitle: "Your ballot is in the box",
-    waiting: "It is still sealed. Before the session closes nobody knows what it says.",
+    waiting: "It is still sealed. No one can read it before the session closes.",
     waitingNext: (closes: string) =>
-      `The session closes once everybody has voted, at the latest ${closes}. After the announcement, come back with the receipt to see how your ballot was counted.`,
+      `The session closes when everyone has voted, or at ${closes} at the latest. After the announcement, come back with your receipt to see how your ballot was counted.`,
     cancelledTitle: "This session was cancelled",
-    cancelled: "Your ballot is in the box, and counts towards no result.",
+    cancelled: "Your ballot is in the box but does not count towards any result.",
     cancelledNext:
-      "Nothing is asked of you. If there is another vote you get a new invitation and a new receipt.",
-    missingTitle: "The ballot is in the box, and not in the published result",
-    missing: "This must never happen. The ballot itself is kept, so it can be counted again.",
+      "You do not need to do anything. If there is another vote, you will get a new invitation and a new receipt.",
+    missingTitle: "The ballot is in the box but not in the published result",
+    missing: "This should never happen. The ballot is still stored, so it can be recounted.",
     missingNext:
-      "Please keep the receipt and tell the Organisation and Personnel Board of the Vietnam Cooperative Alliance at once.",
+      "Please keep the receipt and contact the Organisation and Personnel Board of the Vietnam Cooperative Alliance immediately.",
     countedTitle: "Your ballot was counted",
-    counted: "These are the answers that were published under this ballot's own codes.",
+    counted: "These are the votes published under this ballot's codes.",
     countedNext:
-      "Please compare them with what you chose. If one differs, keep the receipt and tell the Organisation and Personnel Board at once; the ballot itself is kept and can be counted again.",
+      "Please compare them with what you chose. If any differ, keep the receipt and contact the Organisation and Personnel Board immediately. The ballot is still stored and can be recounted.",
     votes: "This ballot",
     columns: { name: "Nominee", choice: "Counted as", code: "Code in the list" },
     noVote: "No vote (same unit or province)",
@@ -103,13 +103,13 @@ export const receiptWords = catalogue({
     results: "Result",
     resultOf: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
     round: (round: number) => `Round ${round}`,
-    entries: "Every ballot that was counted",
+    entries: "All counted ballots",
     entriesLead:
-      "Each line is one ballot, in random order, under a code of its own for each nominee: nobody can join two lines of one person. Voters know theirs by the receipt.",
+      "Each line is one ballot, in random order. A ballot has a different code for each nominee, so no one can link one person's votes. Voters can find their own with their receipt.",
     entriesOf: (name: string, count: number) =>
       `${name}: ${count} ${count === 1 ? "ballot" : "ballots"}`,
     own: "this ballot",
-    link: "Check a ballot by its receipt",
+    link: "Check a ballot with its receipt",
     again: "Check another receipt",
   },
 });

@@ -1,47 +1,55 @@
-import type { Session, SessionHead } from "../../../schemas/session.ts";
+import type { Session, SessionSummary } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import type { Frame } from "../../platform/pure/page-context.ts";
-import { EntryLists } from "../entry-lists.page.tsx";
-import { voteWords } from "../votes.messages.ts";
-import type { ReceiptStanding } from "./receipts.rules.ts";
-import { receiptWords } from "./receipts.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { PublishedVoteLists } from "../entry-lists.page.tsx";
+import { voteMessages } from "../votes.messages.ts";
+import type { ReceiptStatus } from "./receipts.rules.ts";
+import { receiptMessages } from "./receipts.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
-  /** The session, when an address or a form names one that there is. */
-  readonly session: SessionHead | undefined;
-  readonly typed: { readonly session: string; readonly receipt: string };
+  readonly pageContext: PageContext;
+  /** The session named by the URL or the form, if it exists. */
+  readonly session: SessionSummary | undefined;
+  readonly formInput: { readonly session: string; readonly receipt: string };
   readonly errors?: readonly FieldError[];
-  /** What was typed could be read, and no ballot has it. */
+  /** The input was well-formed, but no ballot has this receipt. */
   readonly unknown?: boolean;
 };
 
-/** Asks for a receipt. It is posted, so that it stands in no address, history or log. */
-export const ReceiptFormPage = ({ frame, session, typed, errors = [], unknown }: Props) => {
-  const { language } = frame;
-  const words = receiptWords[language];
+/**
+ * Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs.
+ */
+export const ReceiptFormPage = ({
+  pageContext,
+  session,
+  formInput,
+  errors = [],
+  unknown,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = receiptMessages[language];
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary language={language} errors={errors} />
       {unknown === true && (
-        <Notice kind="problem" title={words.unknownTitle}>
-          <p>{words.unknown}</p>
-          <p>{words.unknownNext}</p>
+        <Notice kind="problem" title={messages.unknownTitle}>
+          <p>{messages.unknown}</p>
+          <p>{messages.unknownNext}</p>
         </Notice>
       )}
-      <PageHead title={words.title} lead={words.lead} />
+      <PageHead title={messages.title} lead={messages.lead} />
       <form method="post" action="/receipts" autocomplete="off">
         {session ? (
           <>
             <input type="hidden" name="session" value={session.id} />
             <SummaryList
-              rows={[{ label: words.session, value: `${session.title} – ${session.bodyName}` }]}
+              rows={[{ label: messages.session, value: `${session.title} – ${session.bodyName}` }]}
             />
           </>
         ) : (
@@ -49,113 +57,122 @@ export const ReceiptFormPage = ({ frame, session, typed, errors = [], unknown }:
             language={language}
             errors={errors}
             name="session"
-            label={words.sessionCode}
-            hint={words.sessionHint}
-            value={typed.session}
+            label={messages.sessionCode}
+            hint={messages.sessionHint}
+            value={formInput.session}
           />
         )}
         <TextField
           language={language}
           errors={errors}
           name="receipt"
-          label={words.receipt}
-          hint={words.receiptHint}
-          value={typed.receipt}
+          label={messages.receipt}
+          hint={messages.receiptHint}
+          value={formInput.receipt}
           width="medium"
           autocomplete="off"
         />
-        <p class="hint">{words.keptNowhere}</p>
-        <Button>{words.act}</Button>
+        <p class="hint">{messages.privacyNote}</p>
+        <Button>{messages.act}</Button>
       </form>
     </Layout>
   );
 };
 
-type Standing = Exclude<ReceiptStanding, { readonly standing: "unknown" }>;
-type ReceiptStandingPageProps = {
-  readonly frame: Frame;
+type KnownReceiptStatus = Exclude<ReceiptStatus, { readonly status: "unknown" }>;
+type ReceiptStatusPageProps = {
+  readonly pageContext: PageContext;
   readonly session: Session;
-  readonly found: Standing;
+  readonly result: KnownReceiptStatus;
 };
 
-/** What became of the ballot of a receipt, and after the announcement how each answer was counted. */
-export const ReceiptStandingPage = ({ frame, session, found }: ReceiptStandingPageProps) => {
-  const { language } = frame;
-  const words = receiptWords[language];
-  const { title, kind, said, next } = told(frame, session, found);
+/**
+ * Renders the status of a receipt's ballot and, after the announcement, how each of its votes was
+ * counted.
+ */
+export const ReceiptStatusPage = ({ pageContext, session, result }: ReceiptStatusPageProps) => {
+  const { language } = pageContext;
+  const messages = receiptMessages[language];
+  const { title, kind, body, next } = statusNotice(pageContext, session, result);
   return (
-    <Layout frame={frame} title={title}>
+    <Layout pageContext={pageContext} title={title}>
       <PageHead
         title={session.title}
-        over={
-          found.round > 1 ? `${session.bodyName} – ${words.round(found.round)}` : session.bodyName
+        caption={
+          result.round > 1
+            ? `${session.bodyName} – ${messages.round(result.round)}`
+            : session.bodyName
         }
       />
       <Notice kind={kind} title={title}>
-        <p>{said}</p>
+        <p>{body}</p>
         <p>{next}</p>
       </Notice>
-      {found.standing === "counted" && (
+      {result.status === "counted" && (
         <>
-          <Votes frame={frame} found={found} />
-          <EntryLists
+          <CountedVotesTable pageContext={pageContext} result={result} />
+          <PublishedVoteLists
             language={language}
             session={session}
-            own={new Set(found.votes.map(({ code }) => code))}
+            ownCodes={new Set(result.votes.map(({ code }) => code))}
           />
         </>
       )}
       <p>
-        <a href={`/receipts?session=${session.id}`}>{words.again}</a>
+        <a href={`/receipts?session=${session.id}`}>{messages.again}</a>
       </p>
     </Layout>
   );
 };
 
-const Votes = ({
-  frame,
-  found,
+const CountedVotesTable = ({
+  pageContext,
+  result,
 }: {
-  readonly frame: Frame;
-  readonly found: Extract<Standing, { readonly standing: "counted" }>;
+  readonly pageContext: PageContext;
+  readonly result: Extract<KnownReceiptStatus, { readonly status: "counted" }>;
 }) => {
-  const words = receiptWords[frame.language];
-  const { choices } = voteWords[frame.language];
+  const messages = receiptMessages[pageContext.language];
+  const { choices } = voteMessages[pageContext.language];
   return (
     <DataTable
-      caption={words.votes}
+      caption={messages.votes}
       columns={[
-        { key: "name", title: words.columns.name },
-        { key: "choice", title: words.columns.choice },
-        { key: "code", title: words.columns.code },
+        { key: "name", title: messages.columns.name },
+        { key: "choice", title: messages.columns.choice },
+        { key: "code", title: messages.columns.code },
       ]}
-      rows={found.votes.map(({ name, code, choice }) => ({
+      rows={result.votes.map(({ name, code, choice }) => ({
         name,
-        choice: choice === undefined ? words.noVote : <strong>{choices[choice]}</strong>,
-        code: choice === undefined ? words.noCode : <code>{code}</code>,
+        choice: choice === undefined ? messages.noVote : <strong>{choices[choice]}</strong>,
+        code: choice === undefined ? messages.noCode : <code>{code}</code>,
       }))}
     />
   );
 };
 
-const told = ({ language }: Frame, { closesAt }: Session, { standing }: Standing) => {
-  const words = receiptWords[language];
-  switch (standing) {
+const statusNotice = (
+  { language }: PageContext,
+  { closesAt }: Session,
+  { status }: KnownReceiptStatus,
+) => {
+  const messages = receiptMessages[language];
+  switch (status) {
     case "waiting": {
-      const next = words.waitingNext(dateAndTime(closesAt, language));
-      return { kind: "info", title: words.waitingTitle, said: words.waiting, next } as const;
+      const next = messages.waitingNext(formatDateTime(closesAt, language));
+      return { kind: "info", title: messages.waitingTitle, body: messages.waiting, next } as const;
     }
     case "cancelled": {
-      const { cancelledTitle: title, cancelled: said, cancelledNext: next } = words;
-      return { kind: "warning", title, said, next } as const;
+      const { cancelledTitle: title, cancelled: body, cancelledNext: next } = messages;
+      return { kind: "warning", title, body, next } as const;
     }
     case "missing": {
-      const { missingTitle: title, missing: said, missingNext: next } = words;
-      return { kind: "problem", title, said, next } as const;
+      const { missingTitle: title, missing: body, missingNext: next } = messages;
+      return { kind: "problem", title, body, next } as const;
     }
     case "counted": {
-      const { countedTitle: title, counted: said, countedNext: next } = words;
-      return { kind: "done", title, said, next } as const;
+      const { countedTitle: title, counted: body, countedNext: next } = messages;
+      return { kind: "done", title, body, next } as const;
     }
   }
 };

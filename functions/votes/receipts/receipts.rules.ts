@@ -1,57 +1,63 @@
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import {
-  type Choice,
+  type VoteChoice,
   Receipt,
   type Session,
   type SessionResult,
 } from "../../../schemas/session.ts";
 
-/** What is published under a ballot's own code for one nominee; no choice where it gave none. */
+/**
+ * The vote published under a ballot's code for one nominee. `choice` is undefined if the ballot has
+ * none.
+ */
 type CountedVote = {
   readonly name: string;
   readonly code: string;
-  readonly choice: Choice | undefined;
+  readonly choice: VoteChoice | undefined;
 };
 
-/** What becomes of the ballot of a receipt. `missing`: it was cast, and the result leaves it out. */
-export type ReceiptStanding =
-  | { readonly standing: "unknown" }
-  | { readonly standing: "waiting" | "cancelled" | "missing"; readonly round: number }
+/**
+ * The status of the ballot that a receipt belongs to. `missing`: it was cast but is not in the
+ * published result.
+ */
+export type ReceiptStatus =
+  | { readonly status: "unknown" }
+  | { readonly status: "waiting" | "cancelled" | "missing"; readonly round: number }
   | {
-      readonly standing: "counted";
+      readonly status: "counted";
       readonly round: number;
       readonly votes: readonly CountedVote[];
     };
 
-/** The rounds in which a receipt can have been given, whatever session it is of. */
-export const roundsOfReceipts: readonly number[] = Array.from(
+/** Every round number in which a receipt can have been issued, in any session. */
+export const receiptRounds: readonly number[] = Array.from(
   { length: Math.max(...voteRules.map(({ rounds }) => rounds)) },
-  (_, at) => at + 1,
+  (_, index) => index + 1,
 );
 
 /**
- * Where the ballot of a receipt stands. Before the announcement only that it lies in its box; after
- * it, what the published lists hold under the codes that are made from the receipt.
+ * Returns the status of a receipt's ballot. Before the announcement it says only whether the ballot
+ * is in a box; afterwards it includes the votes published under the codes derived from the receipt.
  */
-export const receiptStanding = (
+export const getReceiptStatus = (
   session: Session,
-  boxesWithIt: readonly number[],
+  roundsWithBallot: readonly number[],
   codeFor: (nominationId: string) => string,
-): ReceiptStanding => {
-  const [cast] = boxesWithIt;
+): ReceiptStatus => {
+  const [castRound] = roundsWithBallot;
   if (session.state !== "announced") {
-    if (cast === undefined) return { standing: "unknown" };
-    return { standing: session.state === "cancelled" ? "cancelled" : "waiting", round: cast };
+    if (castRound === undefined) return { status: "unknown" };
+    return { status: session.state === "cancelled" ? "cancelled" : "waiting", round: castRound };
   }
   const counted = session.results
-    .map((result) => ({ round: result.round, votes: votesIn(result, codeFor) }))
+    .map((result) => ({ round: result.round, votes: findPublishedVotes(result, codeFor) }))
     .find(({ votes }) => votes.some(({ choice }) => choice !== undefined));
-  if (counted) return { standing: "counted", ...counted };
-  return cast === undefined ? { standing: "unknown" } : { standing: "missing", round: cast };
+  if (counted) return { status: "counted", ...counted };
+  return castRound === undefined ? { status: "unknown" } : { status: "missing", round: castRound };
 };
 
-const votesIn = (
+const findPublishedVotes = (
   { candidates }: SessionResult,
   codeFor: (nominationId: string) => string,
 ): CountedVote[] =>
@@ -60,17 +66,20 @@ const votesIn = (
     return { name, code, choice: entries.find((entry) => entry.code === code)?.choice };
   });
 
-/** A receipt as a person types it: in small letters, in groups, with dashes or spaces of any kind. */
-export const readReceipt = (typed: string): string | undefined =>
+/**
+ * Normalises a receipt code entered by a user, ignoring case, spaces and dashes. Returns undefined
+ * if it is malformed.
+ */
+export const parseReceipt = (input: string): string | undefined =>
   Receipt.safeParse(
-    typed
+    input
       .normalize("NFKC")
       .replace(/[\s\p{Pd}\p{Cf}_.·]/gu, "")
       .toUpperCase(),
   ).data;
 
-/** The session that somebody names: by its code, or by any address that holds it. */
-export const readSessionCode = (typed: string): Id | undefined => {
-  const [code] = /(?<![a-z0-9-])s-[0-9a-z]{16}(?![a-z0-9])/.exec(typed.toLowerCase()) ?? [];
+/** Extracts a session id from user input: the id itself, or any URL that contains it. */
+export const parseSessionId = (input: string): Id | undefined => {
+  const [code] = /(?<![a-z0-9-])s-[0-9a-z]{16}(?![a-z0-9])/.exec(input.toLowerCase()) ?? [];
   return Id.safeParse(code).data;
 };

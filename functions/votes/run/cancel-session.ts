@@ -1,22 +1,22 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Prose } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { Cancellation } from "../../../schemas/session-acts.ts";
+import type { SessionCancellation } from "../../../schemas/session-acts.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
-import type { World } from "../../ports/deps.ts";
-import { endCancelled } from "../alter-session.ts";
-import { findRunSession } from "../find-session.ts";
-import { votersOf } from "../../../schemas/rules/rounds.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import { CancelSessionPage, SessionActRefused } from "./session-acts.page.tsx";
-import { sessionActWords } from "./session-acts.messages.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { finalizeCancellation } from "../alter-session.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { CancelSessionPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
+import { sessionActionMessages } from "./session-acts.messages.ts";
 
-type ActVisit = Pick<SignedInVisit, "method" | "params" | "form" | "frame" | "viewer">;
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -26,105 +26,137 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Ends a session without a count: its reason on GET, the act on POST. */
+/** Handles cancelling a session without a count. GET asks for the reason; POST cancels. */
 export const cancelSessionRoute =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ method, params, form, frame, viewer }: ActVisit): Promise<Reply> => {
-    const session = await findRunSession(world)(viewer, params["id"]);
-    const { closed, cancel } = sessionActWords[frame.language];
-    const there = `/sessions/${session.id}?said=cancel`;
-    if (session.state === "cancelled" && method === "GET") return seeOther(there);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ method, params, form, pageContext, viewer }: ActionRequest): Promise<Reply> => {
+    const session = await loadManagedSession(deps)(viewer, params["id"]);
+    const { closed, cancel } = sessionActionMessages[pageContext.language];
+    const successUrl = `/sessions/${session.id}?said=cancel`;
+    if (session.state === "cancelled" && method === "GET") return seeOther(successUrl);
     if (session.state !== "open" && session.state !== "cancelled") {
-      return show(SessionActRefused({ frame, session, ...closed }), 409);
+      return htmlReply(SessionActionRefusedPage({ pageContext, session, ...closed }), 409);
     }
-    const votes = votersOf(asHeld(session), 1).some(
+    const isVoter = roundVoters(withCurrentHolders(session), 1).some(
       ({ personId }) => personId === viewer.person.id,
     );
-    const box = await world.ballotBoxes.find(session.id, 1);
-    // Nobody ends a session for fear of its result: not who votes in it, nor anybody a second time.
-    const bound = votes ? "voted" : session.cancelledBefore ? "again" : undefined;
-    const refused = (why: "voted" | "again") =>
-      show(SessionActRefused({ frame, session, ...cancel.refused[why] }), 409);
-    if (bound && session.state === "open" && session.round === 1 && box && box.cast > 0)
-      return refused(bound);
-    if (method === "GET" && session.round === 1) return show(CancelSessionPage({ frame, session }));
-    const counted = { title: cancel.counted, next: cancel.countedNext };
-    if (method === "GET") return show(SessionActRefused({ frame, session, ...counted }), 409);
+    const box = await deps.ballotBoxes.find(session.id, 1);
+    // To prevent cancelling to avoid a result, a session with ballots cannot be cancelled by one of
+    // its voters or a second time.
+    const restriction = isVoter ? "voted" : session.cancelledBefore ? "again" : undefined;
+    const showRefusal = (why: "voted" | "again") =>
+      htmlReply(SessionActionRefusedPage({ pageContext, session, ...cancel.refused[why] }), 409);
+    if (restriction && session.state === "open" && session.round === 1 && box && box.cast > 0)
+      return showRefusal(restriction);
+    if (method === "GET" && session.round === 1)
+      return htmlReply(CancelSessionPage({ pageContext, session }));
+    const countedNotice = { title: cancel.counted, next: cancel.countedNext };
+    if (method === "GET")
+      return htmlReply(SessionActionRefusedPage({ pageContext, session, ...countedNotice }), 409);
 
-    const typed = Prose.parse(form.get("reason") ?? "");
+    const reason = Prose.parse(form.get("reason") ?? "");
     const problem =
-      typed === "" ? "missing" : typed.length > sessionRules.longestWhy ? "long" : undefined;
+      reason === ""
+        ? "missing"
+        : reason.length > sessionRules.maxExplanationLength
+          ? "long"
+          : undefined;
     if (problem !== undefined && session.state === "open") {
-      return show(CancelSessionPage({ frame, session, typed, problem }), 422);
+      return htmlReply(
+        CancelSessionPage({ pageContext, session, formInput: reason, problem }),
+        422,
+      );
     }
-    const outcome = await cancelSession(world)(session, { by: viewer.person.id, bound }, typed);
+    const outcome = await cancelSession(deps)(
+      session,
+      { by: viewer.person.id, restriction },
+      reason,
+    );
     switch (outcome) {
       case "cancelled":
-        return seeOther(there);
+        return seeOther(successUrl);
       case "counted":
-        return show(SessionActRefused({ frame, session, ...counted }), 409);
+        return htmlReply(SessionActionRefusedPage({ pageContext, session, ...countedNotice }), 409);
       case "voted":
       case "again":
-        return refused(outcome);
+        return showRefusal(outcome);
       case "not-begun":
-        return show(CancelSessionPage({ frame, session, typed, stands: "notBegun" }), 409);
+        return htmlReply(
+          CancelSessionPage({ pageContext, session, formInput: reason, failure: "notBegun" }),
+          409,
+        );
       case "changed":
-        return show(CancelSessionPage({ frame, session, typed, stands: "changed" }), 409);
+        return htmlReply(
+          CancelSessionPage({ pageContext, session, formInput: reason, failure: "changed" }),
+          409,
+        );
     }
   };
 
 /**
- * Cancelled now or before; counted already; not begun yet, a moment after the opening; or a ballot lies in
- * the box, and whoever votes too may not end the session over it, nor anybody `again`.
+ * The outcome of a cancellation. `not-begun`: the box is not open yet. `voted`: the box has ballots
+ * and the caller is a voter. `again`: the box has ballots and an earlier session on the same
+ * nominees was cancelled. `changed`: a concurrent write.
  */
-type Cancelled = "cancelled" | "counted" | "voted" | "again" | "not-begun" | "changed";
+type CancelOutcome = "cancelled" | "counted" | "voted" | "again" | "not-begun" | "changed";
 
 /**
- * Ends a session of one round without a count. The box decides between this and a count that begins
- * at the same second; the reason is kept first, so that whoever goes on after a crash knows it. What
- * was counted is never cancelled: a second round goes on. The workflow tells the members.
+ * Cancels a session in its first round. The ballot box's conditional write settles a race with the
+ * count. The reason is stored first, so that recovery after a crash has it. A session with a
+ * counted round is never cancelled. The workflow notifies the members.
  */
 const cancelSession =
-  (world: Pick<World, "ballotBoxes" | "clock" | "executions" | "sessions">) =>
+  (deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">) =>
   async (
     session: Session,
-    { by, bound }: { readonly by: string; readonly bound: "voted" | "again" | undefined },
+    {
+      by,
+      restriction,
+    }: { readonly by: string; readonly restriction: "voted" | "again" | undefined },
     reason: string,
-  ): Promise<Cancelled> => {
-    if (session.state === "cancelled") return ended(world, session);
+  ): Promise<CancelOutcome> => {
+    if (session.state === "cancelled") return resumeAsCancelled(deps, session);
     if (session.state !== "open" || session.round > 1) return "counted";
-    const before = await world.ballotBoxes.find(session.id, 1);
-    if (!before) return "not-begun";
-    const { cast } = before;
-    const intended = await intend(world, session, { by, reason, ...(cast > 0 && { cast }) });
-    if (!intended) return "changed";
-    const box = await world.ballotBoxes.cancel(session.id, 1, bound !== undefined || cast === 0);
-    if (box.state === "open") return bound ?? "changed";
+    const initialBox = await deps.ballotBoxes.find(session.id, 1);
+    if (!initialBox) return "not-begun";
+    const { cast } = initialBox;
+    const withReason = await saveCancellationIntent(deps, session, {
+      by,
+      reason,
+      ...(cast > 0 && { cast }),
+    });
+    if (!withReason) return "changed";
+    const box = await deps.ballotBoxes.cancel(
+      session.id,
+      1,
+      restriction !== undefined || cast === 0,
+    );
+    if (box.state === "open") return restriction ?? "changed";
     if (box.state !== "cancelled") return "counted";
-    return ended(world, await endCancelled(world)(intended));
+    return resumeAsCancelled(deps, await finalizeCancellation(deps)(withReason));
   };
 
-const intend = async (
-  { sessions, clock }: Pick<World, "clock" | "sessions">,
+const saveCancellationIntent = async (
+  { sessions, clock }: Pick<Deps, "clock" | "sessions">,
   session: Session,
-  why: Omit<Cancellation, "at">,
+  cancellation: Omit<SessionCancellation, "at">,
 ): Promise<Session | undefined> => {
   try {
-    return await sessions.save({ ...session, cancelled: { ...why, at: clock.now() } });
+    return await sessions.save({ ...session, cancelled: { ...cancellation, at: clock.now() } });
   } catch (error) {
     if (error instanceof StaleWrite) return undefined;
     throw error;
   }
 };
 
-const ended = async (
-  { executions }: Pick<World, "executions">,
+const resumeAsCancelled = async (
+  { executions }: Pick<Deps, "executions">,
   { id, taskToken }: Session,
 ): Promise<"cancelled"> => {
   try {
     if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "cancelled" });
   } catch (error) {
-    // The end is recorded; the sweep lets the workflow go on.
+    // The cancellation is stored, and the sweep will resume the workflow.
     reportResumeFailure(error, id);
   }
   return "cancelled";
@@ -133,6 +165,6 @@ const ended = async (
 export const handler = page({
   name: "cancel-session",
   for: "signed-in",
-  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, cancelSessionRoute),
 });

@@ -1,17 +1,17 @@
 import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
-import type { World } from "../../ports/deps.ts";
-import { moveClosing } from "../alter-session.ts";
-import { findRunSession } from "../find-session.ts";
-import { pendingOf } from "../pending-ballots.ts";
-import { CloseSessionPage, SessionActRefused } from "./session-acts.page.tsx";
-import { sessionActWords } from "./session-acts.messages.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { changeClosingTime } from "../alter-session.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { loadPendingBallots } from "../pending-ballots.ts";
+import { CloseSessionPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
+import { sessionActionMessages } from "./session-acts.messages.ts";
 
-type ActVisit = Pick<SignedInVisit, "method" | "params" | "frame" | "viewer">;
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -23,66 +23,72 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Closes a session before its time, if no ballot that is missing can matter. */
-export const closeSession =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ method, params, frame, viewer }: ActVisit): Promise<Reply> => {
-    const session = await findRunSession(world)(viewer, params["id"]);
-    const { closed, close } = sessionActWords[frame.language];
-    const refused = (title: string, next: string) =>
-      show(SessionActRefused({ frame, session, title, next }), 409);
-    if (session.state !== "open") return refused(closed.title, closed.next);
+/**
+ * Handles closing a session early, which is allowed only if the outstanding ballots cannot affect
+ * the result.
+ */
+export const closeSessionRoute =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ method, params, pageContext, viewer }: ActionRequest): Promise<Reply> => {
+    const session = await loadManagedSession(deps)(viewer, params["id"]);
+    const { closed, close } = sessionActionMessages[pageContext.language];
+    const showRefusal = (title: string, next: string) =>
+      htmlReply(SessionActionRefusedPage({ pageContext, session, title, next }), 409);
+    if (session.state !== "open") return showRefusal(closed.title, closed.next);
     if (method === "GET") {
-      const { voters, idle } = await pendingOf(world)(session);
-      return idle
-        ? show(CloseSessionPage({ frame, session, missing: voters.length }))
-        : refused(close.no, close.noNext);
+      const { voters, canCloseEarly } = await loadPendingBallots(deps)(session);
+      return canCloseEarly
+        ? htmlReply(CloseSessionPage({ pageContext, session, missing: voters.length }))
+        : showRefusal(close.no, close.noNext);
     }
-    switch (await closeEarly(world)(session, viewer.person.id)) {
+    switch (await closeEarly(deps)(session, viewer.person.id)) {
       case "closed":
         return seeOther(`/sessions/${session.id}?said=close`);
       case "may-matter":
-        return refused(close.no, close.noNext);
+        return showRefusal(close.no, close.noNext);
       case "counted":
-        return refused(closed.title, closed.next);
+        return showRefusal(closed.title, closed.next);
     }
   };
 
-/** Closed now or before; or still open, because somebody's ballot may matter. */
-type ClosedEarly = "closed" | "counted" | "may-matter";
+/**
+ * `closed`: closed now or earlier. `may-matter`: still open, because an outstanding ballot could
+ * affect the result.
+ */
+type CloseEarlyOutcome = "closed" | "counted" | "may-matter";
 
 /**
- * Closes the round that is open before its time when no ballot that is missing can matter, which is
- * judged without opening one. The workflow then counts.
+ * Closes the current round early if the outstanding ballots cannot affect the result, which is
+ * decided without decrypting any. Then resumes the workflow, which counts.
  */
 const closeEarly =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       "ballotBoxes" | "clock" | "executions" | "nominations" | "seating" | "sessions"
     >,
   ) =>
-  async (session: Session, by: string): Promise<ClosedEarly> => {
+  async (session: Session, by: string): Promise<CloseEarlyOutcome> => {
     if (session.state !== "open") return "counted";
     const { round } = session;
-    if (session.closedEarly?.round === round) return resumed(world, session);
-    if (!(await pendingOf(world)(session)).idle) return "may-matter";
-    const at = world.clock.now();
-    const closed = await moveClosing(world)(session, at, (latest) => ({
+    if (session.closedEarly?.round === round) return resumeAsClosed(deps, session);
+    if (!(await loadPendingBallots(deps)(session)).canCloseEarly) return "may-matter";
+    const at = deps.clock.now();
+    const closed = await changeClosingTime(deps)(session, at, (latest) => ({
       ...latest,
       closedEarly: { by, at, round, from: latest.closesAt },
     }));
-    return closed ? resumed(world, closed) : "counted";
+    return closed ? resumeAsClosed(deps, closed) : "counted";
   };
 
-const resumed = async (
-  { executions }: Pick<World, "executions">,
+const resumeAsClosed = async (
+  { executions }: Pick<Deps, "executions">,
   { id, taskToken }: Session,
 ): Promise<"closed"> => {
   try {
     if (taskToken !== undefined) await executions.resume(taskToken, { outcome: "closed-early" });
   } catch (error) {
-    // A repeat resumes it, and so does the closing time that was set at first.
+    // A retry resumes the workflow, and so does the original closing time.
     reportResumeFailure(error, id);
   }
   return "closed";
@@ -91,6 +97,6 @@ const resumed = async (
 export const handler = page({
   name: "close-session",
   for: "signed-in",
-  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
-  run: inject(dependencies, closeSession),
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  run: inject(dependencies, closeSessionRoute),
 });

@@ -1,22 +1,22 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Instant } from "../../../schemas/primitives.ts";
-import type { Session, SessionHead } from "../../../schemas/session.ts";
+import type { Session, SessionSummary } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
-import { after, dayOf, secondsBetween } from "../../../schemas/values/dates.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { addSeconds, toLocalDate, secondsBetween } from "../../../schemas/values/dates.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
-import type { World } from "../../ports/deps.ts";
-import { moveClosing } from "../alter-session.ts";
-import { findRunSession } from "../find-session.ts";
-import { closingTime } from "../open/session-form.rules.ts";
-import { ExtendSessionPage, SessionActRefused } from "./session-acts.page.tsx";
-import { sessionActWords } from "./session-acts.messages.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { changeClosingTime } from "../alter-session.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { parseVietnamDateTime } from "../open/session-form.rules.ts";
+import { ExtendSessionPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
+import { sessionActionMessages } from "./session-acts.messages.ts";
 
-type ActVisit = Pick<SignedInVisit, "method" | "params" | "form" | "frame" | "viewer">;
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 
-const usualDays = 2;
+const defaultExtensionDays = 2;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -26,88 +26,106 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Gives a session more time: typed on GET, done on POST, once however often the form is sent. */
+/**
+ * Handles extending a session. GET shows the form; POST extends, and resubmitting is idempotent.
+ */
 export const extendSessionRoute =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ method, params, form, frame, viewer }: ActVisit): Promise<Reply> => {
-    const session = await findRunSession(world)(viewer, params["id"]);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ method, params, form, pageContext, viewer }: ActionRequest): Promise<Reply> => {
+    const session = await loadManagedSession(deps)(viewer, params["id"]);
     const { closesAt: from } = session;
-    const refused = () =>
-      show(SessionActRefused({ frame, session, ...sessionActWords[frame.language].closed }), 409);
-    if (session.state !== "open") return refused();
+    const showRefusal = () =>
+      htmlReply(
+        SessionActionRefusedPage({
+          pageContext,
+          session,
+          ...sessionActionMessages[pageContext.language].closed,
+        }),
+        409,
+      );
+    if (session.state !== "open") return showRefusal();
     if (method === "GET") {
-      const typed = { date: dayOf(after(from, usualDays * 86_400)), time: "17:00" };
-      return show(ExtendSessionPage({ frame, session, typed, from }));
+      const formInput = {
+        date: toLocalDate(addSeconds(from, defaultExtensionDays * 86_400)),
+        time: "17:00",
+      };
+      return htmlReply(ExtendSessionPage({ pageContext, session, formInput, from }));
     }
-    const typed = { date: form.get("date") ?? "", time: form.get("time") ?? "" };
-    const shown = Instant.safeParse(form.get("from")).data ?? from;
-    const read = readExtension(typed, shown, session);
-    if (read.outcome === "incomplete") {
-      const { problem } = read;
-      return show(ExtendSessionPage({ frame, session, typed, from, problem }), 422);
+    const formInput = { date: form.get("date") ?? "", time: form.get("time") ?? "" };
+    const shownClosesAt = Instant.safeParse(form.get("from")).data ?? from;
+    const parsed = parseExtension(formInput, shownClosesAt, session);
+    if (parsed.outcome === "incomplete") {
+      const { problem } = parsed;
+      return htmlReply(ExtendSessionPage({ pageContext, session, formInput, from, problem }), 422);
     }
-    switch (await extendSession(world)(session, viewer.person.id, shown, read.to)) {
+    switch (await extendSession(deps)(session, viewer.person.id, shownClosesAt, parsed.to)) {
       case "extended":
         return seeOther(`/sessions/${session.id}?said=extend`);
       case "changed":
-        return show(ExtendSessionPage({ frame, session, typed, from, changed: true }), 409);
+        return htmlReply(
+          ExtendSessionPage({ pageContext, session, formInput, from, changed: true }),
+          409,
+        );
       case "counted":
-        return refused();
+        return showRefusal();
     }
   };
 
-/** A new closing that can be set, or what is wrong with what was typed. */
-type ReadExtension =
+type ParseExtensionResult =
   | { readonly outcome: "complete"; readonly to: Instant }
   | {
       readonly outcome: "incomplete";
       readonly problem: "date-unreadable" | "not-later" | "too-late";
     };
 
-/** Reads a typed day and time; `from` is the closing that the form showed. */
-const readExtension = (
+/** Parses and validates the new closing time. `from` is the closing time that the form showed. */
+const parseExtension = (
   { date, time }: { readonly date: string; readonly time: string },
   from: Instant,
-  { opensAt }: Pick<SessionHead, "opensAt">,
-): ReadExtension => {
-  const to = closingTime(date, time);
+  { opensAt }: Pick<SessionSummary, "opensAt">,
+): ParseExtensionResult => {
+  const to = parseVietnamDateTime(date, time);
   if (to === undefined) return { outcome: "incomplete", problem: "date-unreadable" };
   if (to <= from) return { outcome: "incomplete", problem: "not-later" };
-  return to > after(opensAt, sessionRules.longest)
+  return to > addSeconds(opensAt, sessionRules.maxOpenSeconds)
     ? { outcome: "incomplete", problem: "too-late" }
     : { outcome: "complete", to };
 };
 
-/** Extended now or by the same form before; counted already; or changed by somebody else. */
-type Extended = "extended" | "counted" | "changed";
+/**
+ * `extended`: now or by an earlier submission of the same form. `changed`: another user changed the
+ * closing time first.
+ */
+type ExtendOutcome = "extended" | "counted" | "changed";
 
 /**
- * Gives the round that is open more time; `from` is the closing that the form showed. The workflow
- * waits anew and tells the voters; should it not hear of this, it finds the box open at the old time.
+ * Extends the current round. `from` is the closing time that the form showed, and acts as an
+ * optimistic lock. The workflow then restarts its wait and notifies the voters. If resuming it
+ * fails, it finds the box still open at the old closing time.
  */
 const extendSession =
-  (world: Pick<World, "ballotBoxes" | "clock" | "executions" | "sessions">) =>
-  async (session: Session, by: string, from: Instant, to: Instant): Promise<Extended> => {
+  (deps: Pick<Deps, "ballotBoxes" | "clock" | "executions" | "sessions">) =>
+  async (session: Session, by: string, from: Instant, to: Instant): Promise<ExtendOutcome> => {
     if (session.state !== "open") return "counted";
-    if (session.closesAt === to) return resumed(world, session);
+    if (session.closesAt === to) return resumeAsExtended(deps, session);
     if (session.closesAt !== from) return "changed";
     const { round } = session;
-    const extended = await moveClosing(world)(session, to, (latest) =>
+    const extended = await changeClosingTime(deps)(session, to, (latest) =>
       latest.closesAt === to
         ? latest
         : {
             ...latest,
             extensions: [
               ...(latest.extensions ?? []),
-              { by, at: world.clock.now(), round, from, to },
+              { by, at: deps.clock.now(), round, from, to },
             ],
           },
     );
-    return extended ? resumed(world, extended) : "counted";
+    return extended ? resumeAsExtended(deps, extended) : "counted";
   };
 
-const resumed = async (
-  { executions, clock }: Pick<World, "clock" | "executions">,
+const resumeAsExtended = async (
+  { executions, clock }: Pick<Deps, "clock" | "executions">,
   { id, taskToken, closesAt }: Session,
 ): Promise<"extended"> => {
   try {
@@ -116,7 +134,7 @@ const resumed = async (
       await executions.resume(taskToken, { outcome: "extended", secondsToAnswer });
     }
   } catch (error) {
-    // The box stays open until the new time, and the workflow finds it so.
+    // The box stays open until the new time, which the workflow discovers when it tries to count.
     reportResumeFailure(error, id);
   }
   return "extended";
@@ -125,6 +143,6 @@ const resumed = async (
 export const handler = page({
   name: "extend-session",
   for: "signed-in",
-  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(dependencies, extendSessionRoute),
 });

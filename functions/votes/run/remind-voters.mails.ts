@@ -1,21 +1,21 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dayOf, shortDate } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
-  beforeVoting,
-  deadline,
+  votingNoteBlocks,
+  deadlineRow,
   paragraph,
-  said,
-  sessionFacts,
-  sessionLetter,
-  toVote,
-  type BallotOf,
-  type SessionReader,
+  paragraphForRelation,
+  sessionFactsBlock,
+  buildSessionMail,
+  voteButton,
+  type BallotRelation,
+  type SessionMailRecipient,
 } from "../session.mails.ts";
 
-const words = {
+const messages = {
   subject: (due: string, title: string) => `Nhắc bỏ phiếu, hạn ${due}: ${title}`,
-  tell: {
+  intro: {
     own: () =>
       "Phiên này chưa nhận được phiếu của ông/bà. Xin ông/bà dành ít phút bỏ phiếu trước hạn.",
     deputed: (deputy: string) =>
@@ -26,25 +26,28 @@ const words = {
   link: "Thư này có đường dẫn mới; đường dẫn trong thư trước không còn dùng được. Nếu ông/bà vừa bỏ phiếu xong, xin bỏ qua thư này: phiếu của ông/bà vẫn còn nguyên.",
 };
 
-/** Reminds a member whose ballot is missing, or the deputy who casts it, with a new link. */
-export const ballotReminded = (
+/**
+ * Builds the reminder email, with a new ballot link, for a member who has not voted or their
+ * deputy.
+ */
+export const buildBallotReminderMail = (
   session: Session,
-  voter: SessionReader,
+  voter: SessionMailRecipient,
   number: number,
   link: string,
-  of: BallotOf,
+  relation: BallotRelation,
 ): Mail =>
-  sessionLetter(
+  buildSessionMail(
     session,
     "ballot-reminder",
     `ballot-reminder-${session.id}-${number}-${voter.personId}`,
     voter,
-    words.subject(shortDate(dayOf(session.closesAt)), session.title),
+    messages.subject(formatShortDate(toLocalDate(session.closesAt)), session.title),
     [
-      said(words.tell, of),
-      sessionFacts(session, [deadline(session)]),
-      toVote(link),
-      paragraph(words.link),
-      ...beforeVoting,
+      paragraphForRelation(messages.intro, relation),
+      sessionFactsBlock(session, [deadlineRow(session)]),
+      voteButton(link),
+      paragraph(messages.link),
+      ...votingNoteBlocks,
     ],
   );

@@ -1,58 +1,72 @@
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
-import { page, type SignedInVisit } from "../../platform/page.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../platform/pure/few-at-once.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
-import type { World } from "../../ports/deps.ts";
-import { ballotAsked } from "../ballot-asked.mails.ts";
-import { askingDeputy, ballotAddress, ballotLink } from "../ballot-link.ts";
-import { findRunSession } from "../find-session.ts";
-import { pendingOf } from "../pending-ballots.ts";
-import { shownState } from "../../../schemas/rules/rounds.rules.ts";
-import { asHeld } from "../../../schemas/rules/current-voters.rules.ts";
-import { deputiesIn } from "../seats.ts";
-import { ballotReaders, mailId } from "../session.mails.ts";
-import { unreachedVoters } from "../unreached.rules.ts";
-import { ballotReminded } from "./remind-voters.mails.ts";
-import { RemindVotersPage, SessionActRefused } from "./session-acts.page.tsx";
-import { sessionActWords } from "./session-acts.messages.ts";
+import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildBallotInvitationMail } from "../ballot-asked.mails.ts";
+import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../ballot-link.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { loadPendingBallots } from "../pending-ballots.ts";
+import { sessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
+import { loadMandates } from "../seats.ts";
+import { listBallotRecipients, toMailId } from "../session.mails.ts";
+import { listUnreachedVoters } from "../unreached.rules.ts";
+import { buildBallotReminderMail } from "./remind-voters.mails.ts";
+import { RemindVotersPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
+import { sessionActionMessages } from "./session-acts.messages.ts";
 
-type ActVisit = Pick<SignedInVisit, "method" | "params" | "form" | "frame" | "viewer">;
+type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 
-/** Reminds whoever has not voted: what it does on GET, the mails on POST, once for each showing. */
+/**
+ * Handles reminding members who have not voted. GET explains the action; POST sends the emails,
+ * once per displayed form.
+ */
 export const remindVotersRoute =
-  (world: Parameters<typeof remindVoters>[0]) =>
-  async ({ method, params, form, frame, viewer }: ActVisit): Promise<Reply> => {
-    const session = await findRunSession(world)(viewer, params["id"]);
-    const refused = () =>
-      show(SessionActRefused({ frame, session, ...sessionActWords[frame.language].closed }), 409);
-    if (session.state !== "open") return refused();
-    if (method === "GET") return show(RemindVotersPage({ frame, session, changed: false }));
+  (deps: Parameters<typeof remindVoters>[0]) =>
+  async ({ method, params, form, pageContext, viewer }: ActionRequest): Promise<Reply> => {
+    const session = await loadManagedSession(deps)(viewer, params["id"]);
+    const showRefusal = () =>
+      htmlReply(
+        SessionActionRefusedPage({
+          pageContext,
+          session,
+          ...sessionActionMessages[pageContext.language].closed,
+        }),
+        409,
+      );
+    if (session.state !== "open") return showRefusal();
+    if (method === "GET")
+      return htmlReply(RemindVotersPage({ pageContext, session, changed: false }));
     const number = Number(form.get("number"));
-    switch (await remindVoters(world)(session, viewer.person.id, number)) {
+    switch (await remindVoters(deps)(session, viewer.person.id, number)) {
       case "reminded":
         return seeOther(`/sessions/${session.id}?said=remind`);
       case "changed":
-        return show(RemindVotersPage({ frame, session, changed: true }), 409);
+        return htmlReply(RemindVotersPage({ pageContext, session, changed: true }), 409);
       case "closed":
-        return refused();
+        return showRefusal();
     }
   };
 
-/** Reminded now or by the same form before; closed; or reminded by somebody else meanwhile. */
+/**
+ * `reminded`: now or by an earlier submission of the same form. `changed`: another user changed the
+ * session first.
+ */
 type Reminded = "reminded" | "closed" | "changed";
 
 /**
- * Mails a new link to everybody whose ballot is missing, and to the deputy who casts it; the link
- * mailed before then does nothing. `number` comes from the form and names this reminder, so that a
- * repeat sends what is left to send.
+ * Emails a new ballot link to every member who has not voted, and to their deputies, which revokes
+ * the previous link. `number` comes from the form and identifies this reminder, so a retry sends
+ * only the remaining emails.
  */
 export const remindVoters =
   (
-    world: Pick<
-      World,
+    deps: Pick<
+      Deps,
       | "ballotBoxes"
       | "clock"
       | "mailer"
@@ -65,7 +79,7 @@ export const remindVoters =
     >,
   ) =>
   async (session: Session, by: string, number: number): Promise<Reminded> => {
-    const { clock, sessions } = world;
+    const { clock, sessions } = deps;
     if (session.state !== "open" || session.closesAt <= clock.now()) return "closed";
     const reminders = session.reminders ?? [];
     if (number !== reminders.length && number !== reminders.length + 1) return "changed";
@@ -78,62 +92,69 @@ export const remindVoters =
         throw error;
       }
     }
-    const unreached = await inviteAgain(world, session, number);
-    // Nobody can be late before the opening.
-    if (shownState(session, clock.now()) === "called") return "reminded";
-    const { voters } = await pendingOf(world)(session);
-    const late = voters.filter(({ personId }) => !unreached.has(personId));
-    await fewAtOnce(late, (voter) => remind(world, session, voter, number), 5);
+    const unreached = await resendInvitations(deps, session, number);
+    // No reminders are sent before voting opens.
+    if (sessionDisplayState(session, clock.now()) === "called") return "reminded";
+    const { voters } = await loadPendingBallots(deps)(session);
+    const toRemind = voters.filter(({ personId }) => !unreached.has(personId));
+    await mapInBatches(toRemind, (voter) => remindVoter(deps, session, voter, number), 5);
     return "reminded";
   };
 
 /**
- * Sends the invitation once more to everybody whom it has not reached, at the address of today. Whoever has
- * voted gets it too, so that nobody learns from a mail that arrives who has not.
+ * Resends the invitation, to the current address, to every voter who did not receive it. It is sent
+ * even to those who have voted, so that its delivery does not reveal who has not.
  */
-const inviteAgain = async (
-  world: Pick<World, "mailer" | "mailRecords" | "publicUrl" | "registry" | "seating">,
-  listed: Session,
+const resendInvitations = async (
+  deps: Pick<Deps, "mailer" | "mailRecords" | "publicUrl" | "registry" | "seating">,
+  storedSession: Session,
   number: number,
 ): Promise<ReadonlySet<string>> => {
-  const { id, round } = listed;
-  const mandates = await deputiesIn(world)(listed, round);
-  const records = await world.mailRecords.about(id);
-  const earlier = records.filter((one) => !one.id.startsWith(againId(id, number)));
-  const unreached = unreachedVoters(listed, earlier, mandates);
-  const session = asHeld(listed);
+  const { id, round } = storedSession;
+  const mandates = await loadMandates(deps)(storedSession, round);
+  const records = await deps.mailRecords.listBySubject(id);
+  const earlier = records.filter((item) => !item.id.startsWith(resendMailIdPrefix(id, number)));
+  const unreached = listUnreachedVoters(storedSession, earlier, mandates);
+  const session = withCurrentHolders(storedSession);
   for (const { personId } of unreached) {
     const mandate = mandates.find(({ deputyId }) => deputyId === personId);
     const voter = session.electorate.find(
-      (one) => one.personId === (mandate?.memberId ?? personId),
+      (item) => item.personId === (mandate?.memberId ?? personId),
     );
     if (!voter) continue;
-    const email = (await world.registry.person(personId))?.email ?? voter.email;
-    const now = { ...voter, email };
+    const email = (await deps.registry.findPerson(personId))?.email ?? voter.email;
+    const voterWithCurrentEmail = { ...voter, email };
     const mail = mandate
-      ? askingDeputy(world, session, voter, mandate)
+      ? buildDeputyInvitation(deps, session, voter, mandate)
       : {
-          ...ballotAsked(session, now, ballotAddress(world.publicUrl)),
-          link: ballotLink(session, now),
+          ...buildBallotInvitationMail(
+            session,
+            voterWithCurrentEmail,
+            ballotUrlTemplate(deps.publicUrl),
+          ),
+          link: buildBallotLink(session, voterWithCurrentEmail),
         };
-    await world.mailer.send({ ...mail, id: mailId(`${againId(id, number)}${personId}`) });
+    await deps.mailer.send({
+      ...mail,
+      id: toMailId(`${resendMailIdPrefix(id, number)}${personId}`),
+    });
   }
   return new Set(unreached.map(({ personId }) => personId));
 };
 
-const againId = (id: string, number: number) => `ballot-again-${id}-${number}-`;
+const resendMailIdPrefix = (id: string, number: number) => `ballot-again-${id}-${number}-`;
 
-const remind = async (
-  world: Pick<World, "mailer" | "publicUrl" | "seating">,
+const remindVoter = async (
+  deps: Pick<Deps, "mailer" | "publicUrl" | "seating">,
   session: Session,
   voter: Voter,
   number: number,
 ): Promise<void> => {
-  const standing = await world.seating.deputy(session.id, session.round, voter.personId);
-  for (const { to, of, mandate } of ballotReaders(voter, standing)) {
-    await world.mailer.send({
-      ...ballotReminded(session, to, number, ballotAddress(world.publicUrl), of),
-      link: ballotLink(session, voter, mandate),
+  const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);
+  for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
+    await deps.mailer.send({
+      ...buildBallotReminderMail(session, to, number, ballotUrlTemplate(deps.publicUrl), relation),
+      link: buildBallotLink(session, voter, mandate),
     });
   }
 };
@@ -141,7 +162,7 @@ const remind = async (
 export const handler = page({
   name: "remind-voters",
   for: "signed-in",
-  ahead: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
+  prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
   run: inject(
     [
       providers.ballotBoxes,

@@ -1,7 +1,10 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of what whoever runs a session may do while it is open. */
-export const sessionActWords = catalogue({
+/**
+ * Messages for extending, closing and cancelling an open session, sending reminders, and the
+ * session's history.
+ */
+export const sessionActionMessages = defineMessages({
   vi: {
     heading: "Điều hành phiên",
     lead: "Hệ thống không hiện tên người đã hoặc chưa bỏ phiếu, với ai cũng vậy: xem danh sách ấy nhiều lần sẽ lộ ai bỏ phiếu lúc nào. Thư nhắc tự tìm đến người chưa bỏ phiếu.",
@@ -22,9 +25,10 @@ export const sessionActWords = catalogue({
       date: "Ngày đóng mới",
       time: "Giờ đóng mới",
       timeHint: "Giờ Việt Nam, ví dụ 17:00",
-      then: "Mọi thành viên và người được cử bỏ phiếu thay nhận thư báo giờ đóng mới. Ai chưa bỏ phiếu nhận đường dẫn mới, đường dẫn cũ không còn dùng được. Phiếu đã bỏ vẫn còn nguyên.",
+      consequence:
+        "Mọi thành viên và người được cử bỏ phiếu thay nhận thư báo giờ đóng mới. Ai chưa bỏ phiếu nhận đường dẫn mới, đường dẫn cũ không còn dùng được. Phiếu đã bỏ vẫn còn nguyên.",
       act: "Gia hạn và báo các thành viên",
-      said: "Đã gia hạn phiên; thư báo đang được gửi tới các thành viên.",
+      success: "Đã gia hạn phiên; thư báo đang được gửi tới các thành viên.",
       errors: {
         "date-unreadable": "Cần ngày và giờ đóng mới, ví dụ: 20/10/2022 và 17:00",
         "not-later": "Giờ đóng mới phải sau giờ đóng hiện nay",
@@ -35,10 +39,11 @@ export const sessionActWords = catalogue({
       link: "Nhắc người chưa bỏ phiếu",
       hint: "Gửi thư với đường dẫn mới cho những ai chưa có phiếu.",
       title: "Nhắc người chưa bỏ phiếu",
-      then: "Chỉ người chưa bỏ phiếu, và người được họ cử bỏ phiếu thay, nhận thư. Thư có đường dẫn mới; đường dẫn cũ của người đó không còn dùng được. Ai mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
+      consequence:
+        "Chỉ người chưa bỏ phiếu, và người được họ cử bỏ phiếu thay, nhận thư. Thư có đường dẫn mới; đường dẫn cũ của người đó không còn dùng được. Ai mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
       earlier: (times: number) => `Đã nhắc ${times} lần.`,
       act: "Gửi thư nhắc",
-      said: "Đã gửi thư nhắc tới những ai chưa bỏ phiếu.",
+      success: "Đã gửi thư nhắc tới những ai chưa bỏ phiếu.",
     },
     close: {
       link: "Đóng phiên và kiểm phiếu ngay",
@@ -48,9 +53,9 @@ export const sessionActWords = catalogue({
         missing === 0
           ? "Mọi thành viên được bỏ phiếu đều đã bỏ phiếu."
           : `Còn ${missing} thành viên chưa bỏ phiếu, nhưng không còn đề nghị nào mà phiếu của bất kỳ ai có thể làm thay đổi kết quả.`,
-      then: "Phiên đóng ngay, phiếu được kiểm và kết quả được công bố. Không thể mở lại.",
+      consequence: "Phiên đóng ngay, phiếu được kiểm và kết quả được công bố. Không thể mở lại.",
       act: "Đóng phiên và kiểm phiếu",
-      said: "Phiên đã đóng; đang kiểm phiếu.",
+      success: "Phiên đã đóng; đang kiểm phiếu.",
       no: "Chưa thể đóng trước giờ",
       noNext:
         "Còn thành viên chưa bỏ phiếu mà phiếu của họ có thể làm thay đổi kết quả. Hệ thống không mở phiếu để đoán kết quả trước giờ đóng. Có thể gửi thư nhắc, hoặc chờ đến giờ đóng.",
@@ -63,7 +68,7 @@ export const sessionActWords = catalogue({
       reason: "Lý do hủy",
       reasonHint: "Lý do này được gửi tới mọi thành viên. Ví dụ: Danh sách thiếu một đề nghị",
       act: "Hủy phiên",
-      said: "Phiên đã được hủy; thư báo đang được gửi tới các thành viên.",
+      success: "Phiên đã được hủy; thư báo đang được gửi tới các thành viên.",
       counted: "Không thể hủy phiên đã kiểm phiếu",
       countedNext:
         "Vòng đầu đã được kiểm, nên không thể hủy để thay đổi kết quả. Vòng hai cứ tiếp tục; sau vòng cuối nếu vẫn bằng nhau thì chủ tọa quyết định.",
@@ -87,7 +92,7 @@ export const sessionActWords = catalogue({
       recordReason: "Lý do",
     },
     elsewhere: {
-      said: "Các đề nghị vừa chọn đã nằm trong phiên này, nên không mở thêm phiên nào.",
+      success: "Các đề nghị vừa chọn đã nằm trong phiên này, nên không mở thêm phiên nào.",
     },
     facts: {
       cancelledBefore: "Phiên trước đã hủy khi có phiếu",
@@ -107,107 +112,112 @@ export const sessionActWords = catalogue({
     },
   },
   en: {
-    heading: "Run the session",
-    lead: "Nobody is shown who has or has not voted: looked at often, such a list would tell who voted when. A reminder finds those who have not voted by itself.",
+    heading: "Manage the session",
+    lead: "The system does not show who has or has not voted, because watching such a list would reveal who voted when. Reminders go automatically to those who have not voted.",
     back: "Back to the session",
     closed: {
-      title: "The session takes no more ballots",
-      next: "Nothing was changed now. The page of the session tells how it stands.",
+      title: "Voting in this session has ended",
+      next: "Nothing was changed. The session page shows its current status.",
     },
     changed: {
       title: "The session has just changed",
-      next: "Somebody has just changed this session, so nothing was recorded now. Please look below and send again if it is still needed.",
+      next: "Someone else has just changed this session, so nothing was recorded. Please check the details below and submit again if needed.",
     },
     extend: {
       link: "Extend",
-      hint: "Moves the closing; every member is told by mail.",
+      hint: "Moves the closing time. Every member is notified by email.",
       title: "Extend the session",
       lead: (now: string) => `The session closes at ${now}.`,
       date: "New closing day",
       time: "New closing time",
       timeHint: "Time in Vietnam, for example 17:00",
-      then: "Every member, and every deputy, is told of the new closing by mail. Whoever has not voted gets a new link, and the old one does nothing any more. Ballots that were cast stand.",
-      act: "Extend and tell the members",
-      said: "The session was extended; the mails to its members are on their way.",
+      consequence:
+        "Every member and deputy is notified of the new closing time by email. Those who have not voted get a new link, and their old link stops working. Ballots already cast remain valid.",
+      act: "Extend and notify the members",
+      success: "The session has been extended. The members are being notified by email.",
       errors: {
-        "date-unreadable": "Give a new closing day and time, for example 20/10/2022 and 17:00",
-        "not-later": "The new closing has to be after the present one",
-        "too-late": "A session may stay open for 60 days at most after its opening",
+        "date-unreadable": "Enter a new closing day and time, for example 20/10/2022 and 17:00",
+        "not-later": "The new closing time must be later than the current one",
+        "too-late": "A session can stay open for at most 60 days after it opens",
       },
     },
     remind: {
-      link: "Remind who has not voted",
-      hint: "Mails a new link to everybody whose ballot is missing.",
-      title: "Remind who has not voted",
-      then: "Only those who have not voted, and the deputies who vote for them, get the mail. It has a new link; their old one does nothing any more. Whoever the invitation has not reached gets it again, whether or not they have voted.",
+      link: "Remind members who have not voted",
+      hint: "Emails a new link to everyone who has not voted.",
+      title: "Remind members who have not voted",
+      consequence:
+        "Only members who have not voted, and their deputies, get the reminder. It contains a new link, and their old link stops working. Anyone who did not receive the invitation gets it again, whether or not they have voted.",
       earlier: (times: number) => `Reminded ${times} ${times === 1 ? "time" : "times"} so far.`,
       act: "Send the reminder",
-      said: "Everybody who has not voted was reminded.",
+      success: "Everyone who has not voted has been reminded.",
     },
     close: {
       link: "Close and count now",
-      hint: "No ballot that is missing can change any result.",
-      title: "Close before the time",
+      hint: "The outstanding ballots cannot change any result.",
+      title: "Close the session early",
       lead: (missing: number) =>
         missing === 0
-          ? "Everybody who may vote has voted."
-          : `${missing} members have not voted, but there is no nomination left on which anybody's ballot could change the result.`,
-      then: "The session closes at once, is counted and announced. It cannot be opened again.",
+          ? "Everyone who may vote has voted."
+          : `${missing} members have not voted, but their ballots cannot change the result of any nomination.`,
+      consequence:
+        "The session closes immediately, and the result is counted and announced. It cannot be reopened.",
       act: "Close and count",
-      said: "The session is closed and being counted.",
-      no: "It cannot be closed early yet",
+      success: "The session is closed and the votes are being counted.",
+      no: "The session cannot be closed early yet",
       noNext:
-        "Members have not voted whose ballots can change the result. No ballot is opened before the closing to guess. You may send a reminder, or wait for the closing.",
+        "Some members have not voted, and their ballots could change the result. Ballots are never opened before closing to predict it. You can send a reminder or wait for the closing time.",
     },
     cancel: {
       link: "Cancel the session",
       hint: "Nothing is counted; the nominations wait for a later session.",
       title: "Cancel the session",
-      lead: "The session ends without a count. No ballot is opened; the key that opens them is deleted. The nominations wait again. A cancelled session cannot be brought back.",
+      lead: "The session ends without a count. No ballot is opened, and the key that opens them is deleted. The nominations go back to waiting for a session. Cancelling cannot be undone.",
       reason: "Reason",
-      reasonHint: "Every member is told this. Example: A nomination is missing from the list",
+      reasonHint: "This is sent to every member. Example: A nomination is missing from the list",
       act: "Cancel the session",
-      said: "The session was cancelled; the mails to its members are on their way.",
+      success: "The session has been cancelled. The members are being notified by email.",
       counted: "A counted session cannot be cancelled",
       countedNext:
-        "The first round was counted, so it cannot be cancelled to change the result. The second round goes on; after the last one the chair settles what is still equal.",
+        "The first round has been counted, so the session cannot be cancelled to change the result. The second round continues, and the chair breaks any tie that remains after the last round.",
       refused: {
         voted: {
-          title: "A ballot is in the box, so a member of the session cannot cancel it",
-          next: "Nobody can cancel a session for fear of its result. From now on only the appraisal desk can, by somebody who has no vote in it; please tell the desk why it should. The session goes on.",
+          title: "A ballot has been cast, so a member of the session cannot cancel it",
+          next: "This prevents anyone from cancelling a session to avoid its result. Only someone on the appraisal desk who has no vote in the session can cancel it now. Please tell the desk why it should be cancelled. The session continues.",
         },
         again: {
-          title: "A ballot is in the box, so it cannot be cancelled once more",
-          next: "An earlier session over some of the same nominees was cancelled with ballots in its box. So that nobody cancels until a result fits, this one goes on and is counted. A nomination that cannot be decided yet may be put on hold.",
+          title: "A ballot has been cast, so this vote cannot be cancelled a second time",
+          next: "An earlier session on some of the same nominees was cancelled after ballots had been cast. To prevent repeated cancelling to get a preferred result, this session continues and will be counted. A nomination that cannot be decided yet can be put on hold.",
         },
       },
       notBegun: "The session has only just been opened",
       notBegunNext:
-        "The invitations are on their way. Please wait a minute and send again; the reason is kept below.",
+        "The invitations are still being sent. Please wait a minute and submit again. Your reason is shown below.",
       errors: {
-        missing: "Say why, for example: A nomination is missing from the list",
+        missing: "Enter a reason, for example: A nomination is missing from the list",
         long: "The reason is longer than 1,000 characters",
       },
       record: (name: string, at: string) => `Cancelled by ${name} at ${at}.`,
       recordReason: "Reason",
     },
     elsewhere: {
-      said: "This session has the nominations that you chose, so no other one was opened.",
+      success:
+        "This session already includes the nominations you chose, so no new session was opened.",
     },
     facts: {
-      cancelledBefore: "Cancelled before, with ballots in the box",
+      cancelledBefore: "Previously cancelled after ballots were cast",
       cancelling: (title: string, name: string, at: string, cast: number, reason: string) =>
         `${title}: cancelled by ${name} at ${at} with ${cast} ballots in the box. Reason: ${reason}`,
       keptBack: "Left for a later session",
       extended: "Extended",
       extension: (from: string, to: string, name: string) => `from ${from} to ${to}; ${name}`,
-      unreached: (names: string) => `by itself, because no invitation had come in time to ${names}`,
+      unreached: (names: string) =>
+        `automatically, because the invitation did not reach ${names} in time`,
       reminded: "Reminded",
       times: (times: number) => `${times} ${times === 1 ? "time" : "times"}`,
       closedEarly: "Closed early",
-      early: (at: string, from: string) => `${at}, in place of ${from}`,
+      early: (at: string, from: string) => `${at}, instead of ${from}`,
       agenda: "Agenda",
-      chair: "Decision of the chair",
+      chair: "Chair’s decision",
       chairBy: (name: string, at: string) => `${name}, ${at}`,
     },
   },

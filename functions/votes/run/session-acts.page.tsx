@@ -11,131 +11,142 @@ import {
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import { sessionActWords } from "./session-acts.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { sessionActionMessages } from "./session-acts.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
-  readonly typed?: string;
+  readonly formInput?: string;
   readonly problem?: "missing" | "long";
-  /** Why nothing was done, though the reason is good. */
-  readonly stands?: "changed" | "notBegun";
+  /** Why the cancellation failed although the reason was valid. */
+  readonly failure?: "changed" | "notBegun";
 };
 
-/** Ends a session without a count, with a reason. */
-export const CancelSessionPage = ({ frame, session, typed = "", problem, stands }: Props) => {
-  const words = sessionActWords[frame.language];
-  const { cancel } = words;
+/** Renders the form for cancelling a session, with a required reason. */
+export const CancelSessionPage = ({
+  pageContext,
+  session,
+  formInput = "",
+  problem,
+  failure,
+}: Props) => {
+  const messages = sessionActionMessages[pageContext.language];
+  const { cancel } = messages;
   const errors =
     problem === undefined ? [] : [{ field: "reason", message: cancel.errors[problem] }];
   const notice = {
-    changed: words.changed,
+    changed: messages.changed,
     notBegun: { title: cancel.notBegun, next: cancel.notBegunNext },
   };
   return (
-    <SessionActPage
-      frame={frame}
+    <SessionActionPage
+      pageContext={pageContext}
       session={session}
       title={cancel.title}
       lead={cancel.lead}
       errors={errors}
     >
-      {stands !== undefined && (
-        <Notice kind="warning" title={notice[stands].title}>
-          <p>{notice[stands].next}</p>
+      {failure !== undefined && (
+        <Notice kind="warning" title={notice[failure].title}>
+          <p>{notice[failure].next}</p>
         </Notice>
       )}
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={cancel.act}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={cancel.act}
         kind="danger"
-        back={{ href: `/sessions/${session.id}`, label: words.back }}
+        back={{ href: `/sessions/${session.id}`, label: messages.back }}
       >
         <TextArea
-          language={frame.language}
+          language={pageContext.language}
           name="reason"
           label={cancel.reason}
           hint={cancel.reasonHint}
           errors={errors}
-          value={typed}
+          value={formInput}
           rows={4}
         />
       </ConfirmStep>
-    </SessionActPage>
+    </SessionActionPage>
   );
 };
 
 type CloseSessionPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
   readonly missing: number;
 };
 
-/** Closes a session before its time, when no ballot that is missing can matter. */
-export const CloseSessionPage = ({ frame, session, missing }: CloseSessionPageProps) => {
-  const words = sessionActWords[frame.language];
-  const { close } = words;
+/** Renders the confirmation page for closing a session early. */
+export const CloseSessionPage = ({ pageContext, session, missing }: CloseSessionPageProps) => {
+  const messages = sessionActionMessages[pageContext.language];
+  const { close } = messages;
   return (
-    <SessionActPage frame={frame} session={session} title={close.title} lead={close.lead(missing)}>
+    <SessionActionPage
+      pageContext={pageContext}
+      session={session}
+      title={close.title}
+      lead={close.lead(missing)}
+    >
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={close.act}
-        back={{ href: `/sessions/${session.id}`, label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={close.act}
+        back={{ href: `/sessions/${session.id}`, label: messages.back }}
       >
-        <p>{close.then}</p>
+        <p>{close.consequence}</p>
       </ConfirmStep>
-    </SessionActPage>
+    </SessionActionPage>
   );
 };
 
 type ExtendSessionPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
-  readonly typed: { readonly date: string; readonly time: string };
-  /** The closing that the form is about. */
+  readonly formInput: { readonly date: string; readonly time: string };
+  /** The current closing time, submitted with the form to detect concurrent changes. */
   readonly from: Instant;
   readonly problem?: "date-unreadable" | "not-later" | "too-late";
   readonly changed?: boolean;
 };
 
-/** Moves the closing of a session. */
+/** Renders the form for extending a session. */
 export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
-  const { frame, session, typed, from, problem, changed = false } = props;
-  const { language } = frame;
-  const words = sessionActWords[language];
-  const { extend } = words;
+  const { pageContext, session, formInput, from, problem, changed = false } = props;
+  const { language } = pageContext;
+  const messages = sessionActionMessages[language];
+  const { extend } = messages;
   const errors = problem === undefined ? [] : [{ field: "date", message: extend.errors[problem] }];
   const fields = { language, errors };
   return (
-    <SessionActPage
-      frame={frame}
+    <SessionActionPage
+      pageContext={pageContext}
       session={session}
       title={extend.title}
-      lead={extend.lead(dateAndTime(from, language))}
+      lead={extend.lead(formatDateTime(from, language))}
       errors={errors}
     >
       {changed && (
-        <Notice kind="warning" title={words.changed.title}>
-          <p>{words.changed.next}</p>
+        <Notice kind="warning" title={messages.changed.title}>
+          <p>{messages.changed.next}</p>
         </Notice>
       )}
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={extend.act}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={extend.act}
         values={{ from }}
-        back={{ href: `/sessions/${session.id}`, label: words.back }}
+        back={{ href: `/sessions/${session.id}`, label: messages.back }}
       >
         <TextField
           {...fields}
           name="date"
           type="date"
           label={extend.date}
-          value={typed.date}
+          value={formInput.date}
           width="medium"
         />
         <TextField
@@ -143,52 +154,52 @@ export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
           name="time"
           label={extend.time}
           hint={extend.timeHint}
-          value={typed.time}
+          value={formInput.time}
           width="short"
           maxlength={5}
         />
-        <p>{extend.then}</p>
+        <p>{extend.consequence}</p>
       </ConfirmStep>
-    </SessionActPage>
+    </SessionActionPage>
   );
 };
 
 type RemindVotersPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
   readonly changed: boolean;
 };
 
-/** Reminds whoever has not voted, without saying who that is. */
-export const RemindVotersPage = ({ frame, session, changed }: RemindVotersPageProps) => {
-  const words = sessionActWords[frame.language];
-  const { remind } = words;
-  const times = session.reminders?.length ?? 0;
+/** Renders the confirmation page for reminding members who have not voted, without naming them. */
+export const RemindVotersPage = ({ pageContext, session, changed }: RemindVotersPageProps) => {
+  const messages = sessionActionMessages[pageContext.language];
+  const { remind } = messages;
+  const reminderCount = session.reminders?.length ?? 0;
   const back = `/sessions/${session.id}`;
   return (
-    <SessionActPage frame={frame} session={session} title={remind.title}>
+    <SessionActionPage pageContext={pageContext} session={session} title={remind.title}>
       {changed && (
-        <Notice kind="warning" title={words.changed.title}>
-          <p>{words.changed.next}</p>
+        <Notice kind="warning" title={messages.changed.title}>
+          <p>{messages.changed.next}</p>
         </Notice>
       )}
-      <p>{words.lead}</p>
-      {times > 0 && <p>{remind.earlier(times)}</p>}
+      <p>{messages.lead}</p>
+      {reminderCount > 0 && <p>{remind.earlier(reminderCount)}</p>}
       <ConfirmStep
-        frame={frame}
-        action={pathOf(frame)}
-        act={remind.act}
-        values={{ number: String(times + 1) }}
-        back={{ href: back, label: words.back }}
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={remind.act}
+        values={{ number: String(reminderCount + 1) }}
+        back={{ href: back, label: messages.back }}
       >
-        <p>{remind.then}</p>
+        <p>{remind.consequence}</p>
       </ConfirmStep>
-    </SessionActPage>
+    </SessionActionPage>
   );
 };
 
-type SessionActPageProps = {
-  readonly frame: Frame;
+type SessionActionPageProps = {
+  readonly pageContext: PageContext;
   readonly session: Pick<Session, "id" | "title">;
   readonly title: string;
   readonly lead?: string;
@@ -196,29 +207,41 @@ type SessionActPageProps = {
   readonly children?: Child;
 };
 
-/** The page of one act on a session: what it means first, then its form. */
-const SessionActPage = ({ frame, session, title, lead, errors, children }: SessionActPageProps) => (
-  <Layout frame={frame} title={title}>
-    <ErrorSummary language={frame.language} errors={errors} />
-    <PageHead title={title} over={session.title} lead={lead} />
+/** The shared layout of the session action pages. */
+const SessionActionPage = ({
+  pageContext,
+  session,
+  title,
+  lead,
+  errors,
+  children,
+}: SessionActionPageProps) => (
+  <Layout pageContext={pageContext} title={title}>
+    <ErrorSummary language={pageContext.language} errors={errors} />
+    <PageHead title={title} caption={session.title} lead={lead} />
     {children}
   </Layout>
 );
 
-type RefusedProps = Pick<SessionActPageProps, "frame" | "session"> & {
+type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "pageContext" | "session"> & {
   readonly title: string;
   readonly next: string;
 };
 
-/** That an act on a session changed nothing, why, and the way back. */
-export const SessionActRefused = ({ frame, session, title, next }: RefusedProps) => (
-  <Layout frame={frame} title={title}>
+/** Renders the page that explains why an action on a session was refused, with a link back. */
+export const SessionActionRefusedPage = ({
+  pageContext,
+  session,
+  title,
+  next,
+}: SessionActionRefusedPageProps) => (
+  <Layout pageContext={pageContext} title={title}>
     <PageHead title={session.title} />
     <Notice kind="warning" title={title}>
       <p>{next}</p>
     </Notice>
     <ButtonLink href={`/sessions/${session.id}`} kind="secondary">
-      {sessionActWords[frame.language].back}
+      {sessionActionMessages[pageContext.language].back}
     </ButtonLink>
   </Layout>
 );

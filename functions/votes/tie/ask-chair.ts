@@ -1,19 +1,19 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { linkPlace, type Mail } from "../../../schemas/mail.ts";
+import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { AskChairInput, Parked } from "../../../schemas/steps.ts";
+import { AskChairInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { after, dayOf } from "../../../schemas/values/dates.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import type { World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
-import { lastTie } from "../results.rules.ts";
-import { recusedFrom } from "../../../schemas/rules/current-voters.rules.ts";
-import { chairAsked } from "./chair.mails.ts";
+import { findFinalTie } from "../results.rules.ts";
+import { findRecusals } from "../../../schemas/rules/current-voters.rules.ts";
+import { buildTieBreakRequestMail } from "./chair.mails.ts";
 
 const dependencies = [
   providers.clock,
@@ -25,41 +25,50 @@ const dependencies = [
 ];
 
 /**
- * Parks the token and mails the chair a link to settle the tie. Safe to repeat: one mail for each
- * time of asking. Without a chair who may decide there is nothing to wait for.
+ * Workflow step that stores the task token and emails the chair a link to break the tie.
+ * Idempotent: one email per request or reminder. If no chair is eligible, the tie is left undecided
+ * and the workflow resumes immediately.
  */
 export const askChair =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ sessionId, taskToken }: AskChairInput): Promise<Parked> => {
-    const { sessions, executions, clock } = world;
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ sessionId, taskToken }: AskChairInput): Promise<TaskTokenStepOutput> => {
+    const { sessions, executions, clock } = deps;
     const session = await sessions.find(sessionId);
-    if (!session) throw new NotFound(sessionId);
-    const over = session.chairDecision ?? session.chairWait?.lapsed;
-    if (session.state !== "tied" || over !== undefined) {
+    if (!session) throw new NotFound(`Session ${sessionId} was not found`);
+    const resolution = session.chairDecision ?? session.chairWait?.lapsed;
+    if (session.state !== "tied" || resolution !== undefined) {
       await executions.resume(taskToken, { outcome: "settled" });
       return { parked: false };
     }
     const now = clock.now();
-    const wait = session.chairWait ?? { asked: 1, due: after(now, sessionRules.secondsForChair) };
-    const chair = await chairOf(world)(session);
+    const wait = session.chairWait ?? {
+      asked: 1,
+      due: addSeconds(now, sessionRules.secondsForChair),
+    };
+    const chair = await findTieBreaker(deps)(session);
     if (!chair) {
       await sessions.save({ ...session, chairWait: { ...wait, lapsed: now } });
       await executions.resume(taskToken, { outcome: "settled" });
       return { parked: false };
     }
-    const asked = { ...session, taskToken, chairWait: wait };
-    await sessions.save(asked);
-    await world.mailer.send(asking(world, asked, chair, wait));
+    const waitingSession = { ...session, taskToken, chairWait: wait };
+    await sessions.save(waitingSession);
+    await deps.mailer.send(buildChairMailWithLink(deps, waitingSession, chair, wait));
     return { parked: true };
   };
 
-const asking = (
-  { publicUrl }: Pick<World, "publicUrl">,
+const buildChairMailWithLink = (
+  { publicUrl }: Pick<Deps, "publicUrl">,
   session: Session,
   { person, role }: SeatHolder,
   { asked, due }: { readonly asked: number; readonly due: string },
 ): Mail => ({
-  ...chairAsked(session, person, { asked, due }, `${publicUrl}/chair/${linkPlace}`),
+  ...buildTieBreakRequestMail(
+    session,
+    person,
+    { asked, due },
+    `${publicUrl}/chair/${linkTokenPlaceholder}`,
+  ),
   link: {
     purpose: "chair",
     subjectId: session.id,
@@ -68,58 +77,58 @@ const asking = (
     role: role.role,
     organisationId: role.organisationId,
     email: person.email,
-    expires: after(due, sessionRules.linkDaysAfterClosing * 86_400),
+    expires: addSeconds(due, sessionRules.linkDaysAfterClosing * 86_400),
   },
 });
 
 /**
- * Who settles the tie of a session: whoever holds the chair's seat today. Where a cluster's leader
- * is of the unit or province of a tied nominee, it is the deputy, and then the council's chair; in a
- * small cluster that is the rule, because only recusals let so many be equal. Else nobody.
+ * Finds who breaks a session's tie: the current holder of the chair's seat. If a cluster's leader
+ * is recused from a tied nominee, it falls to the deputy leader, then to the council's chair. That
+ * is usual in small clusters, where ties come from recusals. Returns undefined if all are recused.
  */
-const chairOf =
-  (world: Pick<World, "clock" | "registry">) =>
+const findTieBreaker =
+  (deps: Pick<Deps, "clock" | "registry">) =>
   async (session: Session): Promise<SeatHolder | undefined> => {
-    const today = dayOf(world.clock.now());
-    for (const seat of await seatsFor(world, session)) {
-      for (const holder of await world.registry.holdersOf(seat, today)) {
-        if (await mayDecide(world, session, holder)) return holder;
+    const today = toLocalDate(deps.clock.now());
+    for (const seat of await loadTieBreakerSeats(deps, session)) {
+      for (const holder of await deps.registry.listSeatHolders(seat, today)) {
+        if (await mayBreakTie(deps, session, holder)) return holder;
       }
     }
     return undefined;
   };
 
-const seatsFor = async (
-  { registry }: Pick<World, "registry">,
+const loadTieBreakerSeats = async (
+  { registry }: Pick<Deps, "registry">,
   session: Session,
 ): Promise<readonly Seat[]> => {
-  const above: Seat = { role: "council-chair", organisationId: nationalAllianceId };
-  if (session.clusterId === undefined) return [above];
-  const season = await registry.season(session.seasonId);
-  const cluster = season && (await registry.cluster(session.clusterId, season.year));
-  const own = [cluster?.leader, cluster?.deputy].flatMap((organisationId) =>
+  const councilChairSeat: Seat = { role: "council-chair", organisationId: nationalAllianceId };
+  if (session.clusterId === undefined) return [councilChairSeat];
+  const season = await registry.findSeason(session.seasonId);
+  const cluster = season && (await registry.findCluster(session.clusterId, season.year));
+  const clusterSeats = [cluster?.leader, cluster?.deputy].flatMap((organisationId) =>
     organisationId === undefined ? [] : [{ role: "cluster-voter", organisationId } as const],
   );
-  return [...own, above];
+  return [...clusterSeats, councilChairSeat];
 };
 
-const mayDecide = async (
-  { registry, clock }: Pick<World, "clock" | "registry">,
+const mayBreakTie = async (
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
   session: Session,
   { person }: SeatHolder,
 ): Promise<boolean> => {
-  const tied = lastTie(session)?.tied ?? [];
-  const seats = await registry.seatsOf(person.id, dayOf(clock.now()));
-  const own = await registry.organisations([
+  const tied = findFinalTie(session)?.tied ?? [];
+  const seats = await registry.listSeatsByPerson(person.id, toLocalDate(clock.now()));
+  const organisations = await registry.findOrganisations([
     ...new Set(seats.map(({ organisationId }) => organisationId)),
   ]);
-  const recused = recusedFrom(own, session.candidates);
+  const recused = findRecusals(organisations, session.candidates);
   return tied.every(({ nominationId }) => !recused.includes(nominationId));
 };
 
 export const handler = step({
   name: "ask-chair",
   input: AskChairInput,
-  output: Parked,
+  output: TaskTokenStepOutput,
   run: inject(dependencies, askChair),
 });

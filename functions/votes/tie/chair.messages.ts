@@ -1,7 +1,7 @@
-import { catalogue } from "../../platform/messages/catalogue.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Words of the page on which the chair of a session settles a tie. */
-export const chairWords = catalogue({
+/** Messages for the page on which a session's chair breaks a tie. */
+export const chairMessages = defineMessages({
   vi: {
     title: "Quyết định khi bằng phiếu",
     lead: (body: string, places: number) =>
@@ -24,7 +24,7 @@ export const chairWords = catalogue({
     reason: "Lý do",
     reasonHint:
       "Ghi vào biên bản và hồ sơ của từng đối tượng. Ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
-    then: "Quyết định có hiệu lực ngay, được ghi tên ông/bà và không sửa được.",
+    consequence: "Quyết định có hiệu lực ngay, được ghi tên ông/bà và không sửa được.",
     act: "Ghi quyết định",
     deadline: (at: string) => `Xin quyết định trước ${at}.`,
     doneTitle: "Đã ghi quyết định của chủ tọa",
@@ -44,9 +44,9 @@ export const chairWords = catalogue({
     },
   },
   en: {
-    title: "Decide between equals",
+    title: "Break the tie",
     lead: (body: string, places: number) =>
-      `${body} has voted, and ${places === 1 ? "one place is" : `${places} places are`} left for the equal nominees below. You decide as the chair, or in the chair's place when the chair is of the unit or province of a nominee.`,
+      `${body} has voted, and ${places === 1 ? "one place is" : `${places} places are`} left for the tied nominees below. You decide as the chair, or in the chair's place if the chair is from the same unit or province as a nominee.`,
     rounds: "Results of the rounds",
     columns: {
       name: "Nominee",
@@ -61,25 +61,27 @@ export const chairWords = catalogue({
     choose: (places: number) =>
       places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
     chooseAmong: (places: number, names: string) => `Choose ${places} of: ${names}.`,
-    chooseHint: "Whoever is not chosen is told your reason.",
+    chooseHint: "Nominees who are not chosen are told your reason.",
     reason: "Reason",
     reasonHint:
-      "Goes into the minutes and onto the record of each nominee. Example: A longer record, more members",
-    then: "The decision holds at once, bears your name and cannot be changed.",
+      "Included in the minutes and in each nominee's record. Example: A longer record, more members",
+    consequence:
+      "The decision takes effect immediately, is recorded under your name and cannot be changed.",
     act: "Record the decision",
     deadline: (at: string) => `Please decide before ${at}.`,
-    doneTitle: "The chair's decision is recorded",
+    doneTitle: "The chair's decision has been recorded",
     done: (name: string, at: string) => `${name} decided at ${at}.`,
     chosen: "Chosen",
-    next: "The results are on their way to the nominations. There is nothing left for you to do.",
-    already: "This was recorded before and stands; sending it now changed nothing.",
-    overTitle: "No decision is awaited any more",
-    over: "The time to decide has passed or the session has ended; nothing was recorded now. The equal nominations are kept for a later session.",
+    next: "The results are being applied to the nominations. You do not need to do anything else.",
+    already:
+      "This decision was already recorded and remains in effect. Your submission changed nothing.",
+    overTitle: "A decision is no longer needed",
+    over: "The deadline has passed or the session has ended, so nothing was recorded. The tied nominations are kept for a later session.",
     errors: {
       count: (places: number) =>
         places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
       kinds: () => "Places are divided by kind: choose the stated number from each group",
-      "reason-missing": () => "Say why, for example: A longer record, more members",
+      "reason-missing": () => "Enter a reason, for example: A longer record, more members",
       "reason-long": () => "The reason is longer than 1,000 characters",
     },
   },

@@ -2,41 +2,50 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Prose, type Id } from "../../../schemas/primitives.ts";
 import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
 
-/** What the chair may choose from: the tied nominees who are still here, and the places left. */
-export type ChairPaper = {
+/**
+ * The chair's options in a tie: the tied nominees who are still eligible, and the number of places
+ * left.
+ */
+export type TieBreakOptions = {
   readonly offered: readonly Id[];
   readonly places: number;
-  /** Where places are divided by kind: the offered nominees of each kind, and how many of them to choose. */
+  /**
+   * If places are split by kind: the offered nominees of each kind, and how many of them to choose.
+   */
   readonly pools?: readonly PlacePool[];
 };
 
-/** What can be wrong with the chair's form. */
-export type ChairError = "count" | "kinds" | "reason-missing" | "reason-long";
+/**
+ * A validation error on the tie-break form: wrong number chosen in total (`count`) or per kind
+ * (`kinds`), or an invalid reason.
+ */
+export type TieBreakError = "count" | "kinds" | "reason-missing" | "reason-long";
 
-/** What a chair chose and why, or what is wrong with it. */
-type ReadChairChoice =
+type ParseTieBreakResult =
   | { readonly outcome: "complete"; readonly chosen: Id[]; readonly reason: string }
   | {
       readonly outcome: "incomplete";
-      readonly errors: readonly ChairError[];
+      readonly errors: readonly TieBreakError[];
     };
 
-/** Reads the chair's form: exactly as many of those offered as there are places, and a reason. */
-export const readChairChoice = (
-  { offered, places, pools = [] }: ChairPaper,
-  typed: { readonly chosen: readonly string[]; readonly reason: string },
-): ReadChairChoice => {
-  const reason = Prose.parse(typed.reason);
-  const chosen = offered.filter((id) => typed.chosen.includes(id));
-  const fits = chosen.length === places && typed.chosen.length === places;
-  const fitsKinds = pools.every(
+/**
+ * Validates the tie-break form: exactly as many offered nominees as there are places, and a reason.
+ */
+export const parseTieBreakForm = (
+  { offered, places, pools = [] }: TieBreakOptions,
+  formInput: { readonly chosen: readonly string[]; readonly reason: string },
+): ParseTieBreakResult => {
+  const reason = Prose.parse(formInput.reason);
+  const chosen = offered.filter((id) => formInput.chosen.includes(id));
+  const hasRightCount = chosen.length === places && formInput.chosen.length === places;
+  const hasRightKinds = pools.every(
     (pool) => chosen.filter((id) => pool.nominationIds.includes(id)).length === pool.places,
   );
   const errors = [
-    ...(fits ? [] : (["count"] as const)),
-    ...(fits && !fitsKinds ? (["kinds"] as const) : []),
+    ...(hasRightCount ? [] : (["count"] as const)),
+    ...(hasRightCount && !hasRightKinds ? (["kinds"] as const) : []),
     ...(reason === "" ? (["reason-missing"] as const) : []),
-    ...(reason.length > sessionRules.longestWhy ? (["reason-long"] as const) : []),
+    ...(reason.length > sessionRules.maxExplanationLength ? (["reason-long"] as const) : []),
   ];
   return errors.length > 0
     ? { outcome: "incomplete", errors }

@@ -6,34 +6,43 @@ import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { dateAndTime } from "../../../schemas/values/dates.ts";
-import { type Frame, pathOf } from "../../platform/pure/page-context.ts";
-import type { ChairError, ChairPaper } from "./chair.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import type { TieBreakError, TieBreakOptions } from "./chair.rules.ts";
 import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
 import { publishedResults } from "../secrecy.rules.ts";
-import { chairWords } from "./chair.messages.ts";
+import { chairMessages } from "./chair.messages.ts";
 
 type Props = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
-  readonly paper: ChairPaper;
-  readonly typed: { readonly chosen: readonly string[]; readonly reason: string };
-  readonly errors: readonly ChairError[];
+  readonly options: TieBreakOptions;
+  readonly formInput: { readonly chosen: readonly string[]; readonly reason: string };
+  readonly errors: readonly TieBreakError[];
 };
 
-/** Asks the chair who of the equal nominees gets the places that are left, and why. */
-export const DecideTiePage = ({ frame, session, paper, typed, errors: wrong }: Props) => {
-  const { language } = frame;
-  const words = chairWords[language];
-  const errors = wrong.map((problem) => ({
+/**
+ * Renders the form on which the chair chooses which tied nominees get the remaining places, and
+ * gives a reason.
+ */
+export const DecideTiePage = ({
+  pageContext,
+  session,
+  options,
+  formInput,
+  errors: problems,
+}: Props) => {
+  const { language } = pageContext;
+  const messages = chairMessages[language];
+  const errors = problems.map((problem) => ({
     field: problem === "count" || problem === "kinds" ? "chosen" : "reason",
-    message: words.errors[problem](paper.places),
+    message: messages.errors[problem](options.places),
   }));
   const due = session.chairWait?.due;
   const fields = { language, errors };
-  const pools = (paper.pools ?? []).filter(({ places }) => places > 0);
+  const pools = (options.pools ?? []).filter(({ places }) => places > 0);
   const describePool = ({ nominationIds, places }: PlacePool): string =>
-    words.chooseAmong(
+    messages.chooseAmong(
       places,
       session.candidates
         .filter(({ nominationId }) => nominationIds.includes(nominationId))
@@ -43,10 +52,10 @@ export const DecideTiePage = ({ frame, session, paper, typed, errors: wrong }: P
   const choice = {
     ...fields,
     name: "chosen",
-    label: words.choose(paper.places),
-    hint: [...(pools.length > 1 ? pools.map(describePool) : []), words.chooseHint].join(" "),
+    label: messages.choose(options.places),
+    hint: [...(pools.length > 1 ? pools.map(describePool) : []), messages.chooseHint].join(" "),
     options: session.candidates
-      .filter(({ nominationId }) => paper.offered.includes(nominationId))
+      .filter(({ nominationId }) => options.offered.includes(nominationId))
       .map(({ nominationId, name, organisationName, province }) => ({
         value: nominationId,
         label: name,
@@ -54,104 +63,118 @@ export const DecideTiePage = ({ frame, session, paper, typed, errors: wrong }: P
       })),
   };
   return (
-    <Layout frame={frame} title={words.title}>
+    <Layout pageContext={pageContext} title={messages.title}>
       <ErrorSummary language={language} errors={errors} />
       <PageHead
-        title={words.title}
-        over={session.title}
-        lead={words.lead(session.bodyName, paper.places)}
+        title={messages.title}
+        caption={session.title}
+        lead={messages.lead(session.bodyName, options.places)}
       />
-      {due !== undefined && <p>{words.deadline(dateAndTime(due, language))}</p>}
-      <Counts frame={frame} session={session} paper={paper} />
-      <ConfirmStep frame={frame} action={pathOf(frame)} act={words.act}>
-        {paper.places === 1 ? (
-          <RadioGroup {...choice} value={typed.chosen[0]} />
+      {due !== undefined && <p>{messages.deadline(formatDateTime(due, language))}</p>}
+      <RoundCountsTable pageContext={pageContext} session={session} options={options} />
+      <ConfirmStep
+        pageContext={pageContext}
+        action={pagePathname(pageContext)}
+        submitLabel={messages.act}
+      >
+        {options.places === 1 ? (
+          <RadioGroup {...choice} value={formInput.chosen[0]} />
         ) : (
-          <CheckboxGroup {...choice} values={typed.chosen} />
+          <CheckboxGroup {...choice} values={formInput.chosen} />
         )}
         <TextArea
           {...fields}
           name="reason"
-          label={words.reason}
-          hint={words.reasonHint}
-          value={typed.reason}
+          label={messages.reason}
+          hint={messages.reasonHint}
+          value={formInput.reason}
           rows={4}
         />
-        <p>{words.then}</p>
+        <p>{messages.consequence}</p>
       </ConfirmStep>
     </Layout>
   );
 };
 
-const numbers = ["agree", "disagree", "returned", "abstain", "absent"] as const;
+const countFields = ["agree", "disagree", "returned", "abstain", "absent"] as const;
 
-/** One line for each nominee, with the numbers of every round beside each other. */
-const Counts = ({ frame, session, paper }: Pick<Props, "frame" | "session" | "paper">) => {
-  const { rounds, columns } = chairWords[frame.language];
+/** Renders one row per tied nominee, with the counts of every round side by side. */
+const RoundCountsTable = ({
+  pageContext,
+  session,
+  options,
+}: Pick<Props, "pageContext" | "session" | "options">) => {
+  const { rounds, columns } = chairMessages[pageContext.language];
   const candidates = session.candidates.filter(({ nominationId }) =>
-    paper.offered.includes(nominationId),
+    options.offered.includes(nominationId),
   );
   const published = session.results.map((result) => ({
     round: result.round,
     counted: publishedResults(result),
   }));
   const counts = published.flatMap(({ round, counted }) =>
-    numbers.map((number) => ({
-      key: `${number}-${round}`,
+    countFields.map((field) => ({
+      key: `${field}-${round}`,
       title:
         session.results.length === 1
-          ? columns[number]
-          : `${columns[number]}, ${columns.round.toLocaleLowerCase()} ${round}`,
-      of: (id: string) => {
+          ? columns[field]
+          : `${columns[field]}, ${columns.round.toLocaleLowerCase()} ${round}`,
+      cellFor: (id: string) => {
         const result = counted.find(({ nominationId }) => nominationId === id);
         if (!result || result.withheld) return "–";
-        return number === "agree" ? `${result.agree}/${result.basis}` : String(result[number]);
+        return field === "agree" ? `${result.agree}/${result.basis}` : String(result[field]);
       },
     })),
   );
   const scores = {
     key: "score",
     title: columns.score,
-    of: (id: string) =>
+    cellFor: (id: string) =>
       String(candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore ?? "–"),
   };
-  // On a phone every line is a card: what nobody answered, and a score nobody gave, is left out.
-  const told = [...counts, scores].filter(({ of }) =>
-    paper.offered.some((id) => !["0", "–"].includes(of(id))),
+  // On a phone each row becomes a card, so omit columns that are zero or empty for every nominee.
+  const visibleColumns = [...counts, scores].filter(({ cellFor }) =>
+    options.offered.some((id) => !["0", "–"].includes(cellFor(id))),
   );
   return (
     <DataTable
       caption={rounds}
       columns={[
         { key: "name", title: columns.name },
-        ...told.map(({ key, title }) => ({ key, title, numeric: true })),
+        ...visibleColumns.map(({ key, title }) => ({ key, title, numeric: true })),
       ]}
       rows={candidates.map(({ nominationId, name }) => ({
         name,
-        ...Object.fromEntries(told.map(({ key, of }) => [key, of(nominationId)])),
+        ...Object.fromEntries(
+          visibleColumns.map(({ key, cellFor }) => [key, cellFor(nominationId)]),
+        ),
       }))}
     />
   );
 };
 
 type TieDecidedPageProps = {
-  readonly frame: Frame;
+  readonly pageContext: PageContext;
   readonly session: Session;
-  /** Something was sent that changed nothing. */
-  readonly again: boolean;
+  /** The user submitted the form, but it changed nothing. */
+  readonly isRepeatSubmission: boolean;
 };
 
-/** What stands about a tie: the chair's decision, or that none is awaited any more. */
-export const TieDecidedPage = ({ frame, session, again }: TieDecidedPageProps) => {
-  const { language } = frame;
-  const words = chairWords[language];
+/** Renders the chair's decision on a tie, or a notice that a decision is no longer needed. */
+export const TieDecidedPage = ({
+  pageContext,
+  session,
+  isRepeatSubmission,
+}: TieDecidedPageProps) => {
+  const { language } = pageContext;
+  const messages = chairMessages[language];
   const { chairDecision: decision } = session;
   if (!decision) {
     return (
-      <Layout frame={frame} title={words.overTitle}>
-        <PageHead title={session.title} over={session.bodyName} />
-        <Notice kind="warning" title={words.overTitle}>
-          <p>{words.over}</p>
+      <Layout pageContext={pageContext} title={messages.overTitle}>
+        <PageHead title={session.title} caption={session.bodyName} />
+        <Notice kind="warning" title={messages.overTitle}>
+          <p>{messages.over}</p>
         </Notice>
       </Layout>
     );
@@ -160,19 +183,19 @@ export const TieDecidedPage = ({ frame, session, again }: TieDecidedPageProps) =
     .filter(({ nominationId }) => decision.chosen.includes(nominationId))
     .map(({ name }) => name);
   return (
-    <Layout frame={frame} title={words.doneTitle}>
-      <PageHead title={session.title} over={session.bodyName} />
-      <Notice kind={again ? "info" : "done"} title={words.doneTitle}>
-        <p>{words.done(decision.name, dateAndTime(decision.at, language))}</p>
-        {again && <p>{words.already}</p>}
+    <Layout pageContext={pageContext} title={messages.doneTitle}>
+      <PageHead title={session.title} caption={session.bodyName} />
+      <Notice kind={isRepeatSubmission ? "info" : "done"} title={messages.doneTitle}>
+        <p>{messages.done(decision.name, formatDateTime(decision.at, language))}</p>
+        {isRepeatSubmission && <p>{messages.already}</p>}
       </Notice>
       <SummaryList
         rows={[
-          { label: words.chosen, value: chosen.join("; ") },
-          { label: words.reason, value: decision.reason },
+          { label: messages.chosen, value: chosen.join("; ") },
+          { label: messages.reason, value: decision.reason },
         ]}
       />
-      <p>{words.next}</p>
+      <p>{messages.next}</p>
     </Layout>
   );
 };

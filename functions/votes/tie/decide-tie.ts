@@ -3,22 +3,24 @@ import type { ChairDecision } from "../../../schemas/session-acts.ts";
 import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type Visit } from "../../platform/page.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pathOf } from "../../platform/pure/page-context.ts";
-import { seeOther, show, type Reply } from "../../platform/reply.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { followLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/follow-link.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import type { World } from "../../ports/deps.ts";
-import { lastTie } from "../results.rules.ts";
-import { poolsOf } from "../../../schemas/rules/rounds.rules.ts";
-import { goneFrom } from "../session-nominations.ts";
-import { readChairChoice, type ChairPaper } from "./chair.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { findFinalTie } from "../results.rules.ts";
+import { roundPlacePools } from "../../../schemas/rules/rounds.rules.ts";
+import { loadExcludedNominees } from "../session-nominations.ts";
+import { parseTieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
 
-type LinkVisit = Pick<Visit, "method" | "form" | "frame"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
+  readonly token: string;
+};
 
 const dependencies = [
   providers.clock,
@@ -31,46 +33,59 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** The chair's page for a tie: shown on GET, decided on POST, once. */
+/** Handles the chair's tie-break page. GET shows the form; POST records the decision, once. */
 export const decideTie =
-  (world: DepsFrom<typeof dependencies>) =>
-  async ({ frame, method, token, form }: LinkVisit): Promise<Reply> => {
-    const followed = await followLink(world)(token, "chair");
-    if (followed.outcome === "dead") return showDeadLink(world)(frame, followed.why);
-    const { subjectId, personId } = followed.link;
-    const session = await world.sessions.find(subjectId);
-    if (!session) throw new NotFound("session");
-    const posted = method === "POST";
-    const over = session.chairDecision ?? session.chairWait?.lapsed;
-    if (session.state !== "tied" || over !== undefined) {
-      return show(TieDecidedPage({ frame, session, again: posted }), posted ? 409 : 200);
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, method, token, form }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveLink(deps)(token, "chair");
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { subjectId, personId } = resolved.link;
+    const session = await deps.sessions.find(subjectId);
+    if (!session) throw new NotFound(`Session ${subjectId} was not found`);
+    const isPost = method === "POST";
+    const resolution = session.chairDecision ?? session.chairWait?.lapsed;
+    if (session.state !== "tied" || resolution !== undefined) {
+      return htmlReply(
+        TieDecidedPage({ pageContext, session, isRepeatSubmission: isPost }),
+        isPost ? 409 : 200,
+      );
     }
-    const paper = await chairPaper(world, session);
-    const typed = { chosen: form.getAll("chosen"), reason: form.get("reason") ?? "" };
-    if (!posted) return show(DecideTiePage({ frame, session, paper, typed, errors: [] }));
-    const read = readChairChoice(paper, typed);
-    if (read.outcome === "incomplete") {
-      return show(DecideTiePage({ frame, session, paper, typed, errors: read.errors }), 422);
+    const options = await loadTieBreakOptions(deps, session);
+    const formInput = { chosen: form.getAll("chosen"), reason: form.get("reason") ?? "" };
+    if (!isPost)
+      return htmlReply(DecideTiePage({ pageContext, session, options, formInput, errors: [] }));
+    const parsed = parseTieBreakForm(options, formInput);
+    if (parsed.outcome === "incomplete") {
+      return htmlReply(
+        DecideTiePage({ pageContext, session, options, formInput, errors: parsed.errors }),
+        422,
+      );
     }
-    const { chosen, reason } = read;
-    const name = (await world.registry.person(personId))?.name ?? personId;
-    const settled = await settleTie(world)(session.id, { by: personId, name, reason, chosen });
-    return settled.outcome === "settled"
-      ? seeOther(pathOf(frame))
-      : show(TieDecidedPage({ frame, session: settled.session, again: true }), 409);
+    const { chosen, reason } = parsed;
+    const name = (await deps.registry.findPerson(personId))?.name ?? personId;
+    const result = await settleTie(deps)(session.id, { by: personId, name, reason, chosen });
+    return result.outcome === "settled"
+      ? seeOther(pagePathname(pageContext))
+      : htmlReply(
+          TieDecidedPage({ pageContext, session: result.session, isRepeatSubmission: true }),
+          409,
+        );
   };
 
-/** Those who withdrew since the count need no place, and those who are frozen can have none now. */
-const chairPaper = async (
-  world: Pick<World, "nominations">,
+/**
+ * Loads the chair's options. Nominees who left the vote since the count, or are frozen, are not
+ * offered.
+ */
+const loadTieBreakOptions = async (
+  deps: Pick<Deps, "nominations">,
   session: Session,
-): Promise<ChairPaper> => {
-  const tie = lastTie(session);
-  const { gone, frozen } = await goneFrom(world)(session, session.round);
+): Promise<TieBreakOptions> => {
+  const tie = findFinalTie(session);
+  const { gone, frozen } = await loadExcludedNominees(deps)(session, session.round);
   const offered = (tie?.tied ?? [])
     .map(({ nominationId }) => nominationId)
     .filter((id) => !gone.has(id) && !frozen.has(id));
-  const pools = poolsOf(session, session.round + 1).map((pool) => {
+  const pools = roundPlacePools(session, session.round + 1).map((pool) => {
     const nominationIds = offered.filter((id) => pool.nominationIds.includes(id));
     return {
       nominationIds,
@@ -84,40 +99,41 @@ const chairPaper = async (
   };
 };
 
-/** Recorded now, decided before, or no longer the chair's to decide. */
-type Settled = {
+/** `settled`: recorded now. `already`: decided earlier. `over`: the chair can no longer decide. */
+type SettleTieResult = {
   readonly outcome: "settled" | "already" | "over";
   readonly session: Session;
 };
 
 /**
- * Records what the chair decided and lets the workflow go on. The first decision stands; one that
- * comes when the wait was given up changes nothing. What fails after recording is healed by the sweep.
+ * Records the chair's decision and resumes the workflow. The first decision wins, and one that
+ * arrives after the deadline lapsed changes nothing. The sweep recovers from a failure after the
+ * write.
  */
 const settleTie =
-  (world: Pick<World, "clock" | "executions" | "sessions">) =>
-  async (sessionId: Id, decision: Omit<ChairDecision, "at">): Promise<Settled> => {
-    const settled = await recorded(world, sessionId, decision);
-    const { state, taskToken, chairDecision } = settled.session;
+  (deps: Pick<Deps, "clock" | "executions" | "sessions">) =>
+  async (sessionId: Id, decision: Omit<ChairDecision, "at">): Promise<SettleTieResult> => {
+    const result = await saveChairDecision(deps, sessionId, decision);
+    const { state, taskToken, chairDecision } = result.session;
     if (state === "tied" && chairDecision && taskToken !== undefined) {
       try {
-        await world.executions.resume(taskToken, { outcome: "settled" });
+        await deps.executions.resume(taskToken, { outcome: "settled" });
       } catch (error) {
-        // The decision is safe; the scheduled sweep resumes the workflow.
+        // The decision is stored, and the scheduled sweep will resume the workflow.
         reportResumeFailure(error, sessionId);
       }
     }
-    return settled;
+    return result;
   };
 
-const recorded = (
-  { sessions, clock }: Pick<World, "clock" | "sessions">,
+const saveChairDecision = (
+  { sessions, clock }: Pick<Deps, "clock" | "sessions">,
   sessionId: Id,
   decision: Omit<ChairDecision, "at">,
-): Promise<Settled> =>
+): Promise<SettleTieResult> =>
   retryOnConflict(async () => {
     const session = await sessions.find(sessionId);
-    if (!session) throw new NotFound("session");
+    if (!session) throw new NotFound(`Session ${sessionId} was not found`);
     if (session.chairDecision) return { outcome: "already", session };
     if (session.state !== "tied" || session.chairWait?.lapsed !== undefined) {
       return { outcome: "over", session };

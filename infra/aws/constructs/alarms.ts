@@ -23,39 +23,41 @@ import {
   type FailureMetric,
 } from "../../../schemas/metrics.ts";
 import type { Machine } from "./machines.ts";
-import { scanned } from "./malware-scan.ts";
+import { scanResultPattern } from "./malware-scan.ts";
 import type { ProductFunction } from "./product-functions.ts";
 import type { Website } from "./website.ts";
 
-/** What is watched, and who hears of it. */
+/** The resources to monitor and the address that receives alarms. */
 interface AlarmsProps {
   readonly email: string;
   readonly key: Key;
   readonly website: Website;
   readonly functions: ReadonlyMap<string, ProductFunction>;
   readonly machines: ReadonlyMap<string, Machine>;
-  readonly failed: IQueue;
-  /** Where uploads come in. */
+  readonly deadLetterQueue: IQueue;
+  /** The bucket that receives uploads. */
   readonly bucketName: string;
 }
 
-/** Mails a person when something fails that does not mend itself. */
+/**
+ * CloudWatch alarms that email the operator about failures the system cannot recover from itself.
+ */
 export class Alarms extends Construct {
   readonly topic: Topic;
 
   constructor(scope: Construct, id: string, props: AlarmsProps) {
     super(scope, id);
-    const { email, key, website, functions, machines, failed, bucketName } = props;
+    const { email, key, website, functions, machines, deadLetterQueue, bucketName } = props;
 
     this.topic = new Topic(this, "Topic", { masterKey: key, enforceSSL: true });
     this.topic.addSubscription(new EmailSubscription(email));
-    // A topic with a policy of its own no longer lets alarms in by default.
+    // A topic with its own policy loses the default permission for alarms to publish.
     for (const service of ["cloudwatch.amazonaws.com", "events.amazonaws.com"]) {
-      const here = new ServicePrincipal(service, {
+      const principal = new ServicePrincipal(service, {
         conditions: { StringEquals: { "aws:SourceAccount": Stack.of(this).account } },
       });
-      this.topic.grantPublish(here);
-      key.grant(here, "kms:Decrypt", "kms:GenerateDataKey");
+      this.topic.grantPublish(principal);
+      key.grant(principal, "kms:Decrypt", "kms:GenerateDataKey");
     }
 
     // Pages turn every error into a response, so Lambda's Errors metric never sees them. The
@@ -76,17 +78,25 @@ export class Alarms extends Construct {
 
     // These errors are caught, so Lambda's Errors metric does not count them either. The period
     // is the sweep's interval: a fault that lasts keeps the alarm on instead of raising it hourly.
-    this.#above(0, "SweepFailures", "a step of the hourly sweep failed", failures("SweepFailures"));
+    this.#above(
+      0,
+      "SweepFailures",
+      "a step of the hourly sweep failed",
+      failureMetric("SweepFailures"),
+    );
     this.#above(
       0,
       "BackgroundFailures",
       "an email, workflow resume, audit checkpoint or follow-up failed",
-      sum(failureMetrics.filter((name) => name !== "SweepFailures").map(failures), failurePeriod),
+      sum(
+        failureMetrics.filter((name) => name !== "SweepFailures").map(failureMetric),
+        failurePeriod,
+      ),
     );
 
     // Account-wide metrics: an alarm per function would cost more than all the others together.
-    this.#above(0, "Errors", "a function fails; its log says why", ofAllFunctions("Errors"));
-    this.#above(0, "Throttles", "a function is held back", ofAllFunctions("Throttles"));
+    this.#above(0, "Errors", "a function fails; its log says why", accountLambdaMetric("Errors"));
+    this.#above(0, "Throttles", "a function is held back", accountLambdaMetric("Throttles"));
     this.#above(
       0,
       "WorkflowFailures",
@@ -103,7 +113,7 @@ export class Alarms extends Construct {
       0,
       "DeadLetters",
       "an event was given up; it waits in the queue",
-      failed.metricApproximateNumberOfMessagesVisible({ period }),
+      deadLetterQueue.metricApproximateNumberOfMessagesVisible({ period }),
     );
     this.#above(
       0.03,
@@ -137,7 +147,7 @@ export class Alarms extends Construct {
   #refusedFiles(bucketName: string): void {
     new Rule(this, "RefusedFiles", {
       description: "Suy Ton: a file was not found clean, and was refused",
-      eventPattern: scanned(bucketName, Match.anythingBut("NO_THREATS_FOUND")),
+      eventPattern: scanResultPattern(bucketName, Match.anythingBut("NO_THREATS_FOUND")),
       targets: [
         new SnsTopic(this.topic, {
           message: RuleTargetInput.fromText(
@@ -165,12 +175,12 @@ const period = Duration.minutes(5);
 /** Per period. A few are normal: one impatient client can reach a rate limit. */
 const maxThrottledRequests = 20;
 
-const ofAllFunctions = (metricName: "Errors" | "Throttles") =>
+const accountLambdaMetric = (metricName: "Errors" | "Throttles") =>
   new Metric({ namespace: "AWS/Lambda", metricName, period, statistic: "Sum" });
 
 const failurePeriod = Duration.hours(1);
 
-const failures = (metricName: FailureMetric) =>
+const failureMetric = (metricName: FailureMetric) =>
   new Metric({
     namespace: metricNamespace,
     metricName,
@@ -179,11 +189,11 @@ const failures = (metricName: FailureMetric) =>
     statistic: "Sum",
   });
 
-const sum = (metrics: readonly IMetric[], over = period) => {
-  const named = metrics.map((metric, at): [string, IMetric] => [`m${at}`, metric]);
+const sum = (metrics: readonly IMetric[], sumPeriod = period) => {
+  const named = metrics.map((metric, index): [string, IMetric] => [`m${index}`, metric]);
   return new MathExpression({
     expression: named.map(([name]) => `FILL(${name}, 0)`).join(" + "),
     usingMetrics: Object.fromEntries(named),
-    period: over,
+    period: sumPeriod,
   });
 };

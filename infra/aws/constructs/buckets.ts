@@ -11,14 +11,13 @@ import {
 } from "aws-cdk-lib/aws-s3";
 import { Construct } from "constructs";
 
-/** What the buckets need to know. */
 interface BucketsProps {
   readonly key: IKey;
   /** The only origin whose pages may post files. */
   readonly publicUrl: string;
 }
 
-/** Uploads and dossiers in one bucket, issued decisions in another, and who asked for them in a third. */
+/** The S3 buckets: one for uploads and dossiers, one for issued decisions, one for access logs. */
 export class Buckets extends Construct {
   readonly dossiers: Bucket;
   readonly decisions: Bucket;
@@ -26,7 +25,7 @@ export class Buckets extends Construct {
   constructor(scope: Construct, id: string, { key, publicUrl }: BucketsProps) {
     super(scope, id);
 
-    const closed = {
+    const privateDefaults = {
       blockPublicAccess: BlockPublicAccess.BLOCK_ALL,
       objectOwnership: ObjectOwnership.BUCKET_OWNER_ENFORCED,
       enforceSSL: true,
@@ -34,23 +33,23 @@ export class Buckets extends Construct {
       removalPolicy: RemovalPolicy.RETAIN,
     };
     const accessLogs = new Bucket(this, "AccessLogs", {
-      ...closed,
-      encryption: BucketEncryption.S3_MANAGED, // S3 delivers its logs under no other encryption.
+      ...privateDefaults,
+      encryption: BucketEncryption.S3_MANAGED, // S3 delivers access logs only to buckets with S3-managed encryption.
       lifecycleRules: [
         { expiration: Duration.days(365), noncurrentVersionExpiration: Duration.days(30) },
       ],
     });
     // @ts-expect-error -- CDK's own class misses its interface under exactOptionalPropertyTypes.
     const serverAccessLogsBucket: IBucket = accessLogs;
-    const kept = {
-      ...closed,
+    const encryptedDefaults = {
+      ...privateDefaults,
       encryption: BucketEncryption.KMS,
       encryptionKey: key,
       bucketKeyEnabled: true,
       serverAccessLogsBucket,
     };
     this.dossiers = new Bucket(this, "Dossiers", {
-      ...kept,
+      ...encryptedDefaults,
       serverAccessLogsPrefix: "dossiers/",
       cors: [
         {
@@ -71,19 +70,23 @@ export class Buckets extends Construct {
         { prefix: "incoming/", expiredObjectDeleteMarker: true },
       ],
     });
-    tellEventBridge(this.dossiers);
+    enableEventBridge(this.dossiers);
     this.decisions = new Bucket(this, "Decisions", {
-      ...kept,
+      ...encryptedDefaults,
       serverAccessLogsPrefix: "decisions/",
-      objectLockEnabled: true, // How long each is locked comes with the decision itself.
+      objectLockEnabled: true, // No default retention: each object is written with its own.
     });
   }
 }
 
-/** The scanner learns of uploads this way; CDK's own switch would add a function to flip it. */
-const tellEventBridge = (bucket: Bucket) => {
+/**
+ * Enables the EventBridge notifications that the malware scanner needs. CDK's `eventBridgeEnabled`
+ * would add a custom-resource Lambda.
+ */
+const enableEventBridge = (bucket: Bucket) => {
   const { defaultChild } = bucket.node;
-  if (!(defaultChild instanceof CfnBucket)) throw new TypeError("a bucket is no bucket");
+  if (!(defaultChild instanceof CfnBucket))
+    throw new TypeError("The bucket's default child is not a CfnBucket");
   defaultChild.addPropertyOverride("NotificationConfiguration.EventBridgeConfiguration", {
     EventBridgeEnabled: true,
   });

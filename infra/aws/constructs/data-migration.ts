@@ -1,6 +1,10 @@
 import type { IFunction } from "aws-cdk-lib/aws-lambda";
 import type { Construct } from "constructs";
-import { currentFormat, type MigrateDataInput, migrations } from "../../../schemas/data-format.ts";
+import {
+  currentDataFormat,
+  type MigrateDataInput,
+  migrations,
+} from "../../../schemas/data-format.ts";
 import { productVersion } from "../../product-version.ts";
 import { DeploymentStep } from "./deployment-step.ts";
 
@@ -16,7 +20,7 @@ export class DataMigration extends DeploymentStep {
       handler,
       input: migrationInput(false),
       inputOnCreate: migrationInput(true),
-      revision: `${currentFormat}.${migrations.length}`,
+      revision: `${currentDataFormat}.${migrations.length}`,
     });
   }
 }

@@ -2,7 +2,11 @@ import { RemovalPolicy } from "aws-cdk-lib";
 import { Key, KeySpec, KeyUsage } from "aws-cdk-lib/aws-kms";
 import { Construct } from "constructs";
 
-/** The keys: one for everything that is stored, one for ballot boxes, one that stamps ballots, one that stamps links and sign-ins, one that signs checkpoints, one that signs decisions. */
+/**
+ * The KMS keys. `records` encrypts data at rest and `ballots` wraps ballot box keys. The others
+ * sign: `stamps` ballots, `access` links and sign-ins, `checkpoints` audit checkpoints, `decisions`
+ * decisions.
+ */
 export class Keys extends Construct {
   readonly records: Key;
   readonly ballots: Key;

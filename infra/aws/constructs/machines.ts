@@ -3,12 +3,12 @@ import { PolicyStatement } from "aws-cdk-lib/aws-iam";
 import { LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { DefinitionBody, LogLevel, StateMachine } from "aws-cdk-lib/aws-stepfunctions";
 import { Construct } from "constructs";
-import { machines, type MachineName, type TaskName } from "../../../workflows/definitions.ts";
+import { stateMachines, type MachineName, type TaskName } from "../../../workflows/definitions.ts";
 import { acknowledge } from "../acknowledge.ts";
-import { machineNameOn } from "../places.ts";
+import { deployedMachineName } from "../places.ts";
 import type { ProductFunctions } from "./product-functions.ts";
 
-/** The three machines, each with the functions of its tasks. */
+/** The nomination, session and decision state machines, wired to their task functions. */
 export class Machines extends Construct {
   readonly all: ReadonlyMap<MachineName, Machine>;
 
@@ -17,10 +17,10 @@ export class Machines extends Construct {
     const machine = (name: MachineName): [MachineName, Machine] => [
       name,
       new Machine(this, name, {
-        stateMachineName: machineNameOn(Stack.of(this), name),
-        source: machines[name].source,
+        stateMachineName: deployedMachineName(Stack.of(this), name),
+        source: stateMachines[name].source,
         tasks: new Map(
-          machines[name].tasks.map((task) => [task, functions.named(task).lambda.functionArn]),
+          stateMachines[name].tasks.map((task) => [task, functions.named(task).lambda.functionArn]),
         ),
       }),
     ];
@@ -29,7 +29,6 @@ export class Machines extends Construct {
   }
 }
 
-/** What makes one of the three machines. */
 interface MachineProps {
   readonly stateMachineName: string;
   readonly source: string;
@@ -37,7 +36,7 @@ interface MachineProps {
   readonly tasks: ReadonlyMap<TaskName, string>;
 }
 
-/** One state machine. */
+/** A Step Functions state machine with logging, tracing and permission to invoke its tasks. */
 export class Machine extends Construct {
   readonly stateMachine: StateMachine;
 
@@ -61,7 +60,8 @@ export class Machine extends Construct {
       new PolicyStatement({ actions: ["lambda:InvokeFunction"], resources: [...tasks.values()] }),
     );
 
-    // The linter takes a timeout for a number alone; Step Functions also takes a JSONata expression.
+    // cfn-lint accepts only a number as a timeout; Step Functions also accepts a JSONata
+    // expression.
     const { defaultChild: definition } = this.stateMachine.node;
     if (CfnResource.isCfnResource(definition))
       definition.addMetadata("cfn-lint", { config: { ignore_checks: ["E3601"] } });

@@ -14,25 +14,24 @@ import type { FunctionName, FunctionSpec, Grants } from "../../../functions/mani
 import type { Env } from "../../../schemas/env.ts";
 import { acknowledge, acknowledgeWildcards } from "../acknowledge.ts";
 import { keyStatementsFor, statementsFor } from "../grants.ts";
-import type { Places } from "../places.ts";
+import type { ResourceArns } from "../places.ts";
 
-/** What every Lambda of the manifest is made from. */
 interface ProductFunctionsProps {
   readonly manifest: Readonly<Record<string, FunctionSpec>>;
   /** Holds one folder of bundled code per function, named as in the manifest. */
   readonly bundlesFolder: string;
-  /** Every setting there is; each function is given those that it lists. */
+  /** All environment variables; each function receives only those that its manifest entry lists. */
   readonly settings: Env;
-  readonly places: Places;
+  readonly resourceArns: ResourceArns;
 }
 
-/** Every Lambda of the manifest. */
+/** Creates one Lambda function per manifest entry. */
 export class ProductFunctions extends Construct {
   readonly all: ReadonlyMap<string, ProductFunction>;
 
   constructor(scope: Construct, id: string, props: ProductFunctionsProps) {
     super(scope, id);
-    const { manifest, bundlesFolder, settings, places } = props;
+    const { manifest, bundlesFolder, settings, resourceArns } = props;
 
     this.all = new Map(
       Object.entries(manifest).map(([name, spec]) => [
@@ -41,8 +40,8 @@ export class ProductFunctions extends Construct {
           spec,
           bundleFolder: join(bundlesFolder, name),
           environment: Object.fromEntries(spec.env.map((key) => [key, settings[key]])),
-          statements: statementsFor(spec.grants, places),
-          keyStatements: keyStatementsFor(spec.grants, places),
+          statements: statementsFor(spec.grants, resourceArns),
+          keyStatements: keyStatementsFor(spec.grants, resourceArns),
         }),
       ]),
     );
@@ -50,12 +49,12 @@ export class ProductFunctions extends Construct {
 
   named(name: FunctionName): ProductFunction {
     const found = this.all.get(name);
-    if (!found) throw new Error(`the manifest has no ${name}`);
+    if (!found) throw new Error(`The manifest has no function named ${name}`);
     return found;
   }
 
-  /** The roles of the functions that the manifest grants a use of a key. */
-  holding(grant: KeyGrant): Role[] {
+  /** Returns the roles of the functions that have the given key grant in the manifest. */
+  rolesWithGrant(grant: KeyGrant): Role[] {
     return [...this.all.values()].flatMap(({ spec, role }) =>
       spec.grants.keys?.includes(grant) ? [role] : [],
     );
@@ -64,19 +63,18 @@ export class ProductFunctions extends Construct {
 
 type KeyGrant = NonNullable<Grants["keys"]>[number];
 
-/** What makes one Lambda of the manifest. */
 interface ProductFunctionProps {
   readonly spec: FunctionSpec;
   /** The folder with the function's `index.js` and source map. */
   readonly bundleFolder: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** What the manifest grants, as IAM. */
+  /** The manifest's grants as IAM statements, except those on KMS keys. */
   readonly statements: readonly PolicyStatement[];
-  /** Beside the role, for the policies of keys name it. */
+  /** Attached as a separate policy, because the key policies refer back to the role. */
   readonly keyStatements: readonly PolicyStatement[];
 }
 
-/** One Lambda of the manifest, with a role and a log of its own. */
+/** A Lambda function from the manifest, with its own role and log group. */
 export class ProductFunction extends Construct {
   readonly spec: FunctionSpec;
   readonly role: Role;
@@ -92,10 +90,10 @@ export class ProductFunction extends Construct {
     this.role = new Role(this, "Access", {
       assumedBy: new ServicePrincipal("lambda.amazonaws.com"),
       description: `Suy Ton: what ${id} may do`,
-      // Inside the role, for a policy of its own would be one more of the 500 resources of a stack.
+      // Inline, because a separate policy would count towards the limit of 500 resources per stack.
       inlinePolicies: {
         access: new PolicyDocument({
-          statements: [...statements, toWriteItsLog(logGroup), toTrace],
+          statements: [...statements, logWriteStatement(logGroup), tracingStatement],
         }),
       },
     });
@@ -126,12 +124,12 @@ export class ProductFunction extends Construct {
   }
 }
 
-const toTrace = new PolicyStatement({
+const tracingStatement = new PolicyStatement({
   actions: ["xray:PutTraceSegments", "xray:PutTelemetryRecords"],
   resources: ["*"],
 });
 
-const toWriteItsLog = (log: LogGroup) =>
+const logWriteStatement = (log: LogGroup) =>
   new PolicyStatement({
     actions: ["logs:CreateLogStream", "logs:PutLogEvents"],
     resources: [log.logGroupArn],

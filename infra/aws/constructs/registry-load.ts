@@ -1,12 +1,14 @@
 import type { IFunction } from "aws-cdk-lib/aws-lambda";
 import type { Construct } from "constructs";
 import { readFileSync } from "node:fs";
-import { registryLayout, RegistryFile } from "../../../schemas/registry-file.ts";
+import { registryLayoutVersion, RegistryFile } from "../../../schemas/registry-file.ts";
 import { DeploymentStep } from "./deployment-step.ts";
 
 const file = new URL("../../../schemas/data/registry.json", import.meta.url);
 
-/** What loads the registry, and who becomes the first administrator, if anybody was named. */
+/**
+ * The function that loads the registry, and the first administrator's email address, if configured.
+ */
 interface RegistryLoadProps {
   readonly loader: IFunction;
   readonly firstAdministrator: string | undefined;
@@ -19,7 +21,7 @@ export class RegistryLoad extends DeploymentStep {
     super(scope, id, {
       handler: loader,
       input: { ...data, firstAdministrator },
-      revision: String(registryLayout),
+      revision: String(registryLayoutVersion),
     });
   }
 }

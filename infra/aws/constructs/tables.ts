@@ -7,37 +7,39 @@ import { acknowledge } from "../acknowledge.ts";
 
 type Keys = { readonly partitionKey: string; readonly sortKey: string };
 
-/** Under which key the tables are, and whether they hold something that nobody may delete. */
+/** The encryption key, and whether deletion protection is on. */
 interface TablesProps {
   readonly key: IKey;
-  readonly stands: boolean;
+  readonly isProtected: boolean;
 }
 
-/** The table of the work and the table of ballot boxes, as both hosts know them. */
+/**
+ * The DynamoDB work table and ballot table, built from the definitions shared with the local host.
+ */
 export class Tables extends Construct {
   readonly work: Table;
   readonly ballots: Table;
 
-  constructor(scope: Construct, id: string, { key, stands }: TablesProps) {
+  constructor(scope: Construct, id: string, { key, isProtected }: TablesProps) {
     super(scope, id);
 
-    const kept = {
+    const defaults = {
       billingMode: BillingMode.PAY_PER_REQUEST,
       encryption: TableEncryption.CUSTOMER_MANAGED,
       encryptionKey: key,
-      deletionProtection: stands,
+      deletionProtection: isProtected,
       removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
     };
     this.work = new Table(this, "Work", {
-      ...kept,
-      ...keysOf(workTable),
+      ...defaults,
+      ...keySchema(workTable),
       pointInTimeRecoverySpecification: { pointInTimeRecoveryEnabled: true },
       timeToLiveAttribute: workTable.timeToLive,
     });
     for (const { name, ...keys } of workTable.indexes) {
-      this.work.addGlobalSecondaryIndex({ indexName: name, ...keysOf(keys) });
+      this.work.addGlobalSecondaryIndex({ indexName: name, ...keySchema(keys) });
     }
-    this.ballots = new Table(this, "Ballots", { ...kept, ...keysOf(ballotTable) });
+    this.ballots = new Table(this, "Ballots", { ...defaults, ...keySchema(ballotTable) });
     acknowledge(this.ballots, {
       "AwsSolutions-DDB3":
         "Copies of two moments would show which ballot came with which voter, so no history is kept.",
@@ -45,7 +47,7 @@ export class Tables extends Construct {
   }
 }
 
-const keysOf = ({ partitionKey, sortKey }: Keys) => ({
+const keySchema = ({ partitionKey, sortKey }: Keys) => ({
   partitionKey: { name: partitionKey, type: AttributeType.STRING },
   sortKey: { name: sortKey, type: AttributeType.STRING },
 });

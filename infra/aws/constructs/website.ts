@@ -12,11 +12,11 @@ import type { Metric } from "aws-cdk-lib/aws-cloudwatch";
 import { FilterPattern, LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
 import { metricNamespace } from "../../../schemas/metrics.ts";
-import { routesOf } from "../../routes.ts";
+import { expandRoutes } from "../../routes.ts";
 import { acknowledge } from "../acknowledge.ts";
 import type { ProductFunction } from "./product-functions.ts";
 
-/** The pages: an HTTP API with the routes of the manifest and no other. */
+/** The HTTP API that serves the pages. It has only the routes listed in the manifest. */
 export class Website extends Construct {
   readonly api: HttpApi;
   /** Responses with status 429. An HTTP API has no metric for them, so the access log is filtered. */
@@ -44,17 +44,17 @@ export class Website extends Construct {
       throttle: { rateLimit: 200, burstLimit: 400 },
       accessLogSettings: {
         destination: new LogGroupLogDestination(accessLog),
-        format: AccessLogFormat.custom(logLine),
+        format: AccessLogFormat.custom(accessLogFormat),
       },
     });
   }
 
-  /** Sends the routes of a function to it. */
+  /** Adds the routes in a function's manifest entry, integrated with that function. */
   route(name: string, { spec, lambda }: ProductFunction): void {
     const integration = new HttpLambdaIntegration(name, lambda, {
       scopePermissionToRoute: false,
     });
-    for (const { key, method, path } of routesOf(spec)) {
+    for (const { key, method, path } of expandRoutes(spec)) {
       const route = new HttpRoute(this, key, {
         httpApi: this.api,
         routeKey: HttpRouteKey.with(path, methods[method]),
@@ -70,8 +70,8 @@ export class Website extends Construct {
 
 const methods: Readonly<Record<string, HttpMethod>> = HttpMethod;
 
-// Paths hold the tokens of links, so a line names the route and neither path nor query.
-const logLine = JSON.stringify({
+// Paths contain link tokens, so the access log records the route key, never the path or query.
+const accessLogFormat = JSON.stringify({
   at: "$context.requestTime",
   requestId: "$context.requestId",
   method: "$context.httpMethod",

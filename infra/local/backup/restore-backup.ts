@@ -1,55 +1,56 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { takeDataFolder } from "../data-folder.ts";
+import { lockDataFolder } from "../data-folder.ts";
 import { StartFailure } from "../reason-of.ts";
 import { assertDataFolderWritable, assertWritable } from "../writable-folder.ts";
-import { wholeContents } from "./contents.ts";
+import { verifyBackup } from "./contents.ts";
 
-/** Whoever gives it means that what is there shall make room. */
-export const wordToReplace = "replace";
+/** The command-line argument that confirms replacing existing data. */
+export const replaceArgument = "replace";
 
-/** When a backup was made, and where the data went that it took the place of. */
-type Restored = { readonly madeAt: string; readonly before: string | undefined };
+/** When the backup was made, and where the replaced data was moved, if there was any. */
+type RestoreResult = { readonly madeAt: string; readonly previousDataPath: string | undefined };
 
 /**
- * Puts a backup where the system keeps its data. A broken one, or one of a newer version, changes nothing; data
- * that is there makes room only by a word, and is kept beside.
+ * Restores a backup into the data folder. A damaged or newer backup changes nothing. Existing data
+ * is replaced only if the caller confirms, and is moved to a sibling folder.
  */
 export const restoreBackup = async (
-  from: string,
+  backupFolder: string,
   dataDir: string,
-  word: string | undefined,
-): Promise<Restored> => {
-  const { files, madeAt } = await wholeContents(from);
+  confirmation: string | undefined,
+): Promise<RestoreResult> => {
+  const { files, madeAt } = await verifyBackup(backupFolder);
   const path = resolve(dataDir);
   assertDataFolderWritable(path);
   // The backup is assembled beside the data folder and then renamed.
   assertWritable(dirname(path), "set DATA_DIR");
   const isUsed = existsSync(path) && readdirSync(path).length > 0;
-  if (isUsed && word !== wordToReplace) {
+  if (isUsed && confirmation !== replaceArgument) {
     throw new StartFailure(
-      `${dataDir} holds data: to put the backup in its place, add the word ${wordToReplace}; what is there is kept beside it`,
+      `${dataDir} holds data: to replace it with the backup, add the argument "${replaceArgument}"; the existing data is moved aside`,
     );
   }
-  // Refused while a host runs there.
-  const folder = takeDataFolder(path);
+  // Throws while a host is using the folder.
+  const folder = lockDataFolder(path);
   try {
-    const draft = `${path}.restoring`;
-    rmSync(draft, { recursive: true, force: true });
+    const stagingPath = `${path}.restoring`;
+    rmSync(stagingPath, { recursive: true, force: true });
     for (const { path: file } of files) {
-      mkdirSync(dirname(join(draft, file)), { recursive: true, mode: 0o700 });
-      copyFileSync(join(from, file), join(draft, file));
+      mkdirSync(dirname(join(stagingPath, file)), { recursive: true, mode: 0o700 });
+      copyFileSync(join(backupFolder, file), join(stagingPath, file));
     }
-    // Empty before the first paper, and missed by the host if it were not there.
-    mkdirSync(join(draft, "s3/objects"), { recursive: true, mode: 0o700 });
-    const before = isUsed ? `${path}.before-${stamp(new Date())}` : undefined;
-    if (before === undefined) rmSync(path, { recursive: true });
-    else renameSync(path, before);
-    renameSync(draft, path);
-    return { madeAt, before };
+    // The host requires this folder, and a backup made before the first upload has no file in it.
+    mkdirSync(join(stagingPath, "s3/objects"), { recursive: true, mode: 0o700 });
+    const previousDataPath = isUsed ? `${path}.before-${formatTimestamp(new Date())}` : undefined;
+    if (previousDataPath === undefined) rmSync(path, { recursive: true });
+    else renameSync(path, previousDataPath);
+    renameSync(stagingPath, path);
+    return { madeAt, previousDataPath };
   } finally {
     folder.release();
   }
 };
 
-const stamp = (at: Date): string => at.toISOString().slice(0, 19).replaceAll(/[:T]/gu, "-");
+const formatTimestamp = (at: Date): string =>
+  at.toISOString().slice(0, 19).replaceAll(/[:T]/gu, "-");

@@ -1,10 +1,10 @@
-/** The people of the demonstration, by what they do; see `data/registry.json`. */
-export const cast = {
+/** Email addresses of the demo's users, by role. See `data/registry.json`. */
+export const demoUsers = {
   desk: "tccb@lmhtxvn.example",
   chairman: "chutich@lmhtxvn.example",
   council: Array.from(
     { length: 11 },
-    (_, at) => `hoidong${String(at + 1).padStart(2, "0")}@lmhtxvn.example`,
+    (_, index) => `hoidong${String(index + 1).padStart(2, "0")}@lmhtxvn.example`,
   ),
   reviewerIn: {
     "Kon Tum": "tham-dinh@lmhtx-kon-tum.example",
@@ -13,7 +13,7 @@ export const cast = {
     "Đắk Nông": "tham-dinh@lmhtx-dak-nong.example",
     "Lâm Đồng": "tham-dinh@lmhtx-lam-dong.example",
   },
-  /** Who votes in the cluster for each alliance; Gia Lai leads it in the demonstration. */
+  /** Each alliance's voter in the cluster. Gia Lai leads the cluster in the demo. */
   voters: {
     "Gia Lai": "lanh-dao@lmhtx-gia-lai.example",
     "Kon Tum": "lanh-dao@lmhtx-kon-tum.example",
@@ -23,9 +23,9 @@ export const cast = {
   },
 } as const;
 
-/** The reviewer of a province of the demonstration. */
-export const reviewerOf = (province: string): string => {
-  const found = Object.entries(cast.reviewerIn).find(([name]) => name === province);
-  if (!found) throw new Error(`nobody reviews for ${province}`);
+/** Returns the email address of a province's demo reviewer. */
+export const demoReviewerFor = (province: string): string => {
+  const found = Object.entries(demoUsers.reviewerIn).find(([name]) => name === province);
+  if (!found) throw new Error(`The demo has no reviewer for ${province}`);
   return found[1];
 };

@@ -1,79 +1,93 @@
 import * as z from "zod";
-import { mailsTo } from "./mailbox.ts";
-import { signedIn, until } from "./visitor.ts";
+import { fetchEmailsTo } from "./mailbox.ts";
+import { signedInBrowser, pollUntil } from "./visitor.ts";
 
-/** What to gather, and who may see it. */
-type Sought = {
+/** The records to collect, and the desk user who may view them. */
+type OutputQuery = {
   readonly desk: string;
   readonly season: string;
   readonly sessions: readonly string[];
   readonly nominations: readonly string[];
 };
 
-/** What the play left: files to keep, whom the decision honours, and what happened when. */
-export type Papers = {
+/**
+ * The result of a demo run: documents to save, the awardees' names, the decision number and a
+ * timeline.
+ */
+export type DemoOutput = {
   readonly files: readonly { readonly name: string; readonly bytes: Uint8Array }[];
-  readonly honoured: readonly string[];
+  readonly awardeeNames: readonly string[];
   readonly number: string;
   readonly timeline: object;
 };
 
-const Published = z.object({
+const PublishedDecision = z.object({
   number: z.string(),
   state: z.string(),
   awardees: z.array(z.object({ name: z.string() })),
 });
 
-const readable = (bytes: Uint8Array) => Buffer.from(bytes);
+const toBuffer = (bytes: Uint8Array) => Buffer.from(bytes);
 
-/** Where the public page of a season's issued decision is, and what it says once that is published. */
-export const publishedDecision = async (home: string, address: string, season: string) => {
-  const desk = await signedIn(home, address);
-  const path = await until("an issued decision", async () => {
+/**
+ * Waits until a season's decision is published. Returns the path of its public page and its data.
+ */
+export const waitForPublishedDecision = async (
+  baseUrl: string,
+  address: string,
+  season: string,
+) => {
+  const desk = await signedInBrowser(baseUrl, address);
+  const path = await pollUntil("an issued decision", async () => {
     const { links } = await desk.open(`/decisions?season=${season}`);
     for (const { href } of links.filter((link) => /\/decisions\/d-\w+$/.test(link.href))) {
-      const { links: shown } = await desk.open(new URL(href).pathname);
-      const issued = shown.find((link) => /\/verify\/\d+\/\d{4}$/.test(link.href));
+      const { links: decisionLinks } = await desk.open(new URL(href).pathname);
+      const issued = decisionLinks.find((link) => /\/verify\/\d+\/\d{4}$/.test(link.href));
       if (issued) return new URL(issued.href).pathname;
     }
     return undefined;
   });
-  const published = await until("its publication", async () => {
-    const response = await fetch(home + path, { headers: { accept: "application/json" } });
-    const facts = Published.safeParse(await response.json());
-    return facts.success && facts.data.state === "published" ? facts.data : undefined;
+  const published = await pollUntil("its publication", async () => {
+    const response = await fetch(baseUrl + path, { headers: { accept: "application/json" } });
+    const parsed = PublishedDecision.safeParse(await response.json());
+    return parsed.success && parsed.data.state === "published" ? parsed.data : undefined;
   });
   return { path, published };
 };
 
-/** Fetches the issued decision, the minutes and the timelines as the desk would. */
-export const gatherPapers = async (home: string, sought: Sought): Promise<Papers> => {
-  const { path, published } = await publishedDecision(home, sought.desk, sought.season);
-  const desk = await signedIn(home, sought.desk);
+/** Downloads the issued decision, the minutes and the timelines, signed in as the desk. */
+export const collectDemoOutput = async (
+  baseUrl: string,
+  query: OutputQuery,
+): Promise<DemoOutput> => {
+  const { path, published } = await waitForPublishedDecision(baseUrl, query.desk, query.season);
+  const desk = await signedInBrowser(baseUrl, query.desk);
   const files = [
-    { name: "decision.pdf", bytes: readable(await desk.download(`${path}/decision.pdf`)) },
+    { name: "decision.pdf", bytes: toBuffer(await desk.download(`${path}/decision.pdf`)) },
     ...(await Promise.all(
-      sought.sessions.map(async (id, at) => ({
-        name: at === 0 ? "minutes-cluster.pdf" : "minutes-council.pdf",
-        bytes: readable(await desk.download(`/sessions/${id}/minutes.pdf`)),
+      query.sessions.map(async (id, position) => ({
+        name: position === 0 ? "minutes-cluster.pdf" : "minutes-council.pdf",
+        bytes: toBuffer(await desk.download(`/sessions/${id}/minutes.pdf`)),
       })),
     )),
   ];
   const nominations = await Promise.all(
-    sought.nominations.map(async (id) => {
+    query.nominations.map(async (id) => {
       const page = await desk.open(`/nominations/${id}`);
       return { id, title: page.title, told: page.text.split("\n").map((line) => line.trim()) };
     }),
   );
-  const mails = await mailsTo(home, "");
+  const mails = await fetchEmailsTo(baseUrl, "");
   return {
     files,
-    honoured: published.awardees.map(({ name }) => name),
+    awardeeNames: published.awardees.map(({ name }) => name),
     number: published.number,
     timeline: {
       decision: published,
       nominations,
-      mails: mails.map(({ at, to, subject }) => ({ at, to, subject })).toReversed(),
+      mails: mails
+        .map(({ at: position, to, subject }) => ({ at: position, to, subject }))
+        .toReversed(),
     },
   };
 };

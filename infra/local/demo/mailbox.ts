@@ -1,8 +1,8 @@
 import * as z from "zod";
 import type { LinkPurpose } from "../../../schemas/link.ts";
-import { until } from "./visitor.ts";
+import { pollUntil } from "./visitor.ts";
 
-/** A mail as the mailbox lists it. */
+/** An email as the local mailbox lists it. */
 const ReceivedMail = z.object({
   id: z.string(),
   to: z.string(),
@@ -15,60 +15,72 @@ type ReceivedMail = z.infer<typeof ReceivedMail>;
 
 const Mails = z.array(ReceivedMail);
 
-/** The newest mails, newest first; further ones by naming the last that was read. */
-export const mailsTo = async (
-  home: string,
+/**
+ * Fetches the emails sent to an address, newest first. For the next page, pass the last email's id
+ * as `before`.
+ */
+export const fetchEmailsTo = async (
+  baseUrl: string,
   address: string,
-  { before = "", limit = mostRead }: { readonly before?: string; readonly limit?: number } = {},
+  { before = "", limit = defaultLimit }: { readonly before?: string; readonly limit?: number } = {},
 ): Promise<ReceivedMail[]> => {
-  const asked = new URLSearchParams({ to: address, before, limit: String(limit) });
-  const response = await fetch(`${home}/_local/mail?${asked.toString()}`, {
+  const query = new URLSearchParams({ to: address, before, limit: String(limit) });
+  const response = await fetch(`${baseUrl}/_local/mail?${query.toString()}`, {
     headers: { accept: "application/json" },
   });
   const mails = Mails.parse(await response.json());
   return mails.filter(({ to }) => to.includes(address));
 };
 
-const mostRead = 500;
+const defaultLimit = 500;
 
-/** The path of the link of a kind in a mail, whatever host it names: a host that starts again may have another port. */
-const linkIn = ({ text }: ReceivedMail, kind: LinkPurpose): string | undefined =>
+/**
+ * Returns the path of the first link of a kind in an email. The origin is dropped because a
+ * restarted host may have another port.
+ */
+const findLinkPath = ({ text }: ReceivedMail, kind: LinkPurpose): string | undefined =>
   new RegExp(`https?://[^/\\s]+(/${kind}/[\\w-]{43})`).exec(text)?.[1];
 
-const onOnePage = 100;
+const pageSize = 100;
 
-/** Waits until somebody has so many links of a kind; all of them, read a page of mails at a time. */
-export const linksMailedTo = (
-  home: string,
+/**
+ * Waits until an address has received at least `expected` links of a kind, and returns all their
+ * paths.
+ */
+export const waitForEmailedLinks = (
+  baseUrl: string,
   address: string,
   kind: LinkPurpose,
   expected: number,
 ): Promise<string[]> =>
-  until(`${expected} links to ${address}`, async () => {
+  pollUntil(`${expected} links to ${address}`, async () => {
     const links: string[] = [];
     let before: string | undefined = "";
     while (before !== undefined) {
-      const mails = await mailsTo(home, address, { before, limit: onOnePage });
-      links.push(...mails.flatMap((mail) => linkIn(mail, kind) ?? []));
-      before = mails.length < onOnePage ? undefined : mails.at(-1)?.id;
+      const mails = await fetchEmailsTo(baseUrl, address, { before, limit: pageSize });
+      links.push(...mails.flatMap((mail) => findLinkPath(mail, kind) ?? []));
+      before = mails.length < pageSize ? undefined : mails.at(-1)?.id;
     }
     return links.length >= expected ? links : undefined;
   });
 
-/** Waits for a mail to somebody that has a link of a kind and says something; the link's path. */
-export const linkMailedTo = (
-  home: string,
+/**
+ * Waits for an email to `address` that contains `containing` and a link of the given kind. Returns
+ * the link's path.
+ */
+export const waitForEmailedLink = (
+  baseUrl: string,
   address: string,
   kind: LinkPurpose,
-  saying: string,
+  containing: string,
 ): Promise<string> =>
-  until(`a mail to ${address} about ${saying}`, async () => {
-    const mails = await mailsTo(home, address);
+  pollUntil(`a mail to ${address} about ${containing}`, async () => {
+    const mails = await fetchEmailsTo(baseUrl, address);
     for (const mail of mails) {
-      const link = linkIn(mail, kind);
+      const link = findLinkPath(mail, kind);
       if (
         link !== undefined &&
-        (mail.subject + mail.text).replaceAll(/\s+/g, " ").includes(saying)
+        (mail.subject + mail.text).replaceAll(/\s+/g, " ").includes(containing)
       ) {
         return link;
       }

@@ -1,23 +1,30 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { linkMailedTo } from "./mailbox.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
 import type { DossierFile } from "./papers.ts";
-import { scoreItself } from "./score.ts";
-import { type SeenPage, signedIn, stableId, until, type Visitor, visitor } from "./visitor.ts";
+import { submitSelfScores } from "./score.ts";
+import {
+  type BrowserPage,
+  signedInBrowser,
+  stableId,
+  pollUntil,
+  type SimulatedBrowser,
+  createBrowser,
+} from "./visitor.ts";
 
-/** What an officer sends in. */
-export type Proposal = {
+/** The data that a simulated officer enters and uploads for one nomination. */
+export type NominationInput = {
   readonly name: string;
   readonly officer: string;
   readonly season: string;
   readonly award: AwardCode;
-  /** Individuals are named; a whole unit is not. */
+  /** Set for an individual; omitted when the whole unit is nominated. */
   readonly person?: { readonly name: string; readonly position: string };
   readonly achievements: string;
   readonly earlierAwards: string;
   readonly files: readonly DossierFile[];
-  /** Whose sample points it gives itself, where its award asks for any. */
+  /** The sample nominee whose points are used for self-scoring, if the award needs scores. */
   readonly scoredAs?: string;
-  /** The answers of which the system makes report and letter, and who confirms them. */
+  /** The answers from which the report and letter are generated, and the head who confirms them. */
   readonly report?: Report | undefined;
 };
 
@@ -28,156 +35,178 @@ type Report = {
   readonly head: { readonly name: string; readonly email: string };
 };
 
-const act = (page: SeenPage, part: string) => (form: { readonly action: string }) =>
-  new URL(form.action).pathname === part && page.status < 500;
+const postsTo = (page: BrowserPage, path: string) => (form: { readonly action: string }) =>
+  new URL(form.action).pathname === path && page.status < 500;
 
-/** The id that a nomination of a play has. */
-export const nominationId = (season: string, award: string, name: string): string =>
+/** Returns the deterministic id of a demo nomination. */
+export const demoNominationId = (season: string, award: string, name: string): string =>
   stableId("n", `${season} ${award} ${name}`);
 
-/** Starts a nomination and types its text; the answer is its id. */
-export const draft = async (home: string, proposal: Proposal): Promise<string> => {
-  const officer = await signedIn(home, proposal.officer);
-  const { season, award, person } = proposal;
-  const id = nominationId(season, award, proposal.name);
+/** Creates a draft nomination through the pages, fills in its text and returns its id. */
+export const draftNomination = async (
+  baseUrl: string,
+  nomination: NominationInput,
+): Promise<string> => {
+  const officer = await signedInBrowser(baseUrl, nomination.officer);
+  const { season, award, person } = nomination;
+  const id = demoNominationId(season, award, nomination.name);
   const start = await officer.open(`/nominations/new?season=${season}&award=${award}`);
-  const started = await officer.send(start, act(start, "/nominations/new"), {
+  const started = await officer.send(start, postsTo(start, "/nominations/new"), {
     id,
     ...(person
       ? { who: "person", personName: person.name, position: person.position }
       : { who: "unit" }),
   });
-  if (started.status >= 400) throw new Error(`not started: ${started.text}`);
+  if (started.status >= 400) throw new Error(`Starting nomination ${id} failed: ${started.text}`);
   const details = `/nominations/${id}/details`;
   const page = new URL(started.url).pathname === details ? started : await officer.open(details);
-  if (!page.forms.some(act(page, details))) return id;
-  const { achievements, earlierAwards, report } = proposal;
-  const typed = { achievements, earlierAwards };
-  await describe(officer, page, report ? { ...typed, ...textsOf(report) } : typed);
+  if (!page.forms.some(postsTo(page, details))) return id;
+  const { achievements, earlierAwards, report } = nomination;
+  const texts = { achievements, earlierAwards };
+  await saveDetails(officer, page, report ? { ...texts, ...reportTexts(report) } : texts);
   if (report) {
     const figures = await officer.open(`/nominations/${id}/details?part=figures`);
-    await describe(officer, figures, report.figures);
+    await saveDetails(officer, figures, report.figures);
   }
-  const { officer: address, scoredAs } = proposal;
-  if (scoredAs !== undefined) await scoreItself(home, id, { officer: address, nominee: scoredAs });
+  const { officer: address, scoredAs } = nomination;
+  if (scoredAs !== undefined)
+    await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
   return id;
 };
 
-const textsOf = ({ about, methods }: Report) => ({ about, methods });
+const reportTexts = ({ about, methods }: Report) => ({ about, methods });
 
-const describe = async (
-  officer: Visitor,
-  page: SeenPage,
+const saveDetails = async (
+  officer: SimulatedBrowser,
+  page: BrowserPage,
   fields: Readonly<Record<string, string>>,
 ) => {
-  const described = await officer.send(page, act(page, new URL(page.url).pathname), fields);
-  if (described.status >= 400) throw new Error(`not described: ${described.text}`);
+  const saved = await officer.send(page, postsTo(page, new URL(page.url).pathname), fields);
+  if (saved.status >= 400) throw new Error(`Saving the nomination details failed: ${saved.text}`);
 };
 
-/** Brings in all papers of a dossier: those made of the answers by the word of the unit's head, others as files. */
-export const bringPapers = async (home: string, id: string, proposal: Proposal): Promise<void> => {
-  const asked = await askHead(home, id, proposal);
-  if (asked !== undefined) await confirmReport(home, asked);
-  await sendFiles(home, id, proposal.officer, proposal.files);
-};
-
-/** Asks the head of the unit to confirm its report and letter; the link that is mailed. */
-export const askHead = async (
-  home: string,
+/**
+ * Completes a dossier: the unit's head confirms the generated documents, and the officer uploads
+ * the rest.
+ */
+export const completeDossier = async (
+  baseUrl: string,
   id: string,
-  { officer, award, report }: Proposal,
+  nomination: NominationInput,
+): Promise<void> => {
+  const link = await requestHeadConfirmation(baseUrl, id, nomination);
+  if (link !== undefined) await confirmReport(baseUrl, link);
+  await uploadAndWaitForChecks(baseUrl, id, nomination.officer, nomination.files);
+};
+
+/**
+ * Asks the unit's head to confirm the generated report and letter. Returns the emailed link, or
+ * undefined if there is nothing to confirm.
+ */
+export const requestHeadConfirmation = async (
+  baseUrl: string,
+  id: string,
+  { officer, award, report }: NominationInput,
 ): Promise<string | undefined> => {
-  const visitor = await signedIn(home, officer);
+  const browser = await signedInBrowser(baseUrl, officer);
   const path = `/nominations/${id}/report`;
-  const page = await visitor.open(path);
-  if (!report || !page.forms.some(act(page, path))) return undefined;
+  const page = await browser.open(path);
+  if (!report || !page.forms.some(postsTo(page, path))) return undefined;
   const { name, email } = report.head;
-  await visitor.send(page, act(page, path), { who: "other", headName: name, headEmail: email });
-  return linkMailedTo(home, email, "report", awardOf(award).name.vi);
+  await browser.send(page, postsTo(page, path), { who: "other", headName: name, headEmail: email });
+  return waitForEmailedLink(baseUrl, email, "report", getAward(award).name.vi);
 };
 
-const confirmReport = async (home: string, link: string) => {
-  const head = visitor(home);
+const confirmReport = async (baseUrl: string, link: string) => {
+  const head = createBrowser(baseUrl);
   const report = await head.open(link);
-  const confirmed = await head.send(report, act(report, link), { consent: "yes" });
-  if (!confirmed.text.includes("Đã xác nhận")) throw new Error(`not confirmed: ${confirmed.text}`);
+  const confirmed = await head.send(report, postsTo(report, link), { consent: "yes" });
+  if (!confirmed.text.includes("Đã xác nhận"))
+    throw new Error(`Confirming the report failed: ${confirmed.text}`);
 };
 
-/** Sends the files of a dossier straight to the store, each once, and waits for their checks. */
-export const sendFiles = async (...dossier: Parameters<typeof uploadFiles>): Promise<void> => {
+/** Uploads a dossier's missing files and waits until they have been checked. */
+export const uploadAndWaitForChecks = async (
+  ...dossier: Parameters<typeof uploadFiles>
+): Promise<void> => {
   await uploadFiles(...dossier);
-  await filesChecked(...dossier);
+  await waitForFileChecks(...dossier);
 };
 
-/** Sends the files of a dossier straight to the store, each once. */
+/** Uploads a dossier's files directly to S3, skipping those already listed. */
 export const uploadFiles = async (
-  home: string,
+  baseUrl: string,
   id: string,
   officer: string,
   files: readonly DossierFile[],
 ): Promise<void> => {
-  const visitor = await signedIn(home, officer);
+  const browser = await signedInBrowser(baseUrl, officer);
   const path = `/nominations/${id}/files`;
-  const page = await visitor.open(path);
-  for (const file of asked(page, files)) await sendFile(visitor, page, file);
+  const page = await browser.open(path);
+  for (const file of requestedFiles(page, files)) await uploadFile(browser, page, file);
 };
 
-/** Waits until the files of a dossier were checked. */
-export const filesChecked = async (
-  home: string,
+/** Waits until a dossier's uploads have been checked and appear on its files page. */
+export const waitForFileChecks = async (
+  baseUrl: string,
   id: string,
   officer: string,
   files: readonly DossierFile[],
 ): Promise<void> => {
-  const visitor = await signedIn(home, officer);
-  await until(
+  const browser = await signedInBrowser(baseUrl, officer);
+  await pollUntil(
     `the checks of the files of ${id}`,
     async () => {
-      const page = await visitor.open(`/nominations/${id}/files`);
+      const page = await browser.open(`/nominations/${id}/files`);
       const { text } = page;
-      return asked(page, files).every(({ fileName }) => text.includes(fileName)) || undefined;
+      return (
+        requestedFiles(page, files).every(({ fileName }) => text.includes(fileName)) || undefined
+      );
     },
-    pauseOfPerson,
+    pollIntervalMs,
   );
 };
 
-/** Where a cluster has a scale, points take the place of a score sheet. */
-const asked = (page: SeenPage, files: readonly DossierFile[]) =>
-  files.filter((file) => file.slot !== "score-sheet" || formFor(page, file));
+/**
+ * Drops the score sheet if the page does not ask for one: where the cluster has a scale, points
+ * replace it.
+ */
+const requestedFiles = (page: BrowserPage, files: readonly DossierFile[]) =>
+  files.filter((file) => file.slot !== "score-sheet" || findUploadForm(page, file));
 
-/** Milliseconds after which somebody looks again whether the files were checked. */
-const pauseOfPerson = 200;
+const pollIntervalMs = 200;
 
-const formFor = ({ forms }: SeenPage, { slot }: Pick<DossierFile, "slot">) =>
+const findUploadForm = ({ forms }: BrowserPage, { slot }: Pick<DossierFile, "slot">) =>
   forms.find(
     ({ multipart, fields }) => multipart && (fields.get("key") ?? "").includes(`/${slot}/`),
   );
 
-const sendFile = async (visitor: Visitor, page: SeenPage, file: DossierFile) => {
+const uploadFile = async (browser: SimulatedBrowser, page: BrowserPage, file: DossierFile) => {
   if (page.text.includes(file.fileName)) return;
-  const form = formFor(page, file);
-  if (!form) throw new Error(`no upload form for ${file.slot}: ${page.text}`);
+  const form = findUploadForm(page, file);
+  if (!form) throw new Error(`The page has no upload form for ${file.slot}: ${page.text}`);
   form.fields.set("x-amz-meta-name", encodeURIComponent(file.fileName));
-  form.fields.set("success_action_redirect", ""); // The page is looked at once, after the last.
-  const sent = await visitor.upload(form, file);
-  if (sent.status >= 400) throw new Error(`the store refused ${file.fileName}: ${sent.text}`);
+  form.fields.set("success_action_redirect", ""); // Skip the redirect: the page is loaded once, after the last upload.
+  const sent = await browser.upload(form, file);
+  if (sent.status >= 400)
+    throw new Error(`S3 rejected the upload of ${file.fileName}: ${sent.text}`);
 };
 
 /**
- * Sends the nomination in for the first time, or in again after a return; whichever was done before
- * is not done twice.
+ * Submits a nomination, or resubmits a returned one. Does nothing if that submission was already
+ * made.
  */
-export const submit = async (
-  home: string,
+export const submitNomination = async (
+  baseUrl: string,
   id: string,
   email: string,
   which: "first" | "again" = "first",
 ): Promise<void> => {
-  const officer = await signedIn(home, email);
+  const officer = await signedInBrowser(baseUrl, email);
   const path = `/nominations/${id}/submit`;
   const page = await officer.open(path);
   const returned = page.title.includes("nộp lại");
-  if (!page.forms.some(act(page, path)) || returned !== (which === "again")) return;
-  const sent = await officer.send(page, act(page, path));
-  if (sent.status >= 400) throw new Error(`not submitted: ${sent.text}`);
+  if (!page.forms.some(postsTo(page, path)) || returned !== (which === "again")) return;
+  const sent = await officer.send(page, postsTo(page, path));
+  if (sent.status >= 400) throw new Error(`Submitting nomination ${id} failed: ${sent.text}`);
 };

@@ -1,20 +1,23 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { isDrawn } from "../../../schemas/catalogue/slots.ts";
-import type { Proposal } from "./nominate.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { isGeneratedSlot } from "../../../schemas/catalogue/slots.ts";
+import type { NominationInput } from "./nominate.ts";
 import type { DossierFile } from "./papers.ts";
 
-/** What the demonstration knows of one nominee. */
-const NomineeFacts = z.object({
+/** A demo nominee, as described in `data/nominees.json`. */
+const DemoNominee = z.object({
   id: z.string(),
   name: z.string(),
   kind: z.enum(["provincial-alliance", "cooperative"]),
   province: z.string(),
-  /** `sample` nominees were not candidates of the real vote; their papers are marked throughout. */
+  /**
+   * `sample` nominees were not candidates in the real vote; their documents are marked as samples
+   * throughout.
+   */
   standing: z.enum(["put-forward", "sample"]),
-  /** An invented person; the address leads nowhere. */
+  /** An invented person with an undeliverable address. */
   contact: z.object({ email: z.email().endsWith(".example") }),
   /** Published facts with the document that states them. */
   sourced: z.array(z.object({ text: z.string(), source: z.string() })),
@@ -24,7 +27,7 @@ const NomineeFacts = z.object({
   earlierAwards: z.array(
     z.object({ title: z.string(), number: z.string(), date: z.iso.date(), issuer: z.string() }),
   ),
-  /** Sample answers to the questions of a report, which then takes the place of papers made elsewhere. */
+  /** Sample answers from which the report is generated, instead of being uploaded. */
   report: z
     .object({
       about: z.string(),
@@ -34,41 +37,44 @@ const NomineeFacts = z.object({
     })
     .optional(),
 });
-export type NomineeFacts = z.infer<typeof NomineeFacts>;
+export type DemoNominee = z.infer<typeof DemoNominee>;
 
-/** The nominees of the demonstration: the three of the source, then three that stand as samples. */
-export const readNominees = (): readonly NomineeFacts[] => {
+/** Reads the demo's nominees: three from the published source, then three samples. */
+export const readDemoNominees = (): readonly DemoNominee[] => {
   const file = join(import.meta.dirname, "data/nominees.json");
-  return z.array(NomineeFacts).parse(JSON.parse(readFileSync(file, "utf8")));
+  return z.array(DemoNominee).parse(JSON.parse(readFileSync(file, "utf8")));
 };
 
-/** What a nominee's officer types and sends, made from the facts of its data file. */
-export const proposalOf = (
-  facts: NomineeFacts,
+/** Builds the form input and uploads for a demo nominee's nomination. */
+export const buildNominationInput = (
+  nominee: DemoNominee,
   season: string,
   award: AwardCode,
   dossier: readonly DossierFile[],
-): Proposal => {
-  const { required, optional } = awardOf(award);
+): NominationInput => {
+  const { required, optional } = getAward(award);
   const slots: readonly string[] = [...required, ...optional];
   return {
-    name: facts.name,
-    officer: facts.contact.email,
+    name: nominee.name,
+    officer: nominee.contact.email,
     season,
     award,
-    achievements: listed([...facts.sourced.map(({ text }) => text), ...facts.achievements]),
-    earlierAwards: listed(
-      facts.earlierAwards.map(
+    achievements: toBulletList([
+      ...nominee.sourced.map(({ text }) => text),
+      ...nominee.achievements,
+    ]),
+    earlierAwards: toBulletList(
+      nominee.earlierAwards.map(
         ({ title, number, date, issuer }) =>
           `${title}, Quyết định số ${number}, ngày ${date.split("-").reverse().join("/")}, ${issuer}`,
       ),
     ),
     files: dossier
       .filter(({ slot }) => slots.includes(slot))
-      .filter(({ slot }) => !facts.report || !isDrawn(slot)),
-    report: facts.report,
-    ...(required.includes("score-sheet") && { scoredAs: facts.id }),
+      .filter(({ slot }) => !nominee.report || !isGeneratedSlot(slot)),
+    report: nominee.report,
+    ...(required.includes("score-sheet") && { scoredAs: nominee.id }),
   };
 };
 
-const listed = (lines: readonly string[]) => lines.map((line) => `- ${line}`).join("\n");
+const toBulletList = (lines: readonly string[]) => lines.map((line) => `- ${line}`).join("\n");

@@ -1,48 +1,58 @@
-import { mailsTo } from "./mailbox.ts";
-import { type Form, signedIn, until, visitor } from "./visitor.ts";
+import { fetchEmailsTo } from "./mailbox.ts";
+import { type Form, signedInBrowser, pollUntil, createBrowser } from "./visitor.ts";
 
-/** Who objects to a nominee, and to what. */
-type Objector = {
+/** The objection form's fields: who objects, and on what grounds. */
+type ObjectionInput = {
   readonly name: string;
   readonly email: string;
   readonly what: string;
   readonly evidence?: string;
 };
 
-const sentTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
+const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
 
-/** Objects to a nominee who is published, by a code mailed to the own address; once, however often it is played. */
-export const objectTo = async (home: string, id: string, objector: Objector): Promise<void> => {
-  const phone = visitor(home);
+/**
+ * Files a public objection to a published nominee and confirms it with the emailed code.
+ * Idempotent.
+ */
+export const fileObjection = async (
+  baseUrl: string,
+  id: string,
+  objection: ObjectionInput,
+): Promise<void> => {
+  const browser = createBrowser(baseUrl);
   const path = `/nominees/${id}`;
-  const form = await until("the published nominee", async () => {
-    const page = await phone.open(path);
+  const form = await pollUntil("the published nominee", async () => {
+    const page = await browser.open(path);
     return page.status === 200 ? page : undefined;
   });
-  const before = (await codesFor(home, objector.email)).length;
-  const asked = await phone.send(form, sentTo(path), objector);
-  const code = await until("the code", async () => {
-    const codes = await codesFor(home, objector.email);
-    return codes.length > before ? codes[0] : undefined;
+  const codeCount = (await fetchEmailedCodes(baseUrl, objection.email)).length;
+  const codePage = await browser.send(form, postsTo(path), objection);
+  const code = await pollUntil("the code", async () => {
+    const codes = await fetchEmailedCodes(baseUrl, objection.email);
+    return codes.length > codeCount ? codes[0] : undefined;
   });
-  const sent = await phone.send(asked, ({ fields }) => fields.has("code"), { code });
-  if (sent.status >= 400) throw new Error(`the objection was not taken: ${sent.text}`);
+  const sent = await browser.send(codePage, ({ fields }) => fields.has("code"), { code });
+  if (sent.status >= 400) throw new Error(`Filing the objection to ${id} failed: ${sent.text}`);
 };
 
-/** Answers the objection to a nominee that waits longest, as the desk; nothing where none does. */
+/** Answers the oldest open objection to a nominee, as the desk. Does nothing if there is none. */
 export const answerObjection = async (
-  home: string,
+  baseUrl: string,
   desk: string,
   id: string,
   answer: { readonly finding: "founded" | "unfounded"; readonly answer: string },
 ): Promise<void> => {
   const path = `/desk/nominations/${id}/objections`;
-  const visit = await signedIn(home, desk);
-  const page = await visit.open(path);
-  if (!page.forms.some(sentTo(path))) return;
-  const answered = await visit.send(page, sentTo(path), answer);
-  if (answered.status >= 400) throw new Error(`the answer was not taken: ${answered.text}`);
+  const browser = await signedInBrowser(baseUrl, desk);
+  const page = await browser.open(path);
+  if (!page.forms.some(postsTo(path))) return;
+  const answered = await browser.send(page, postsTo(path), answer);
+  if (answered.status >= 400)
+    throw new Error(`Answering the objection to ${id} failed: ${answered.text}`);
 };
 
-const codesFor = async (home: string, address: string): Promise<string[]> =>
-  (await mailsTo(home, address)).flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? []);
+const fetchEmailedCodes = async (baseUrl: string, address: string): Promise<string[]> =>
+  (await fetchEmailsTo(baseUrl, address)).flatMap(
+    ({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? [],
+  );

@@ -4,7 +4,7 @@ import * as z from "zod";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { isSlot, type Slot } from "../../../schemas/catalogue/slots.ts";
 
-/** A finished paper for one place in the dossier. */
+/** A document ready to upload into one slot of a dossier. */
 export type DossierFile = {
   readonly slot: Slot;
   readonly fileName: string;
@@ -12,17 +12,20 @@ export type DossierFile = {
   readonly bytes: Uint8Array;
 };
 
-/** The sample papers of a nominee for an award; they say on every page that no figure in them is real. */
-export const readDossier = (nominee: string, award: AwardCode): DossierFile[] =>
-  readPapers(join(import.meta.dirname, "data/dossiers", award, nominee));
+/**
+ * Reads a demo nominee's sample documents for an award. Every page states that its figures are not
+ * real.
+ */
+export const readSampleDossier = (nominee: string, award: AwardCode): DossierFile[] =>
+  readSampleDocuments(join(import.meta.dirname, "data/dossiers", award, nominee));
 
-/** The papers that lie in a folder, beside a list of what they are. */
-export const readPapers = (folder: string): DossierFile[] =>
-  Listed.parse(JSON.parse(readFileSync(join(folder, "files.json"), "utf8"))).map(
-    ({ file, ...paper }) => ({ ...paper, bytes: readFileSync(join(folder, file)) }),
+/** Reads the sample documents that a folder's `files.json` lists. */
+export const readSampleDocuments = (folder: string): DossierFile[] =>
+  FileList.parse(JSON.parse(readFileSync(join(folder, "files.json"), "utf8"))).map(
+    ({ file, ...metadata }) => ({ ...metadata, bytes: readFileSync(join(folder, file)) }),
   );
 
-const Listed = z.array(
+const FileList = z.array(
   z.object({
     slot: z.custom<Slot>((slot) => typeof slot === "string" && isSlot(slot)),
     fileName: z.string(),

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import * as z from "zod";
-import { readKept } from "../kept-file.ts";
-import type { Person } from "./people-page.ts";
+import { readTextFile } from "../kept-file.ts";
+import type { SignInUser } from "./people-page.ts";
 
-/** As much of the demonstration's registry as the sign-in page shows. */
+/** The part of a registry file that the sign-in page needs. */
 const Registry = z.object({
   organisations: z.array(z.object({ id: z.string(), name: z.string() })).default([]),
   people: z.array(z.object({ id: z.string(), name: z.string(), email: z.string() })).default([]),
@@ -12,16 +12,16 @@ const Registry = z.object({
     .default([]),
 });
 
-const demonstration = join(import.meta.dirname, "data/registry.json");
-/** The alliances are in the registry that every system has. */
-const provinces = join(import.meta.dirname, "../../../schemas/data/registry.json");
+const demoRegistryPath = join(import.meta.dirname, "data/registry.json");
+/** The alliances are defined in the base registry, which every installation loads. */
+const baseRegistryPath = join(import.meta.dirname, "../../../schemas/data/registry.json");
 
-const read = (path: string) => {
-  const text = readKept(path);
+const readRegistry = (path: string) => {
+  const text = readTextFile(path);
   return text === undefined ? undefined : Registry.parse(JSON.parse(text));
 };
 
-const does = new Map([
+const roleLabels = new Map([
   ["officer", "lập hồ sơ"],
   ["reviewer", "thẩm định"],
   ["cluster-voter", "bình xét của cụm"],
@@ -32,27 +32,28 @@ const does = new Map([
   ["administrator", "quản trị danh bạ"],
 ]);
 
-/** The people of the demonstration, each under the organisation where they have a role. */
-export const people = (): readonly Person[] => {
-  const registry = read(demonstration);
+/** Lists the demo's users for the sign-in page, each with their organisation and role. */
+export const listDemoUsers = (): readonly SignInUser[] => {
+  const registry = readRegistry(demoRegistryPath);
   if (registry === undefined) return [];
   const organisations = new Map(
-    [...(read(provinces)?.organisations ?? []), ...registry.organisations].map(({ id, name }) => [
-      id,
-      name,
-    ]),
+    [...(readRegistry(baseRegistryPath)?.organisations ?? []), ...registry.organisations].map(
+      ({ id, name }) => [id, name],
+    ),
   );
-  const places = new Map(
+  const organisationByPerson = new Map(
     registry.roles.map(({ personId, organisationId }) => [
       personId,
       organisations.get(organisationId),
     ]),
   );
-  const doings = new Map(registry.roles.map(({ personId, role }) => [personId, does.get(role)]));
+  const roleByPerson = new Map(
+    registry.roles.map(({ personId, role }) => [personId, roleLabels.get(role)]),
+  );
   return registry.people.map(({ id, name, email }) => ({
     name,
     email,
-    roles: places.get(id) ?? "",
-    does: doings.get(id),
+    roles: organisationByPerson.get(id) ?? "",
+    roleLabel: roleByPerson.get(id),
   }));
 };

@@ -3,16 +3,19 @@ import { join } from "node:path";
 import { workFolder } from "../../installation.ts";
 import { exitOnSignal } from "../../signals.ts";
 import { startHost } from "../host.ts";
-import { reasonOf } from "../reason-of.ts";
-import { cast } from "./cast.ts";
-import { gatherPapers } from "./gather-papers.ts";
-import { readNominees } from "./nominees.ts";
-import { playYear, yearStart } from "./play-year.ts";
-import { stage, type PlayedScene } from "./play.ts";
-import { begin, finish, prompterIn } from "./plays.ts";
-import { loadBase, loadDemo } from "./start-demo.ts";
+import { describeError } from "../reason-of.ts";
+import { demoUsers } from "./cast.ts";
+import { collectDemoOutput } from "./gather-papers.ts";
+import { readDemoNominees } from "./nominees.ts";
+import { playDemoYear, demoYearStartMs } from "./play-year.ts";
+import { createScenarioContext, type CompletedScene } from "./play.ts";
+import { markScenarioStarted, markScenarioFinished, openSceneProgress } from "./plays.ts";
+import { loadBaseRegistry, loadDemoRegistry } from "./start-demo.ts";
 
-/** Plays the season in a data folder of its own; 0 when exactly the three of the source are honoured. */
+/**
+ * Runs the demo year in its own data folder. Returns exit code 0 if exactly the three nominees from
+ * the source are awarded.
+ */
 const playDemo = async (): Promise<number> => {
   const out = join(workFolder, "out/demo");
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/demo");
@@ -20,49 +23,50 @@ const playDemo = async (): Promise<number> => {
   const host = await startHost({
     dataDir,
     port: Number(process.env["PORT"] ?? 0),
-    clockStart: yearStart,
-    keep: 100,
+    clockStart: demoYearStartMs,
+    maxIdleFunctions: 100,
   });
   try {
-    await loadBase(host);
-    await loadDemo(host);
-    begin(host.folder, "tay-nguyen-2022");
+    await loadBaseRegistry(host);
+    await loadDemoRegistry(host);
+    markScenarioStarted(host.folder, "tay-nguyen-2022");
     console.log(`Tây Nguyên 2022, played on ${host.url}\n`);
-    const scenes: PlayedScene[] = [];
-    const prompter = prompterIn(host.folder, (scene) => {
+    const scenes: CompletedScene[] = [];
+    const progress = openSceneProgress(host.folder, (scene) => {
       scenes.push(scene);
       console.log(`${scene.at}  ${scene.what} (${scene.milliseconds} ms)`);
     });
-    const play = stage(host.url, prompter);
-    const { sessions, nominations } = await playYear(play);
-    finish(host.folder, "tay-nguyen-2022");
-    const papers = await gatherPapers(host.url, {
-      desk: cast.desk,
+    const scenario = createScenarioContext(host.url, progress);
+    const { sessions, nominations } = await playDemoYear(scenario);
+    markScenarioFinished(host.folder, "tay-nguyen-2022");
+    const output = await collectDemoOutput(host.url, {
+      desk: demoUsers.desk,
       season: "co-thi-dua-2022",
       sessions,
       nominations,
     });
-    for (const { name, bytes } of papers.files) writeFileSync(join(out, name), bytes);
+    for (const { name, bytes } of output.files) writeFileSync(join(out, name), bytes);
     writeFileSync(
       join(out, "timeline.json"),
-      `${JSON.stringify({ scenes, ...papers.timeline }, null, 2)}\n`,
+      `${JSON.stringify({ scenes, ...output.timeline }, null, 2)}\n`,
     );
-    return account(papers.honoured, out, papers.number);
+    return reportOutcome(output.awardeeNames, out, output.number);
   } finally {
     await host.close();
   }
 };
 
-const account = (honoured: readonly string[], out: string, number: string): number => {
-  const wanted = readNominees()
+const reportOutcome = (awardeeNames: readonly string[], out: string, number: string): number => {
+  const expected = readDemoNominees()
     .filter(({ standing }) => standing === "put-forward")
     .map(({ name }) => name);
   console.log(`\nDecision ${number} honours:`);
-  for (const name of honoured) console.log(`  ${name}`);
-  console.log(`\nPapers and timeline: ${out}`);
+  for (const name of awardeeNames) console.log(`  ${name}`);
+  console.log(`\nDocuments and timeline: ${out}`);
   const exact =
-    honoured.length === wanted.length && wanted.every((name) => honoured.includes(name));
-  if (!exact) console.error(`expected exactly: ${wanted.join("; ")}`);
+    awardeeNames.length === expected.length &&
+    expected.every((name) => awardeeNames.includes(name));
+  if (!exact) console.error(`expected exactly: ${expected.join("; ")}`);
   return exact ? 0 : 1;
 };
 
@@ -70,6 +74,6 @@ exitOnSignal();
 try {
   process.exitCode = await playDemo();
 } catch (error) {
-  console.error(`suy-ton: ${reasonOf(error)}`);
+  console.error(`suy-ton: ${describeError(error)}`);
   process.exitCode = 1;
 }

@@ -1,27 +1,33 @@
-import { cast } from "./cast.ts";
-import { readNominees } from "./nominees.ts";
-import { playTayNguyen, type TayNguyen } from "./play-tay-nguyen.ts";
-import type { Play } from "./play.ts";
-import { sayScale } from "./score.ts";
+import { demoUsers } from "./cast.ts";
+import { readDemoNominees } from "./nominees.ts";
+import { playTayNguyen, type TayNguyenResult } from "./play-tay-nguyen.ts";
+import type { ScenarioContext } from "./play.ts";
+import { uploadScoringScale } from "./score.ts";
 import { openRegistration, pledgeByMail, pledgeSignedIn } from "./register.ts";
 
-/** The Monday on which the year of the demonstration's source is opened, in Vietnam. */
-export const yearStart = Date.parse("2022-01-10T01:30:00Z");
+/** When the demo year starts, in epoch milliseconds: Monday 10 January 2022, 08:30 in Vietnam. */
+export const demoYearStartMs = Date.parse("2022-01-10T01:30:00Z");
 
-/** What the cluster asks for by its scale, criterion by criterion. */
-const asked = ["10", "20", "6", "100", "3", "2"];
+/** The target for each criterion of the cluster's scale. */
+const targets = ["10", "20", "6", "100", "3", "2"];
 
-/** The whole year of the five highland provinces: who registers in January, then the season of flags. */
-export const playYear = async (play: Play): Promise<TayNguyen> => {
-  const { home, scene } = play;
+/**
+ * Simulates the demo year of the five Central Highlands provinces: registration in January, then
+ * the flag season.
+ */
+export const playDemoYear = async (scenario: ScenarioContext): Promise<TayNguyenResult> => {
+  const { baseUrl, scene } = scenario;
   await scene("2022-01-10T08:30", "the desk opens the registration for the year", () =>
-    openRegistration(home),
+    openRegistration(baseUrl),
   );
-  await scene("2022-01-12T09:00", "the cluster says by what it scores", () => sayScale(home, 2022));
+  await scene("2022-01-12T09:00", "the cluster says by what it scores", () =>
+    uploadScoringScale(baseUrl, 2022),
+  );
   await scene("2022-01-17T14:00", "alliances and cooperatives register and pledge", async () => {
-    for (const voter of Object.values(cast.voters)) await pledgeByMail(home, voter, 2022, asked);
-    const cooperatives = readNominees().filter(({ kind }) => kind === "cooperative");
-    for (const one of cooperatives) await pledgeSignedIn(home, one, asked);
+    for (const voter of Object.values(demoUsers.voters))
+      await pledgeByMail(baseUrl, voter, 2022, targets);
+    const cooperatives = readDemoNominees().filter(({ kind }) => kind === "cooperative");
+    for (const cooperative of cooperatives) await pledgeSignedIn(baseUrl, cooperative, targets);
   });
-  return playTayNguyen(play);
+  return playTayNguyen(scenario);
 };

@@ -1,56 +1,64 @@
 import * as z from "zod";
 import { closeBrowsers } from "./visitor.ts";
 
-/** One scene of a play, done, with what it took in real time. */
-export type PlayedScene = {
+/** A completed step of a demo scenario: its virtual time, description and real duration. */
+export type CompletedScene = {
   readonly at: string;
   readonly what: string;
   readonly milliseconds: number;
 };
 
-/** A stage on which people act through pages and mails. */
-export type Play = {
-  readonly home: string;
-  /** Moves the clock to a moment in Vietnam and plays a scene there. */
+/** The context in which a demo scenario drives the product through its pages and emails. */
+export type ScenarioContext = {
+  readonly baseUrl: string;
+  /**
+   * Advances the clock to `at` (Vietnam time) and runs one step, unless it has already completed.
+   */
   readonly scene: (at: string, what: string, act: () => Promise<void>) => Promise<void>;
 };
 
-/** Which scenes were played to their end, kept beside what they changed. */
-export type Prompter = {
-  readonly played: (at: string) => boolean;
-  readonly note: (scene: PlayedScene) => void;
+/** Tracks which scenes of a demo scenario have completed, so that an interrupted run can resume. */
+export type SceneProgress = {
+  readonly isCompleted: (at: string) => boolean;
+  readonly markCompleted: (scene: CompletedScene) => void;
 };
 
-/** A prompter who has seen nothing and keeps nothing. */
-const noPrompter: Prompter = { played: () => false, note: () => undefined };
+const untrackedProgress: SceneProgress = {
+  isCompleted: () => false,
+  markCompleted: () => undefined,
+};
 
 /**
- * Sets the stage on a host. Scenes that were played are left out; one that was cut off is played
- * again from its beginning, and every act in it looks first whether it was done.
+ * Creates the scenario context for a host. Completed scenes are skipped and an interrupted one
+ * restarts, so every action in a scene must be idempotent.
  */
-export const stage = (home: string, prompter: Prompter = noPrompter): Play => ({
-  home,
+export const createScenarioContext = (
+  baseUrl: string,
+  progress: SceneProgress = untrackedProgress,
+): ScenarioContext => ({
+  baseUrl,
   scene: async (at, what, act) => {
-    if (prompter.played(at)) return;
-    await clockTo(home, at);
+    if (progress.isCompleted(at)) return;
+    await advanceClockTo(baseUrl, at);
     closeBrowsers();
-    const begun = performance.now();
+    const startedAt = performance.now();
     await act();
-    prompter.note({ at, what, milliseconds: Math.round(performance.now() - begun) });
+    progress.markCompleted({ at, what, milliseconds: Math.round(performance.now() - startedAt) });
   },
 });
 
-const Shown = z.object({ now: z.string() });
+const ClockResponse = z.object({ now: z.string() });
 
-/** Moves the virtual clock on to a moment in Vietnam, `2022-10-16T16:20`; never back. */
-const clockTo = async (home: string, local: string): Promise<void> => {
-  const to = new Date(`${local}:00+07:00`).toISOString();
-  const { now } = Shown.parse(await (await fetch(`${home}/_local/clock`)).json());
+/** Advances the virtual clock to a Vietnam time such as `2022-10-16T16:20`. Never moves it back. */
+const advanceClockTo = async (baseUrl: string, vietnamTime: string): Promise<void> => {
+  const to = new Date(`${vietnamTime}:00+07:00`).toISOString();
+  const { now } = ClockResponse.parse(await (await fetch(`${baseUrl}/_local/clock`)).json());
   if (now >= to) return;
-  const response = await fetch(`${home}/_local/clock`, {
+  const response = await fetch(`${baseUrl}/_local/clock`, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ to }),
   });
-  if (!response.ok) throw new Error(`the clock did not move: ${await response.text()}`);
+  if (!response.ok)
+    throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
 };

@@ -1,64 +1,77 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Host } from "../host.ts";
-import { readKept, writeKept } from "../kept-file.ts";
-import { playYear } from "./play-year.ts";
-import { stage, type Play, type PlayedScene, type Prompter } from "./play.ts";
-import { seed } from "./seed.ts";
+import { readTextFile, writeFileAtomically } from "../kept-file.ts";
+import { playDemoYear } from "./play-year.ts";
+import {
+  createScenarioContext,
+  type ScenarioContext,
+  type CompletedScene,
+  type SceneProgress,
+} from "./play.ts";
+import { seedSeasonInProgress } from "./seed.ts";
 
-/** What can be played into a data folder: a season in flight, or one from upload to decision. */
-const plays = {
-  "season-in-flight": seed,
-  "tay-nguyen-2022": playYear,
-} as const satisfies Readonly<Record<string, (play: Play) => Promise<unknown>>>;
+/**
+ * The scenarios that can populate a data folder: a season in progress, or a whole year up to the
+ * decision.
+ */
+const scenarios = {
+  "season-in-flight": seedSeasonInProgress,
+  "tay-nguyen-2022": playDemoYear,
+} as const satisfies Readonly<Record<string, (scenario: ScenarioContext) => Promise<unknown>>>;
 
-type PlayName = keyof typeof plays;
+type ScenarioName = keyof typeof scenarios;
 
-const isPlay = (name: string): name is PlayName => Object.hasOwn(plays, name);
-const underWay = (folder: string) => join(folder, "play-under-way.txt");
-const played = (folder: string) => join(folder, "played.txt");
+const isScenarioName = (name: string): name is ScenarioName => Object.hasOwn(scenarios, name);
+const inProgressPath = (folder: string) => join(folder, "play-under-way.txt");
+const finishedPath = (folder: string) => join(folder, "played.txt");
 
-/** Keeps the scenes of a folder's play, one line each; `tell` hears of each as it ends. */
-export const prompterIn = (
+/**
+ * Opens the scene progress stored in a data folder, one line per scene. Calls `onCompleted` after
+ * each scene.
+ */
+export const openSceneProgress = (
   folder: string,
-  tell: (scene: PlayedScene) => void = () => undefined,
-): Prompter => {
+  onCompleted: (scene: CompletedScene) => void = () => undefined,
+): SceneProgress => {
   const file = join(folder, "scenes-played.txt");
-  const done = new Set((readKept(file) ?? "").split("\n"));
+  const done = new Set((readTextFile(file) ?? "").split("\n"));
   return {
-    played: (at) => done.has(at),
-    note: (scene) => {
+    isCompleted: (at) => done.has(at),
+    markCompleted: (scene) => {
       done.add(scene.at);
-      writeKept(file, [...done].join("\n"));
-      tell(scene);
+      writeFileAtomically(file, [...done].join("\n"));
+      onCompleted(scene);
     },
   };
 };
 
-/** Notes that a play begins, so that a host started on the folder after a kill plays it on. */
-export const begin = (folder: string, name: PlayName): void => {
-  writeKept(underWay(folder), name);
+/** Records that a scenario has started, so that a host restarted after a kill resumes it. */
+export const markScenarioStarted = (folder: string, name: ScenarioName): void => {
+  writeFileAtomically(inProgressPath(folder), name);
 };
 
-/** Notes that a play has come to its end. */
-export const finish = (folder: string, name: PlayName): void => {
-  writeKept(played(folder), name);
-  rmSync(underWay(folder), { force: true });
+/** Records that a scenario has finished. */
+export const markScenarioFinished = (folder: string, name: ScenarioName): void => {
+  writeFileAtomically(finishedPath(folder), name);
+  rmSync(inProgressPath(folder), { force: true });
 };
 
 /**
- * Plays on whatever was cut off in a data folder; into a new one, the season in flight. Every act
- * of a play looks first whether it was done, so nothing is done twice.
+ * Resumes an interrupted scenario, or seeds a new data folder with the season in progress. Scenario
+ * actions are idempotent, so nothing is done twice.
  */
-export const playOn = async (host: Host): Promise<void> => {
-  const cutOff = readKept(underWay(host.folder)) ?? "";
-  if (!isPlay(cutOff) && readKept(played(host.folder)) !== undefined) return;
-  const name = isPlay(cutOff) ? cutOff : "season-in-flight";
-  begin(host.folder, name);
-  // Progress goes where it disturbs nobody who reads the first line for the address.
-  console.error("suy-ton: playing a season into the new system, once; that takes some seconds");
-  await plays[name](stage(host.url, prompterIn(host.folder)));
-  // What the sweep counts and finds is there at once, not within the hour.
+export const resumeOrSeedDemo = async (host: Host): Promise<void> => {
+  const interrupted = readTextFile(inProgressPath(host.folder)) ?? "";
+  if (!isScenarioName(interrupted) && readTextFile(finishedPath(host.folder)) !== undefined) return;
+  const name = isScenarioName(interrupted) ? interrupted : "season-in-flight";
+  markScenarioStarted(host.folder, name);
+  // Progress goes to stderr, because callers read the address from the first line of stdout.
+  console.error(
+    "suy-ton: seeding the new data folder with a demo season; this takes a few seconds, once",
+  );
+  await scenarios[name](createScenarioContext(host.url, openSceneProgress(host.folder)));
+  // Run the sweep now, so that its counts and findings do not take up to an hour to appear.
   await host.invoke("SweepDeadlines", {});
-  finish(host.folder, name);
+  markScenarioFinished(host.folder, name);
 };

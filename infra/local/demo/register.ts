@@ -1,43 +1,43 @@
-import { cast } from "./cast.ts";
-import { linkMailedTo } from "./mailbox.ts";
-import type { NomineeFacts } from "./nominees.ts";
-import { signedIn, type Visitor, visitor } from "./visitor.ts";
+import { demoUsers } from "./cast.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
+import type { DemoNominee } from "./nominees.ts";
+import { signedInBrowser, type SimulatedBrowser, createBrowser } from "./visitor.ts";
 
-/** The desk opens the registration that the page suggests, which mails each alliance a link. */
-export const openRegistration = async (home: string): Promise<void> => {
-  const desk = await signedIn(home, cast.desk);
+/** Opens the suggested registration campaign as the desk, which emails each alliance a link. */
+export const openRegistration = async (baseUrl: string): Promise<void> => {
+  const desk = await signedInBrowser(baseUrl, demoUsers.desk);
   const page = await desk.open("/campaigns/new");
   const opened = await desk.send(page, ({ action }) => action.endsWith("/campaigns/new"));
-  if (opened.status >= 400) throw new Error(`not opened: ${opened.text}`);
+  if (opened.status >= 400) throw new Error(`Opening the registration failed: ${opened.text}`);
 };
 
-/** An alliance signs its pledge for a year by the mailed link. */
+/** Signs an alliance's pledge for a year through its emailed link. */
 export const pledgeByMail = async (
-  home: string,
+  baseUrl: string,
   address: string,
   year: number,
   figures: readonly string[],
 ): Promise<void> => {
-  const link = await linkMailedTo(home, address, "pledge", `thi đua năm ${year}`);
-  await pledge(visitor(home), link, "Chủ tịch", figures);
+  const link = await waitForEmailedLink(baseUrl, address, "pledge", `thi đua năm ${year}`);
+  await signPledge(createBrowser(baseUrl), link, "Chủ tịch", figures);
 };
 
-/** A cooperative signs its own, where its page invites it to. */
+/** Signs a cooperative's pledge through the invitation on its officer's nominations page. */
 export const pledgeSignedIn = async (
-  home: string,
-  { id, contact }: NomineeFacts,
+  baseUrl: string,
+  { id, contact }: DemoNominee,
   figures: readonly string[],
 ): Promise<void> => {
-  const officer = await signedIn(home, contact.email);
+  const officer = await signedInBrowser(baseUrl, contact.email);
   const { links } = await officer.open("/nominations");
   const invitation = links.find(({ href }) => href.endsWith(`/units/${id}`));
-  if (!invitation) throw new Error(`nobody invited ${id}`);
-  await pledge(officer, invitation.href, "Giám đốc", figures);
+  if (!invitation) throw new Error(`Unit ${id} has no invitation to pledge`);
+  await signPledge(officer, invitation.href, "Giám đốc", figures);
 };
 
-/** Signs with figures for the first targets; what is signed shows no form. */
-const pledge = async (
-  unit: Visitor,
+/** Signs a pledge with `figures` as its first targets. Does nothing if it is already signed. */
+const signPledge = async (
+  unit: SimulatedBrowser,
   path: string,
   position: string,
   figures: readonly string[],
@@ -48,7 +48,7 @@ const pledge = async (
   const signed = await unit.send(page, form, {
     titles: "FLAG_VCA",
     position,
-    ...Object.fromEntries(figures.map((figure, at) => [`figure-${at}`, figure])),
+    ...Object.fromEntries(figures.map((figure, index) => [`figure-${index}`, figure])),
   });
-  if (signed.status >= 400) throw new Error(`not signed: ${signed.text}`);
+  if (signed.status >= 400) throw new Error(`Signing the pledge failed: ${signed.text}`);
 };

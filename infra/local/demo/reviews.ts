@@ -1,64 +1,76 @@
 import { parse } from "node-html-parser";
 import * as z from "zod";
-import { cast } from "./cast.ts";
-import { linkMailedTo } from "./mailbox.ts";
-import { type Form, type SeenPage, signedIn, until, type Visitor, visitor } from "./visitor.ts";
+import { demoUsers } from "./cast.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
+import {
+  type Form,
+  type BrowserPage,
+  signedInBrowser,
+  pollUntil,
+  type SimulatedBrowser,
+  createBrowser,
+} from "./visitor.ts";
 
-/** What a reviewer answers. */
 type ReviewAnswer =
   | {
       readonly answer: "approve";
       readonly score?: string;
-      /** What is typed into the form beside what stands there. */
-      readonly typed?: (form: Form) => Readonly<Record<string, string>>;
+      /** Returns extra field values to submit with the prefilled form. */
+      readonly extraFields?: (form: Form) => Readonly<Record<string, string>>;
     }
   | { readonly answer: "return"; readonly slot: string; readonly reason: string };
 
-/** The list of all that waits for a reviewer, opened by the newest mail that links to it. */
-const openReviews = async (home: string, address: string): Promise<SeenPage> =>
-  visitor(home).open(await linkMailedTo(home, address, "review", ""));
+/** Opens a reviewer's list of pending reviews through their newest emailed link. */
+const openReviews = async (baseUrl: string, address: string): Promise<BrowserPage> =>
+  createBrowser(baseUrl).open(await waitForEmailedLink(baseUrl, address, "review", ""));
 
-/** The path of a row that says all of this, in any order. */
-const rowSaying = ({ html }: SeenPage, saying: string): string | undefined =>
+/**
+ * Returns the link of the first row that contains every comma-separated part of `searchText`, in
+ * any order.
+ */
+const findRowLink = ({ html }: BrowserPage, searchText: string): string | undefined =>
   parse(html)
     .querySelectorAll("ul.tasks li")
-    .find(({ textContent }) => saying.split(", ").every((part) => textContent.includes(part)))
+    .find(({ textContent }) => searchText.split(", ").every((part) => textContent.includes(part)))
     ?.querySelector("a")
     ?.getAttribute("href");
 
-/** Waits until the review of a nominee is on somebody's list; the path of its page. */
-export const reviewOf = (home: string, address: string, saying: string): Promise<string> =>
-  until(
-    `${saying} on the list of ${address}`,
-    async () => rowSaying(await openReviews(home, address), saying),
-    pauseOfPerson,
+/** Waits until a review that matches `searchText` is on a reviewer's list, and returns its path. */
+export const waitForReviewPath = (
+  baseUrl: string,
+  address: string,
+  searchText: string,
+): Promise<string> =>
+  pollUntil(
+    `${searchText} on the list of ${address}`,
+    async () => findRowLink(await openReviews(baseUrl, address), searchText),
+    pollIntervalMs,
   );
 
-/** Milliseconds after which somebody looks at a list again. */
-const pauseOfPerson = 100;
+const pollIntervalMs = 100;
 
 /**
- * Answers the review of one nominee from the mailed list, and answers with the path where it stands. One that was
- * answered before is left alone.
+ * Answers one nominee's review from the reviewer's emailed list and returns the review's path.
+ * Returns "" if it was already answered.
  */
 export const reviewByMail = (
-  home: string,
+  baseUrl: string,
   address: string,
   nominee: string,
   answer: ReviewAnswer,
 ): Promise<string> =>
-  until(
+  pollUntil(
     `the answer of ${address} about ${nominee}`,
     async () => {
-      const path = rowSaying(await openReviews(home, address), nominee);
-      if (path === undefined) return (await isAnswered(home, address, nominee)) ? "" : undefined;
-      const said = await reviewByLink(home, path, answer);
-      return said.text.includes("Đã ghi ý kiến") ? path : undefined;
+      const path = findRowLink(await openReviews(baseUrl, address), nominee);
+      if (path === undefined) return (await isAnswered(baseUrl, address, nominee)) ? "" : undefined;
+      const resultPage = await reviewByLink(baseUrl, path, answer);
+      return resultPage.text.includes("Đã ghi ý kiến") ? path : undefined;
     },
-    pauseOfPerson,
+    pollIntervalMs,
   );
 
-const Open = z.object({
+const OpenNominations = z.object({
   items: z.array(
     z.object({
       state: z.string(),
@@ -68,38 +80,40 @@ const Open = z.object({
   ),
 });
 
-/** Whether a nominee has left the stage of a reviewer, as the desk sees it. */
-const isAnswered = async (home: string, address: string, nominee: string): Promise<boolean> => {
+/** Checks, as the desk, whether a nominee has left the reviewer's stage. */
+const isAnswered = async (baseUrl: string, address: string, nominee: string): Promise<boolean> => {
   const [name = ""] = nominee.split(", ");
-  const desk = await signedIn(home, cast.desk);
+  const desk = await signedInBrowser(baseUrl, demoUsers.desk);
   const list = await desk.download(
     `/api/v1/nominations?list=open&name=${encodeURIComponent(name)}`,
   );
-  const { items } = Open.parse(JSON.parse(Buffer.from(list).toString("utf8")));
-  const stage = address === cast.desk ? "appraisal" : "province-review";
+  const { items } = OpenNominations.parse(JSON.parse(Buffer.from(list).toString("utf8")));
+  const stage = address === demoUsers.desk ? "appraisal" : "province-review";
   return (
     items.length > 0 &&
     items.every(
-      (one) => one.state === "returned" || (one.state === "in-stage" && one.stage !== stage),
+      (item) => item.state === "returned" || (item.state === "in-stage" && item.stage !== stage),
     )
   );
 };
 
-/** Answers a review on its page, which then leads on. One that was answered shows no form, and nothing is done. */
+/**
+ * Answers the review at `path` and returns the next page. Does nothing if it was already answered.
+ */
 export const reviewByLink = async (
-  home: string,
+  baseUrl: string,
   path: string,
   answer: ReviewAnswer,
-): Promise<SeenPage> => {
-  const reviewer = visitor(home);
-  return answerOn(reviewer, await reviewer.open(path), answer);
+): Promise<BrowserPage> => {
+  const reviewer = createBrowser(baseUrl);
+  return submitAnswer(reviewer, await reviewer.open(path), answer);
 };
 
-const answerOn = async (
-  reviewer: Visitor,
-  page: SeenPage,
+const submitAnswer = async (
+  reviewer: SimulatedBrowser,
+  page: BrowserPage,
   answer: ReviewAnswer,
-): Promise<SeenPage> => {
+): Promise<BrowserPage> => {
   const form = page.forms.find(
     ({ action, fields: shown }) =>
       new URL(action).pathname === new URL(page.url).pathname &&
@@ -112,37 +126,37 @@ const answerOn = async (
       ? {
           answer: "approve",
           ...(answer.score !== undefined && { score: answer.score }),
-          ...answer.typed?.(form),
+          ...answer.extraFields?.(form),
         }
       : { answer: "return", [`fix-${answer.slot}`]: "yes", [`why-${answer.slot}`]: answer.reason };
-  const answered = await reviewer.send(page, (one) => one === form, fields);
+  const answered = await reviewer.send(page, (candidate) => candidate === form, fields);
   if (answered.status >= 400 && answered.status !== 409) {
-    throw new Error(`the review “${page.title}” was not taken: ${answered.text}`);
+    throw new Error(`Answering the review “${page.title}” failed: ${answered.text}`);
   }
   return answered;
 };
 
-/** Answers so many reviews one after the other, each on the page to which the one before has led. */
+/** Answers `waiting` reviews in sequence, following each answer to the next review. */
 export const reviewAll = async (
-  home: string,
+  baseUrl: string,
   address: string,
   waiting: number,
   answer: ReviewAnswer,
 ): Promise<void> => {
-  const reviewer = visitor(home);
-  for (let left = waiting; left > 0;) {
-    let page = await until(
-      `${left} reviews on the list of ${address}`,
+  const reviewer = createBrowser(baseUrl);
+  for (let remaining = waiting; remaining > 0;) {
+    let page = await pollUntil(
+      `${remaining} reviews on the list of ${address}`,
       async () => {
-        const list = await openReviews(home, address);
-        const first = rowSaying(list, "");
+        const list = await openReviews(baseUrl, address);
+        const first = findRowLink(list, "");
         return first === undefined ? undefined : reviewer.open(first);
       },
-      pauseOfPerson,
+      pollIntervalMs,
     );
     while (page.forms.some(({ fields }) => fields.has("why-text"))) {
-      page = await answerOn(reviewer, page, answer);
-      if (page.text.includes("Đã ghi ý kiến của ông/bà")) left -= 1;
+      page = await submitAnswer(reviewer, page, answer);
+      if (page.text.includes("Đã ghi ý kiến của ông/bà")) remaining -= 1;
     }
   }
 };

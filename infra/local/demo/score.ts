@@ -1,14 +1,17 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { cast } from "./cast.ts";
-import { linkMailedTo } from "./mailbox.ts";
-import { type Form, signedIn, visitor } from "./visitor.ts";
+import { demoUsers } from "./cast.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
+import { type Form, signedInBrowser, createBrowser } from "./visitor.ts";
 
 const folder = join(import.meta.dirname, "data/scores");
 const Points = z.array(z.int());
 
-/** Sample points of the nominees, criterion by criterion; of one, a criterion on which people disagree. */
+/**
+ * The nominees' sample points per criterion. `explained` is a criterion, by index, on which the
+ * checker and the appraiser disagree.
+ */
 const Scores = z.object({
   evidence: z.array(z.string()),
   nominees: z.record(
@@ -22,86 +25,100 @@ const Scores = z.object({
   ),
 });
 
-const scoresOf = (nominee: string) => {
+const readSampleScores = (nominee: string) => {
   const text = readFileSync(join(folder, "points.json"), "utf8");
   const { evidence, nominees } = Scores.parse(JSON.parse(text));
   const scores = nominees[nominee];
-  if (!scores) throw new Error(`no points for ${nominee}`);
+  if (!scores) throw new Error(`points.json has no entry for ${nominee}`);
   return { ...scores, evidence };
 };
 
-/** The criteria that a form asks points for, in their order. */
+/** Returns the criteria that a form has points fields for, in order. */
 const criteriaOf = ({ fields }: Pick<Form, "fields">): string[] =>
   [...fields.keys()].flatMap((name) => (name.startsWith("points-") ? [name.slice(7)] : []));
 
-const asksPoints = (form: Form) => criteriaOf(form).length > 0;
+const hasPointsFields = (form: Form) => criteriaOf(form).length > 0;
 
-/** The leader of the cluster says by what it scores; where points were given already, nothing is done. */
-export const sayScale = async (home: string, year: number): Promise<void> => {
-  const leader = await signedIn(home, cast.voters["Gia Lai"]);
+/** Uploads the cluster's scoring scale as its leader. Does nothing once points have been given. */
+export const uploadScoringScale = async (baseUrl: string, year: number): Promise<void> => {
+  const leader = await signedInBrowser(baseUrl, demoUsers.voters["Gia Lai"]);
   const page = await leader.open(`/registry/clusters/${year}/tay-nguyen/scale`);
   const form = page.forms.findLast(({ multipart }) => multipart);
   if (!form) return;
-  const kept = await leader.upload(form, {
+  const uploaded = await leader.upload(form, {
     fileName: "thang-diem.csv",
     mediaType: "text/csv",
     bytes: readFileSync(join(folder, "scale.csv")),
   });
-  if (kept.status >= 400) throw new Error(`no scale: ${kept.text}`);
+  if (uploaded.status >= 400)
+    throw new Error(`Uploading the scoring scale failed: ${uploaded.text}`);
 };
 
-/** A unit gives itself points, where its cluster has a scale. */
-export const scoreItself = async (
-  home: string,
+/** Submits a unit's self-scores. Does nothing if its cluster has no scale. */
+export const submitSelfScores = async (
+  baseUrl: string,
   id: string,
   { officer, nominee }: { readonly officer: string; readonly nominee: string },
 ): Promise<void> => {
-  const unit = await signedIn(home, officer);
+  const unit = await signedInBrowser(baseUrl, officer);
   const page = await unit.open(`/nominations/${id}/scores`);
-  const form = page.forms.find(asksPoints);
+  const form = page.forms.find(hasPointsFields);
   if (!form) return;
-  const { reached, self, evidence } = scoresOf(nominee);
-  const typed = criteriaOf(form).flatMap((criterion, at): [string, string][] => [
-    [`reached-${criterion}`, reached[at] ?? ""],
-    [`points-${criterion}`, String(self[at] ?? "")],
-    [`evidence-${criterion}`, evidence[at] ?? ""],
+  const { reached, self, evidence } = readSampleScores(nominee);
+  const entries = criteriaOf(form).flatMap((criterion, index): [string, string][] => [
+    [`reached-${criterion}`, reached[index] ?? ""],
+    [`points-${criterion}`, String(self[index] ?? "")],
+    [`evidence-${criterion}`, evidence[index] ?? ""],
   ]);
-  const scored = await unit.send(page, asksPoints, Object.fromEntries(typed));
-  if (scored.status >= 400) throw new Error(`not scored: ${scored.text}`);
+  const scored = await unit.send(page, hasPointsFields, Object.fromEntries(entries));
+  if (scored.status >= 400)
+    throw new Error(`Saving the self-scores of ${id} failed: ${scored.text}`);
 };
 
-/** Who checks the points of a province's nominees: the next on the list of the cluster. */
+/**
+ * The reviewer who cross-checks each province's scores: that of the next province in the cluster.
+ */
 const checkers: Readonly<Record<string, string>> = {
-  "Kon Tum": cast.reviewerIn["Gia Lai"],
-  "Gia Lai": cast.reviewerIn["Đắk Lắk"],
-  "Đắk Lắk": cast.reviewerIn["Đắk Nông"],
-  "Đắk Nông": cast.reviewerIn["Lâm Đồng"],
-  "Lâm Đồng": cast.reviewerIn["Kon Tum"],
+  "Kon Tum": demoUsers.reviewerIn["Gia Lai"],
+  "Gia Lai": demoUsers.reviewerIn["Đắk Lắk"],
+  "Đắk Lắk": demoUsers.reviewerIn["Đắk Nông"],
+  "Đắk Nông": demoUsers.reviewerIn["Lâm Đồng"],
+  "Lâm Đồng": demoUsers.reviewerIn["Kon Tum"],
 };
 
-type Checked = { readonly id: string; readonly name: string; readonly province: string };
+type NomineeRef = { readonly id: string; readonly name: string; readonly province: string };
 
-/** Another alliance checks the points by the mailed link; what was checked shows no form. */
-export const checkByMail = async (home: string, { id, name, province }: Checked): Promise<void> => {
-  const checker = visitor(home);
-  const link = await linkMailedTo(home, checkers[province] ?? "", "scores", name);
+/**
+ * Cross-checks a nominee's scores as another alliance, through the emailed link. Does nothing if
+ * they are already checked.
+ */
+export const crossCheckByMail = async (
+  baseUrl: string,
+  { id, name, province }: NomineeRef,
+): Promise<void> => {
+  const checker = createBrowser(baseUrl);
+  const link = await waitForEmailedLink(baseUrl, checkers[province] ?? "", "scores", name);
   const page = await checker.open(link);
-  const form = page.forms.find(asksPoints);
+  const form = page.forms.find(hasPointsFields);
   if (!form) return;
-  const { checked, explained } = scoresOf(id);
-  const typed = criteriaOf(form).flatMap((criterion, at): [string, string][] => [
-    [`points-${criterion}`, String(checked[at] ?? "")],
-    [`reason-${criterion}`, explained?.at === at ? explained.checked : ""],
+  const { checked, explained } = readSampleScores(id);
+  const entries = criteriaOf(form).flatMap((criterion, index): [string, string][] => [
+    [`points-${criterion}`, String(checked[index] ?? "")],
+    [`reason-${criterion}`, explained?.at === index ? explained.checked : ""],
   ]);
-  const sent = await checker.send(page, asksPoints, Object.fromEntries(typed));
-  if (sent.status >= 400) throw new Error(`not checked: ${sent.text}`);
+  const sent = await checker.send(page, hasPointsFields, Object.fromEntries(entries));
+  if (sent.status >= 400)
+    throw new Error(`Cross-checking the scores of ${id} failed: ${sent.text}`);
 };
 
-/** What the appraiser types for a nominee: what was checked stands there, and stays but for what is explained. */
-export const appraisedPoints =
+/**
+ * Returns the fields that the appraiser changes for a nominee. The cross-checked points are
+ * prefilled; only the disputed criterion is overridden.
+ */
+export const appraisalFieldsFor =
   (nominee: string) =>
   (form: Form): Readonly<Record<string, string>> => {
-    const { self, explained } = scoresOf(nominee);
+    const { self, explained } = readSampleScores(nominee);
     if (!explained) return {};
     const criterion = criteriaOf(form)[explained.at] ?? "";
     return {

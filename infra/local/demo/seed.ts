@@ -1,97 +1,124 @@
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { cast, reviewerOf } from "./cast.ts";
-import { publishedDecision } from "./gather-papers.ts";
-import { linkMailedTo } from "./mailbox.ts";
-import { bringPapers, draft, nominationId, sendFiles, submit } from "./nominate.ts";
-import { type NomineeFacts, proposalOf, readNominees } from "./nominees.ts";
-import { objectTo } from "./object.ts";
-import { readDossier } from "./papers.ts";
-import type { Play } from "./play.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { demoUsers, demoReviewerFor } from "./cast.ts";
+import { waitForPublishedDecision } from "./gather-papers.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
+import {
+  completeDossier,
+  draftNomination,
+  demoNominationId,
+  uploadAndWaitForChecks,
+  submitNomination,
+} from "./nominate.ts";
+import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nominees.ts";
+import { fileObjection } from "./object.ts";
+import { readSampleDossier } from "./papers.ts";
+import type { ScenarioContext } from "./play.ts";
 import { openRegistration, pledgeByMail, pledgeSignedIn } from "./register.ts";
-import { checkByMail, sayScale } from "./score.ts";
+import { crossCheckByMail, uploadScoringScale } from "./score.ts";
 import { reviewByMail } from "./reviews.ts";
 import { draftDecision, signByMail } from "./sign.ts";
 
-const flags = "co-thi-dua-2022";
-const merits = "bang-khen-2022";
-const thematic = "nong-thon-moi-2022";
-const adHoc = "dot-xuat-2022";
+const flagSeason = "co-thi-dua-2022";
+const meritSeason = "bang-khen-2022";
+const thematicSeason = "nong-thon-moi-2022";
+const adHocSeason = "dot-xuat-2022";
 
-/** How far a nomination of the season in flight has come. */
-type Way = {
+/** A seeded nomination and how far it is taken. */
+type SeedNomination = {
   readonly nominee: string;
   readonly season: string;
   readonly award: AwardCode;
-  /** The award for which its papers were made, where that is another one. */
-  readonly papersFor?: AwardCode;
-  readonly as: "draft" | "sent in" | "returned" | "past the province" | "past the desk";
+  /** The award whose sample documents are used, if different. */
+  readonly documentsFrom?: AwardCode;
+  readonly progress: "draft" | "sent in" | "returned" | "past the province" | "past the desk";
 };
 
-const ways: readonly Way[] = [
-  { nominee: "htx-nam-yang", season: adHoc, award: "MERIT_CHAIR", as: "past the desk" },
-  { nominee: "htx-van-tai-dien-hong", season: adHoc, award: "MERIT_BCH", as: "past the desk" },
-  { nominee: "htx-cong-bang-thuan-an", season: merits, award: "MERIT_CHAIR", as: "past the desk" },
-  { nominee: "htx-cong-bang-po-ko", season: thematic, award: "MERIT_BCH", as: "past the province" },
+const seedNominations: readonly SeedNomination[] = [
+  { nominee: "htx-nam-yang", season: adHocSeason, award: "MERIT_CHAIR", progress: "past the desk" },
+  {
+    nominee: "htx-van-tai-dien-hong",
+    season: adHocSeason,
+    award: "MERIT_BCH",
+    progress: "past the desk",
+  },
+  {
+    nominee: "htx-cong-bang-thuan-an",
+    season: meritSeason,
+    award: "MERIT_CHAIR",
+    progress: "past the desk",
+  },
+  {
+    nominee: "htx-cong-bang-po-ko",
+    season: thematicSeason,
+    award: "MERIT_BCH",
+    progress: "past the province",
+  },
   {
     nominee: "htx-nam-yang",
-    season: thematic,
+    season: thematicSeason,
     award: "MERIT_BCH",
-    papersFor: "FLAG_VCA",
-    as: "past the province",
+    documentsFrom: "FLAG_VCA",
+    progress: "past the province",
   },
-  { nominee: "lien-minh-htx-dak-lak", season: flags, award: "FLAG_VCA", as: "sent in" },
-  { nominee: "htx-cong-bang-po-ko", season: flags, award: "FLAG_VCA", as: "past the province" },
-  { nominee: "htx-dan-len-quy-anh", season: flags, award: "FLAG_VCA", as: "returned" },
-  { nominee: "htx-cong-bang-thuan-an", season: flags, award: "FLAG_VCA", as: "sent in" },
-  { nominee: "htx-van-tai-dien-hong", season: flags, award: "FLAG_VCA", as: "draft" },
+  { nominee: "lien-minh-htx-dak-lak", season: flagSeason, award: "FLAG_VCA", progress: "sent in" },
+  {
+    nominee: "htx-cong-bang-po-ko",
+    season: flagSeason,
+    award: "FLAG_VCA",
+    progress: "past the province",
+  },
+  { nominee: "htx-dan-len-quy-anh", season: flagSeason, award: "FLAG_VCA", progress: "returned" },
+  { nominee: "htx-cong-bang-thuan-an", season: flagSeason, award: "FLAG_VCA", progress: "sent in" },
+  { nominee: "htx-van-tai-dien-hong", season: flagSeason, award: "FLAG_VCA", progress: "draft" },
 ];
 
 /**
- * Plays a season in flight: nominations at every stage, a decision that waits for its signature and
- * one that is issued. What is left to do is done by whoever tries the product.
+ * Seeds a season in progress: nominations at every stage, one decision awaiting signature and one
+ * issued. The remaining steps are left for the user to try.
  */
-export const seed = async ({ home, scene }: Play): Promise<void> => {
-  const nominees = readNominees();
-  const factsOf = (id: string): NomineeFacts => {
-    const facts = nominees.find((one) => one.id === id);
-    if (!facts) throw new Error(`no facts about ${id}`);
-    return facts;
+export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext): Promise<void> => {
+  const nominees = readDemoNominees();
+  const findNominee = (id: string): DemoNominee => {
+    const nominee = nominees.find((candidate) => candidate.id === id);
+    if (!nominee) throw new Error(`nominees.json has no nominee ${id}`);
+    return nominee;
   };
-  const reached = (way: Way, ...points: readonly Way["as"][]) => points.includes(way.as);
+  const hasProgress = (entry: SeedNomination, ...states: readonly SeedNomination["progress"][]) =>
+    states.includes(entry.progress);
 
   await scene("2022-10-03T08:30", "dossiers are written and sent in", async () => {
-    await sayScale(home, 2022);
-    for (const way of ways) {
-      const facts = factsOf(way.nominee);
-      const { required } = awardOf(way.award);
-      const papers = readDossier(way.nominee, way.papersFor ?? way.award).filter(
-        ({ slot }) => !way.papersFor || required.includes(slot),
+    await uploadScoringScale(baseUrl, 2022);
+    for (const entry of seedNominations) {
+      const nominee = findNominee(entry.nominee);
+      const { required } = getAward(entry.award);
+      const documents = readSampleDossier(entry.nominee, entry.documentsFrom ?? entry.award).filter(
+        ({ slot }) => !entry.documentsFrom || required.includes(slot),
       );
-      const proposal = proposalOf(facts, way.season, way.award, papers);
-      const id = await draft(home, proposal);
-      if (way.as === "draft") {
-        const tax = proposal.files.filter(({ slot }) => slot === "tax-confirmation");
-        await sendFiles(home, id, proposal.officer, tax);
+      const input = buildNominationInput(nominee, entry.season, entry.award, documents);
+      const id = await draftNomination(baseUrl, input);
+      if (entry.progress === "draft") {
+        const tax = input.files.filter(({ slot }) => slot === "tax-confirmation");
+        await uploadAndWaitForChecks(baseUrl, id, input.officer, tax);
       } else {
-        await bringPapers(home, id, proposal);
-        await submit(home, id, proposal.officer);
+        await completeDossier(baseUrl, id, input);
+        await submitNomination(baseUrl, id, input.officer);
       }
     }
   });
 
   await scene("2022-10-04T10:00", "some points are checked", async () => {
     for (const id of ["htx-cong-bang-po-ko", "htx-dan-len-quy-anh"])
-      await checkByMail(home, factsOf(id));
+      await crossCheckByMail(baseUrl, findNominee(id));
   });
 
   await scene("2022-10-05T09:00", "the provinces answer", async () => {
-    for (const way of ways) {
-      const { name, province } = factsOf(way.nominee);
-      const about = `${name}, ${awardOf(way.award).name.vi}`;
-      if (reached(way, "past the province", "past the desk")) {
-        await reviewByMail(home, reviewerOf(province), about, { answer: "approve" });
-      } else if (reached(way, "returned")) {
-        await reviewByMail(home, reviewerOf(province), about, {
+    for (const entry of seedNominations) {
+      const { name, province } = findNominee(entry.nominee);
+      const about = `${name}, ${getAward(entry.award).name.vi}`;
+      if (hasProgress(entry, "past the province", "past the desk")) {
+        await reviewByMail(baseUrl, demoReviewerFor(province), about, { answer: "approve" });
+      } else if (hasProgress(entry, "returned")) {
+        await reviewByMail(baseUrl, demoReviewerFor(province), about, {
           answer: "return",
           slot: "minutes",
           reason: "Biên bản bình xét chưa có chữ ký của thư ký; xin ký và nộp lại.",
@@ -101,20 +128,26 @@ export const seed = async ({ home, scene }: Play): Promise<void> => {
   });
 
   await scene("2022-10-06T19:30", "somebody objects to a nominee who is published", () =>
-    objectTo(home, nominationId(thematic, "MERIT_BCH", factsOf("htx-nam-yang").name), {
-      name: "Trần Thị Lời",
-      email: "tran.thi.loi@dan.example",
-      what: "Năm 2021 đường vào khu sản xuất do xã làm, không phải hợp tác xã làm như báo cáo.",
-      evidence: "UBND xã có hồ sơ công trình.",
-    }),
+    fileObjection(
+      baseUrl,
+      demoNominationId(thematicSeason, "MERIT_BCH", findNominee("htx-nam-yang").name),
+      {
+        name: "Trần Thị Lời",
+        email: "tran.thi.loi@dan.example",
+        what: "Năm 2021 đường vào khu sản xuất do xã làm, không phải hợp tác xã làm như báo cáo.",
+        evidence: "UBND xã có hồ sơ công trình.",
+      },
+    ),
   );
 
   await scene("2022-10-07T14:00", "the desk answers", async () => {
-    for (const way of ways.filter((one) => reached(one, "past the desk"))) {
+    for (const entry of seedNominations.filter((candidate) =>
+      hasProgress(candidate, "past the desk"),
+    )) {
       await reviewByMail(
-        home,
-        cast.desk,
-        `${factsOf(way.nominee).name}, ${awardOf(way.award).name.vi}`,
+        baseUrl,
+        demoUsers.desk,
+        `${findNominee(entry.nominee).name}, ${getAward(entry.award).name.vi}`,
         {
           answer: "approve",
           score: "92",
@@ -124,15 +157,15 @@ export const seed = async ({ home, scene }: Play): Promise<void> => {
   });
 
   await scene("2022-10-10T08:30", "two decisions are drafted, one is signed", async () => {
-    await draftDecision(home, cast.desk, adHoc, "MERIT_CHAIR");
-    await draftDecision(home, cast.desk, adHoc, "MERIT_BCH");
-    await signByMail(home, cast.chairman, awardOf("MERIT_CHAIR").name.vi);
-    await publishedDecision(home, cast.desk, adHoc);
-    await linkMailedTo(home, cast.chairman, "sign", awardOf("MERIT_BCH").name.vi);
+    await draftDecision(baseUrl, demoUsers.desk, adHocSeason, "MERIT_CHAIR");
+    await draftDecision(baseUrl, demoUsers.desk, adHocSeason, "MERIT_BCH");
+    await signByMail(baseUrl, demoUsers.chairman, getAward("MERIT_CHAIR").name.vi);
+    await waitForPublishedDecision(baseUrl, demoUsers.desk, adHocSeason);
+    await waitForEmailedLink(baseUrl, demoUsers.chairman, "sign", getAward("MERIT_BCH").name.vi);
   });
   await scene("2022-10-10T09:30", "the next year is opened, and the first pledge", async () => {
-    await openRegistration(home);
-    await pledgeByMail(home, cast.voters["Gia Lai"], 2023, ["12"]);
-    await pledgeSignedIn(home, factsOf("htx-nam-yang"), ["2500"]);
+    await openRegistration(baseUrl);
+    await pledgeByMail(baseUrl, demoUsers.voters["Gia Lai"], 2023, ["12"]);
+    await pledgeSignedIn(baseUrl, findNominee("htx-nam-yang"), ["2500"]);
   });
 };

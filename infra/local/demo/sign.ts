@@ -1,40 +1,48 @@
-import { linkMailedTo } from "./mailbox.ts";
-import { signedIn, until, visitor } from "./visitor.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
+import { signedInBrowser, pollUntil, createBrowser } from "./visitor.ts";
 
-/** Signs the decision about something by the mailed link. */
-export const signByMail = async (home: string, address: string, saying: string): Promise<void> =>
-  signByLink(home, await linkMailedTo(home, address, "sign", saying));
+/** Signs a decision through the link in the email that contains `searchText`. */
+export const signByMail = async (
+  baseUrl: string,
+  address: string,
+  searchText: string,
+): Promise<void> =>
+  signByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "sign", searchText));
 
-/** Signs a decision by its link; one that is signed shows no form. */
-export const signByLink = async (home: string, link: string): Promise<void> => {
-  const chairman = visitor(home);
+/** Signs the decision at a signing link. Does nothing if it is already signed. */
+export const signByLink = async (baseUrl: string, link: string): Promise<void> => {
+  const chairman = createBrowser(baseUrl);
   const page = await chairman.open(link);
-  const sign = ({
+  const isSignForm = ({
     method,
     fields,
   }: {
     readonly method: string;
     readonly fields: URLSearchParams;
   }) => method === "POST" && fields.has("nonce");
-  if (!page.forms.some(sign)) return;
-  const signed = await chairman.send(page, sign, { action: "sign" });
-  if (signed.status >= 400) throw new Error(`not signed: ${signed.text}`);
+  if (!page.forms.some(isSignForm)) return;
+  const signed = await chairman.send(page, isSignForm, { action: "sign" });
+  if (signed.status >= 400) throw new Error(`Signing the decision failed: ${signed.text}`);
 };
 
-/** Draws up the decision for everything of a season and award that waits for one. */
+/**
+ * Drafts the decision, as the desk, for all nominations of a season and award that are awaiting
+ * one.
+ */
 export const draftDecision = async (
-  home: string,
+  baseUrl: string,
   address: string,
   season: string,
   award: string,
 ): Promise<void> => {
-  const desk = await signedIn(home, address);
-  const wanted = ({ fields }: { readonly fields: URLSearchParams }) =>
+  const desk = await signedInBrowser(baseUrl, address);
+  const isDraftForm = ({ fields }: { readonly fields: URLSearchParams }) =>
     fields.get("season") === season && fields.get("award") === award && fields.has("decision");
-  const page = await until(`${award} waiting for a decision`, async () => {
+  const page = await pollUntil(`${award} waiting for a decision`, async () => {
     const decisions = await desk.open("/decisions");
-    return decisions.forms.some(wanted) ? decisions : undefined;
+    return decisions.forms.some(isDraftForm) ? decisions : undefined;
   });
-  const drafted = await desk.send(page, wanted);
-  if (drafted.status >= 400) throw new Error(`not drafted: ${drafted.text}`);
+  const drafted = await desk.send(page, isDraftForm);
+  if (drafted.status >= 400)
+    throw new Error(`Drafting the ${award} decision of ${season} failed: ${drafted.text}`);
 };

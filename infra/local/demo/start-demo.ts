@@ -1,65 +1,74 @@
 import { createHash } from "node:crypto";
 import { basename, dirname, join } from "node:path";
-import { registryLayout } from "../../../schemas/registry-file.ts";
+import { registryLayoutVersion } from "../../../schemas/registry-file.ts";
 import type { Host } from "../host.ts";
-import { readKept, writeKept } from "../kept-file.ts";
-import { reasonOf, StartFailure } from "../reason-of.ts";
-import { markOfLoading } from "../used-folder.ts";
+import { readTextFile, writeFileAtomically } from "../kept-file.ts";
+import { describeError, StartFailure } from "../reason-of.ts";
+import { registryMarkerPath } from "../used-folder.ts";
 
-/** Where the demonstration begins: a Monday morning in the autumn of its source, in Vietnam. */
-export const demoStart = Date.parse("2022-10-03T01:30:00Z");
+/** When the seeded demo starts, in epoch milliseconds: Monday 3 October 2022, 08:30 in Vietnam. */
+export const demoStartMs = Date.parse("2022-10-03T01:30:00Z");
 
-const provinces = join(import.meta.dirname, "../../../schemas/data/registry.json");
-const demonstration = join(import.meta.dirname, "data/registry.json");
+const baseRegistryPath = join(import.meta.dirname, "../../../schemas/data/registry.json");
+const demoRegistryPath = join(import.meta.dirname, "data/registry.json");
 
-/** Loads what every system knows: the provincial alliances, the clusters, the campaigns. */
-export const loadBase = (host: Host) => load(host, provinces);
+/**
+ * Loads the registry data that every installation has: provincial alliances, clusters and
+ * campaigns.
+ */
+export const loadBaseRegistry = (host: Host) => loadRegistryFile(host, baseRegistryPath);
 
-/** Loads the invented people and seasons of the demonstration. */
-export const loadDemo = (host: Host) => load(host, demonstration);
+/** Loads the demo's invented people and seasons into the registry. */
+export const loadDemoRegistry = (host: Host) => loadRegistryFile(host, demoRegistryPath);
 
-/** Makes somebody the first administrator; changes nothing where there has been one. */
+/** Appoints the first administrator. Does nothing if there has ever been one. */
 export const appointAdministrator = async (host: Host, email = ""): Promise<void> => {
   if (email === "") return;
   try {
     await host.invoke("LoadRegistry", { firstAdministrator: email });
   } catch (error) {
-    const wrong = error instanceof Error && error.name === "InvalidInput";
-    throw wrong ? new StartFailure(`ADMIN_EMAIL is "${email}": it must be a mail address`) : error;
+    const isInvalidInput = error instanceof Error && error.name === "InvalidInput";
+    throw isInvalidInput
+      ? new StartFailure(`ADMIN_EMAIL is "${email}": it must be a mail address`)
+      : error;
   }
 };
 
-const tries = 3;
+const maxAttempts = 3;
 
 /**
- * Plays what is to be played into the folder; the product runs whatever becomes of it. A play that
- * stopped is played on, since no act in it is done twice.
+ * Seeds or resumes the demo, with up to three attempts. A failed attempt is logged and does not
+ * stop the host; retrying is safe because scenario actions are idempotent.
  */
-export const playOnce = async (host: Host): Promise<void> => {
-  const { playOn } = await import("./plays.ts");
-  for (let attempt = 1; attempt <= tries; attempt += 1) {
+export const seedDemoWithRetries = async (host: Host): Promise<void> => {
+  const { resumeOrSeedDemo: playOn } = await import("./plays.ts");
+  for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
     try {
       await playOn(host);
       return;
     } catch (error) {
-      const cause = error instanceof Error && error.cause ? ` (${reasonOf(error.cause)})` : "";
-      console.error(`suy-ton: the demonstration stopped half-way: ${reasonOf(error)}${cause}`);
+      const cause = error instanceof Error && error.cause ? ` (${describeError(error.cause)})` : "";
+      console.error(`suy-ton: the demonstration stopped half-way: ${describeError(error)}${cause}`);
     }
   }
 };
 
-/** Loads a file unless this very file was loaded before: what was changed since then stays. */
-const load = async (host: Host, path: string) => {
-  const file = readKept(path);
+/**
+ * Loads a registry file unless the same content was loaded before, so that later edits to the
+ * registry are preserved.
+ */
+const loadRegistryFile = async (host: Host, path: string) => {
+  const file = readTextFile(path);
   if (file === undefined) return;
-  const digest = createHash("sha256").update(`${registryLayout} ${file}`).digest("hex");
-  const mark = markOfLoading(host.folder, basename(dirname(dirname(path))));
-  if (readKept(mark) === digest) return;
+  const digest = createHash("sha256").update(`${registryLayoutVersion} ${file}`).digest("hex");
+  const markerPath = registryMarkerPath(host.folder, basename(dirname(dirname(path))));
+  if (readTextFile(markerPath) === digest) return;
   try {
     await host.invoke("LoadRegistry", JSON.parse(file));
   } catch (error) {
-    const wrong = error instanceof Error && ["InvalidInput", "SyntaxError"].includes(error.name);
-    throw wrong ? new StartFailure(`${path} does not fit: ${error.message}`) : error;
+    const isInvalidInput =
+      error instanceof Error && ["InvalidInput", "SyntaxError"].includes(error.name);
+    throw isInvalidInput ? new StartFailure(`${path} does not fit: ${error.message}`) : error;
   }
-  writeKept(mark, digest);
+  writeFileAtomically(markerPath, digest);
 };

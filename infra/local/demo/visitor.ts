@@ -1,8 +1,8 @@
 import { parse, type HTMLElement } from "node-html-parser";
 import { createHash } from "node:crypto";
-import { cookieJar, type CookieJar } from "../gateway/cookie-jar.ts";
+import { createCookieJar, type CookieJar } from "../gateway/cookie-jar.ts";
 
-/** A form of a page, as a browser would send it unchanged. */
+/** An HTML form with the values that a browser would submit if nothing were edited. */
 export type Form = {
   readonly action: string;
   readonly method: string;
@@ -10,8 +10,8 @@ export type Form = {
   readonly fields: URLSearchParams;
 };
 
-/** A page somebody looks at. */
-export type SeenPage = {
+/** A page fetched by the simulated browser, with its parsed text, forms and links. */
+export type BrowserPage = {
   readonly url: string;
   readonly status: number;
   readonly html: string;
@@ -21,28 +21,31 @@ export type SeenPage = {
   readonly links: readonly { readonly href: string; readonly text: string }[];
 };
 
-/** A file that somebody chooses in a form. */
+/** A file selected in an upload form. */
 type ChosenFile = {
   readonly fileName: string;
   readonly mediaType: string;
   readonly bytes: Uint8Array;
 };
 
-/** Somebody with a browser: keeps cookies, follows redirects, sends forms as they stand. */
-export type Visitor = {
-  readonly open: (path: string) => Promise<SeenPage>;
-  /** Sends a form with some fields set; an array sends a field several times. */
+/** A simulated browser that stores cookies, follows redirects and submits forms. */
+export type SimulatedBrowser = {
+  readonly open: (path: string) => Promise<BrowserPage>;
+  /**
+   * Submits the first matching form with `values` overriding its fields. An array repeats the
+   * field.
+   */
   readonly send: (
-    page: SeenPage,
-    which: (form: Form) => boolean,
+    page: BrowserPage,
+    matches: (form: Form) => boolean,
     values?: Readonly<Record<string, string | readonly string[]>>,
-  ) => Promise<SeenPage>;
-  /** Sends a file by a form that posts straight to the store. */
-  readonly upload: (form: Form, file: ChosenFile) => Promise<SeenPage>;
+  ) => Promise<BrowserPage>;
+  /** Submits a multipart form with a file. */
+  readonly upload: (form: Form, file: ChosenFile) => Promise<BrowserPage>;
   readonly download: (path: string) => Promise<Uint8Array>;
 };
 
-const valueOf = (field: HTMLElement): string | undefined => {
+const fieldValue = (field: HTMLElement): string | undefined => {
   if (field.hasAttribute("disabled")) return undefined;
   const tag = field.rawTagName.toLowerCase();
   if (tag === "textarea") return field.textContent.replace(/^\n/, "");
@@ -57,11 +60,11 @@ const valueOf = (field: HTMLElement): string | undefined => {
   return field.getAttribute("value") ?? (type === "checkbox" ? "on" : "");
 };
 
-const formOf = (form: HTMLElement, url: string): Form => {
+const parseForm = (form: HTMLElement, url: string): Form => {
   const fields = new URLSearchParams();
   for (const field of form.querySelectorAll("input, select, textarea")) {
     const name = field.getAttribute("name");
-    const value = valueOf(field);
+    const value = fieldValue(field);
     if (name !== undefined && value !== undefined) fields.append(name, value);
   }
   return {
@@ -72,8 +75,8 @@ const formOf = (form: HTMLElement, url: string): Form => {
   };
 };
 
-/** A page is taken apart when somebody looks at it: of many only the status matters. */
-const seen = (url: string, status: number, html: string): SeenPage => {
+/** Parses the HTML lazily, because for many pages only the status matters. */
+const createPage = (url: string, status: number, html: string): BrowserPage => {
   let parsed: HTMLElement | undefined;
   let text: string | undefined;
   let forms: readonly Form[] | undefined;
@@ -88,11 +91,11 @@ const seen = (url: string, status: number, html: string): SeenPage => {
     get text() {
       return (text ??= (document().querySelector("main") ?? document()).structuredText);
     },
-    /** The same ones every time, for whoever looks for one again or fills it in. */
+    /** Cached, so that callers can compare forms by identity and edit their fields. */
     get forms() {
       return (forms ??= document()
         .querySelectorAll("form")
-        .map((form) => formOf(form, url)));
+        .map((form) => parseForm(form, url)));
     },
     get links() {
       return document()
@@ -105,10 +108,10 @@ const seen = (url: string, status: number, html: string): SeenPage => {
   };
 };
 
-const mostRedirects = 8;
+const maxRedirects = 8;
 
-/** On a busy machine a page may have no time left: it says that nothing is lost, and to try again. */
-const patiently = async (send: () => Promise<SeenPage>): Promise<SeenPage> => {
+/** Retries on 503, which a page returns when it runs out of time on a busy machine. */
+const retryOn503 = async (send: () => Promise<BrowserPage>): Promise<BrowserPage> => {
   for (let tries = 3; tries > 0; tries -= 1) {
     const page = await send();
     if (page.status !== 503) return page;
@@ -117,23 +120,30 @@ const patiently = async (send: () => Promise<SeenPage>): Promise<SeenPage> => {
   return send();
 };
 
-/** Opens a browser of somebody's own on a host. */
-export const visitor = (home: string, jar: CookieJar = cookieJar()): Visitor => {
-  const follow = async (start: string, init: RequestInit = {}): Promise<SeenPage> => {
-    let url = new URL(start, home).href;
+/** Creates a simulated browser, with its own cookies, for the host at `baseUrl`. */
+export const createBrowser = (
+  baseUrl: string,
+  jar: CookieJar = createCookieJar(),
+): SimulatedBrowser => {
+  const follow = async (start: string, init: RequestInit = {}): Promise<BrowserPage> => {
+    let url = new URL(start, baseUrl).href;
     let request: RequestInit = init;
-    for (let step = 0; step <= mostRedirects; step += 1) {
-      const own = url.startsWith(home);
+    for (let step = 0; step <= maxRedirects; step += 1) {
+      const isSameOrigin = url.startsWith(baseUrl);
       const response = await fetch(url, {
         ...request,
         redirect: "manual",
-        // Beside the host, nothing is won by packing what is unpacked at once.
-        headers: { accept: "text/html", "accept-encoding": "identity", ...(own && jar.header()) },
+        // Compression gains nothing over loopback.
+        headers: {
+          accept: "text/html",
+          "accept-encoding": "identity",
+          ...(isSameOrigin && jar.header()),
+        },
       });
-      if (own) jar.keep(response);
+      if (isSameOrigin) jar.store(response);
       const location = response.headers.get("location");
       if (location === null || response.status < 300 || response.status > 399) {
-        return seen(url, response.status, await response.text());
+        return createPage(url, response.status, await response.text());
       }
       await response.body?.cancel();
       url = new URL(location, url).href;
@@ -145,22 +155,23 @@ export const visitor = (home: string, jar: CookieJar = cookieJar()): Visitor => 
   return {
     open: async (path) => {
       const page = await follow(path);
-      // A page that failed says nothing of what was done: whoever acts has to look again.
-      if (page.status >= 500) throw new Error(`“${page.title}” (${page.status})`);
+      // An error page does not show what was done, so the caller must not act on it.
+      if (page.status >= 500)
+        throw new Error(`The page “${page.title}” returned status ${page.status}`);
       return page;
     },
-    send: (page, which, values = {}) => {
-      const form = page.forms.find(which);
+    send: (page, matches, values = {}) => {
+      const form = page.forms.find(matches);
       if (!form) throw new Error(`no such form on “${page.title}” (${page.status}): ${page.text}`);
       const fields = new URLSearchParams(form.fields);
       for (const [name, value] of Object.entries(values)) {
         fields.delete(name);
-        for (const one of typeof value === "string" ? [value] : value) fields.append(name, one);
+        for (const item of typeof value === "string" ? [value] : value) fields.append(name, item);
       }
       if (form.method === "GET") {
         return follow(`${form.action.split("?")[0] ?? ""}?${fields.toString()}`);
       }
-      return patiently(() => follow(form.action, { method: "POST", body: fields }));
+      return retryOn503(() => follow(form.action, { method: "POST", body: fields }));
     },
     upload: (form, file) => {
       const body = new FormData();
@@ -170,67 +181,68 @@ export const visitor = (home: string, jar: CookieJar = cookieJar()): Visitor => 
       return follow(form.action, { method: "POST", body });
     },
     download: async (path) => {
-      const response = await fetch(new URL(path, home), { headers: jar.header() });
-      if (!response.ok) throw new Error(`${path}: ${response.status}`);
+      const response = await fetch(new URL(path, baseUrl), { headers: jar.header() });
+      if (!response.ok)
+        throw new Error(`Downloading ${path} failed with status ${response.status}`);
       return new Uint8Array(await response.arrayBuffer());
     },
   };
 };
 
-const browsers = new Map<string, Promise<Visitor>>();
+const browsers = new Map<string, Promise<SimulatedBrowser>>();
 
-/** Closes every browser: sessions end after half a day, and the play moves on by days. */
+/** Discards all signed-in browsers. Sessions expire after half a day, and scenarios skip days. */
 export const closeBrowsers = (): void => {
   browsers.clear();
 };
 
-/** The browser in which a registered person is signed in; opened once for each host and address. */
-export const signedIn = (home: string, email: string): Promise<Visitor> => {
-  const key = `${home} ${email}`;
-  const open = browsers.get(key) ?? signIn(home, email);
+/** Returns a browser signed in as a registered user, cached per host and email address. */
+export const signedInBrowser = (baseUrl: string, email: string): Promise<SimulatedBrowser> => {
+  const key = `${baseUrl} ${email}`;
+  const open = browsers.get(key) ?? signIn(baseUrl, email);
   browsers.set(key, open);
   return open;
 };
 
-const signIn = async (home: string, email: string): Promise<Visitor> => {
-  const jar = cookieJar();
-  const response = await fetch(`${home}/_local/sign-in`, {
+const signIn = async (baseUrl: string, email: string): Promise<SimulatedBrowser> => {
+  const jar = createCookieJar();
+  const response = await fetch(`${baseUrl}/_local/sign-in`, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ email }),
   });
-  if (!response.ok) throw new Error(`sign-in of ${email}: ${await response.text()}`);
+  if (!response.ok) throw new Error(`Signing in as ${email} failed: ${await response.text()}`);
   await response.body?.cancel();
-  jar.keep(response);
-  return visitor(home, jar);
+  jar.store(response);
+  return createBrowser(baseUrl, jar);
 };
 
-const longest = 120_000;
-const pause = 40;
+const pollTimeoutMs = 120_000;
+const defaultPollIntervalMs = 40;
 
-/** Looks again and again until something is there, with pauses in milliseconds; throws when it does not come. */
-export const until = async <Thing>(
-  what: string,
-  look: () => Promise<Thing | undefined>,
-  pauseBetween = pause,
-): Promise<Thing> => {
-  const end = Date.now() + longest;
+/** Polls `check` until it returns a value other than undefined. Throws after two minutes. */
+export const pollUntil = async <T>(
+  description: string,
+  check: () => Promise<T | undefined>,
+  intervalMs = defaultPollIntervalMs,
+): Promise<T> => {
+  const deadline = Date.now() + pollTimeoutMs;
   for (;;) {
-    const found = await look();
+    const found = await check();
     if (found !== undefined) return found;
-    if (Date.now() > end) throw new Error(`waited in vain for ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, pauseBetween));
+    if (Date.now() > deadline) throw new Error(`Timed out waiting for ${description}`);
+    await new Promise((resolve) => setTimeout(resolve, intervalMs));
   }
 };
 
-const letters = "0123456789abcdefghijklmnopqrstuvwxyz";
+const idAlphabet = "0123456789abcdefghijklmnopqrstuvwxyz";
 
 /**
- * The id that a form of the play carries: the same in every playing, so that a play which was cut
- * off and begins again sends the same form twice instead of two.
+ * Derives a record id from a name. It is the same in every run, so a restarted scenario resubmits
+ * the same form instead of creating a duplicate.
  */
 export const stableId = (kind: "n" | "s" | "d", name: string): string =>
   `${kind}-${[...createHash("sha256").update(name).digest()]
     .slice(0, 16)
-    .map((byte) => letters.charAt(byte % letters.length))
+    .map((byte) => idAlphabet.charAt(byte % idAlphabet.length))
     .join("")}`;

@@ -1,7 +1,7 @@
-import { linkMailedTo } from "./mailbox.ts";
-import { signedIn, stableId, until, visitor } from "./visitor.ts";
+import { waitForEmailedLink } from "./mailbox.ts";
+import { signedInBrowser, stableId, pollUntil, createBrowser } from "./visitor.ts";
 
-/** A session as its opener sets it up. */
+/** The input for opening a voting session in a demo scenario. */
 export type SessionPlan = {
   readonly opener: string;
   readonly season: string;
@@ -9,7 +9,9 @@ export type SessionPlan = {
   readonly title: string;
   /** Names that must be on the list before it is opened. */
   readonly candidates: readonly string[];
-  /** Of the nominations on the list those to be voted on, where that is not all; nothing as long as some are missing. */
+  /**
+   * Selects a subset of the offered nominations. Returns undefined while some are still missing.
+   */
   readonly choose?: (offered: readonly string[]) => readonly string[] | undefined;
   /** Day and time in Vietnam, `2022-10-16` and `17:00`. */
   readonly date: string;
@@ -17,17 +19,17 @@ export type SessionPlan = {
   readonly note: string;
 };
 
-/** The id that a session of a play has. */
-export const sessionId = (season: string, body: SessionPlan["body"], title: string): string =>
+/** Returns the deterministic id of a demo session. */
+export const demoSessionId = (season: string, body: SessionPlan["body"], title: string): string =>
   stableId("s", `${season} ${body} ${title}`);
 
-/** Opens a session over what waits, once all candidates are on its list. */
-export const openSession = async (home: string, plan: SessionPlan): Promise<string> => {
-  const id = sessionId(plan.season, plan.body, plan.title);
-  const opener = await signedIn(home, plan.opener);
-  const there = await opener.open(`/sessions/${id}`);
-  if (there.status === 200) return id;
-  const { page, nominations } = await until(`the list of ${plan.title}`, async () => {
+/** Opens a session once all candidates are on its list, and returns its id. Idempotent. */
+export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<string> => {
+  const id = demoSessionId(plan.season, plan.body, plan.title);
+  const opener = await signedInBrowser(baseUrl, plan.opener);
+  const existing = await opener.open(`/sessions/${id}`);
+  if (existing.status === 200) return id;
+  const { page, nominations } = await pollUntil(`the list of ${plan.title}`, async () => {
     const list = await opener.open(`/sessions/new?season=${plan.season}&body=${plan.body}`);
     const offered = list.forms.flatMap(({ fields }) => fields.getAll("nominations"));
     const chosen = plan.choose ? plan.choose(offered) : offered;
@@ -43,47 +45,54 @@ export const openSession = async (home: string, plan: SessionPlan): Promise<stri
     note: plan.note,
     ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
   });
-  if (preview.status >= 400) throw new Error(`the session cannot be opened: ${preview.text}`);
+  if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);
   const confirmed = { step: "open" };
   const opened = await opener.send(preview, ({ fields }) => fields.has("id"), confirmed);
-  if (opened.status >= 400) throw new Error(`the session was not opened: ${opened.text}`);
+  if (opened.status >= 400) throw new Error(`Opening session ${id} failed: ${opened.text}`);
   return id;
 };
 
-/** What a voter thinks of a nominee, by its name. */
-type Opinion = (nominee: string) => "agree" | "disagree" | "abstain";
+/** Returns a voter's choice for a nominee name. */
+type ChooseVote = (nominee: string) => "agree" | "disagree" | "abstain";
 
-/** Votes by the mailed link: answers each nominee, reviews, casts. */
-export const castBallot = async (
-  home: string,
+/** Votes through the emailed ballot link: chooses for each nominee, reviews and casts. */
+export const castByMail = async (
+  baseUrl: string,
   address: string,
   title: string,
-  opinion: Opinion,
+  chooseVote: ChooseVote,
 ): Promise<void> => {
-  await castByLink(home, await linkMailedTo(home, address, "ballot", title), opinion);
+  await castByLink(
+    baseUrl,
+    await waitForEmailedLink(baseUrl, address, "ballot", title),
+    chooseVote,
+  );
 };
 
-/** Votes by a link, and tells whether that was needed: a cast ballot is left alone. */
+/** Casts the ballot at a link. Returns false if it was already cast. */
 export const castByLink = async (
-  home: string,
+  baseUrl: string,
   link: string,
-  opinion: Opinion,
+  chooseVote: ChooseVote,
 ): Promise<boolean> => {
-  const voter = visitor(home);
+  const voter = createBrowser(baseUrl);
   const ballot = await voter.open(link);
-  const form = ballot.forms.find(({ action }) => action === home + link);
-  if (!form) return false; // This ballot is in the box.
+  const form = ballot.forms.find(({ action }) => action === baseUrl + link);
+  if (!form) return false; // Already cast.
   const choices: Record<string, string> = { step: "review" };
   for (const [, id = "", title] of ballot.html.matchAll(
     /<h2 id="name-([^"]+)">\d+\. ([^<]+)<\/h2>/g,
   )) {
-    if (ballot.html.includes(`name="choice-${id}"`)) choices[`choice-${id}`] = opinion(title ?? "");
+    if (ballot.html.includes(`name="choice-${id}"`))
+      choices[`choice-${id}`] = chooseVote(title ?? "");
   }
-  const review = await voter.send(ballot, (one) => one === form, choices);
+  const review = await voter.send(ballot, (candidate) => candidate === form, choices);
   if (review.status !== 200)
-    throw new Error(`“${ballot.title}” could not be answered: ${review.text}`);
-  const cast = await voter.send(review, ({ action }) => action === home + link, { step: "cast" });
+    throw new Error(`Submitting the choices on “${ballot.title}” failed: ${review.text}`);
+  const cast = await voter.send(review, ({ action }) => action === baseUrl + link, {
+    step: "cast",
+  });
   if (cast.status !== 200)
-    throw new Error(`the ballot “${ballot.title}” was not taken: ${cast.text}`);
+    throw new Error(`Casting the ballot “${ballot.title}” failed: ${cast.text}`);
   return true;
 };

@@ -1,20 +1,24 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Access, Caller } from "../access.ts";
 
-/** Answers one request; what it throws is a failure of the service. */
+/** Handles one request. A thrown error becomes a 500. */
 type Respond = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
 
-/** A service that the embedded host runs in place of one of AWS's. */
+/** A running local stand-in for an AWS service. */
 export type Emulator = {
-  /** Address of the service, an IP address so that S3 requests are path style. */
+  /** The endpoint. It uses an IP address, so that S3 requests are path-style. */
   readonly url: string;
   readonly close: () => Promise<void>;
 };
 
-/** Serves on the loopback address; port 0 takes any free one. A failure that nobody caught is a 500. */
-export const listening = async (respond: Respond, port = 0): Promise<Emulator> => {
+/**
+ * Starts an HTTP server on the loopback address; port 0 picks a free port. Uncaught errors become a
+ * 500.
+ */
+export const startLoopbackServer = async (respond: Respond, port = 0): Promise<Emulator> => {
   const server = createServer((request, response) => {
-    // The SDK sets its clock by it, and would keep the difference when ours is moved meanwhile.
+    // The SDK corrects its clock skew from this header, and would keep a wrong offset when the
+    // virtual clock moves.
     response.sendDate = false;
     respond(request, response).catch((error: unknown) => {
       console.error("an embedded service failed", error);
@@ -22,7 +26,7 @@ export const listening = async (respond: Respond, port = 0): Promise<Emulator> =
       else response.writeHead(500).end();
     });
   });
-  // SDK clients keep their connections: ours must not be the side that hangs up first.
+  // SDK clients reuse connections, so the server must not be the first to close them.
   server.keepAliveTimeout = 60_000;
 
   await new Promise<void>((resolve, reject) => {
@@ -30,7 +34,8 @@ export const listening = async (respond: Respond, port = 0): Promise<Emulator> =
     server.listen(port, "127.0.0.1", resolve);
   });
   const address = server.address();
-  if (address === null || typeof address === "string") throw new Error("no port was given");
+  if (address === null || typeof address === "string")
+    throw new Error("The server has no TCP port");
 
   return {
     url: `http://127.0.0.1:${address.port}`,
@@ -44,29 +49,38 @@ export const listening = async (respond: Respond, port = 0): Promise<Emulator> =
   };
 };
 
-const credential = /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\//;
+const credentialPattern = /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\//;
 
-/** Who signed a request, by the access key it names; throws what AWS answers to a stranger. */
-export const signedBy = ({ headers }: Pick<IncomingMessage, "headers">, access: Access): Caller => {
-  const [, accessKeyId] = credential.exec(headers.authorization ?? "") ?? [];
+/**
+ * Identifies a request's caller by the access key in its Authorization header, without verifying
+ * the signature. Throws AWS's error for a missing or unknown key.
+ */
+export const identifyCaller = (
+  { headers }: Pick<IncomingMessage, "headers">,
+  access: Access,
+): Caller => {
+  const [, accessKeyId] = credentialPattern.exec(headers.authorization ?? "") ?? [];
   if (accessKeyId === undefined) {
     throw new Refusal("MissingAuthenticationTokenException", "The request is not signed.", 403);
   }
-  const caller = access.callerOf(accessKeyId);
+  const caller = access.findCaller(accessKeyId);
   if (!caller) {
     throw new Refusal("UnrecognizedClientException", "The access key is not known here.", 403);
   }
   return caller;
 };
 
-/** Reads a request to its end and refuses one that is longer than a limit, before keeping it. */
-export const bodyOf = async (request: IncomingMessage, limit: number): Promise<Buffer> => {
+/**
+ * Reads a request body. Throws a 413 `Refusal` if it exceeds `limit` bytes, without buffering the
+ * excess.
+ */
+export const readRequestBody = async (request: IncomingMessage, limit: number): Promise<Buffer> => {
   const parts: Buffer[] = [];
   let length = 0;
   for await (const part of request) {
     if (!Buffer.isBuffer(part)) throw new TypeError("a request was decoded before it was read");
     length += part.length;
-    // Read on, so that the caller gets the answer and not a broken connection.
+    // Drain the rest, so that the caller gets the error rather than a broken connection.
     if (length <= limit) parts.push(part);
   }
   if (length > limit) {
@@ -75,7 +89,7 @@ export const bodyOf = async (request: IncomingMessage, limit: number): Promise<B
   return Buffer.concat(parts);
 };
 
-/** An error that an AWS service would answer, under the name that SDK clients throw. */
+/** An AWS error response. `name` is the error type that SDK clients throw. */
 export class Refusal extends Error {
   override readonly name: string;
   readonly status: number;

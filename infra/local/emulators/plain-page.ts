@@ -1,7 +1,7 @@
-type Page = { readonly title: string; readonly body: Markup };
+type PlainPageProps = { readonly title: string; readonly body: Markup };
 
-/** A page of the trial tools: one style of its own, no script, nothing from elsewhere. */
-export const plainPage = ({ title, body }: Page): string =>
+/** Renders a page of the local tools, with inline styles and no scripts or external resources. */
+export const renderPlainPage = ({ title, body }: PlainPageProps): string =>
   markup`<!doctype html>
 <html lang="vi">
 <head>
@@ -19,7 +19,7 @@ export const plainPage = ({ title, body }: Page): string =>
 </html>
 `.html;
 
-/** What a browser may do with such a page: show it. */
+/** Response headers for the local tools' pages: a strict CSP and no caching. */
 export const plainPageHeaders = {
   "content-type": "text/html; charset=utf-8",
   "cache-control": "no-store",
@@ -74,19 +74,21 @@ pre { margin: 0; padding: 16px; background: var(--wash); font: 15px/1.5 ui-monos
   white-space: pre-wrap; }
 `;
 
-/** A piece of HTML that may be put into another as it is. */
+/** An HTML fragment that is safe to embed without escaping. */
 export type Markup = { readonly html: string };
 
 type Value = string | number | Markup | readonly Markup[] | undefined | false;
 
-/** Writes HTML in which every value that is not markup itself is escaped. */
+/** A template tag that builds HTML and escapes every value that is not already `Markup`. */
 export const markup = (texts: TemplateStringsArray, ...values: readonly Value[]): Markup => ({
-  html: texts.map((text, place) => (place === 0 ? text : shown(values[place - 1]) + text)).join(""),
+  html: texts
+    .map((text, index) => (index === 0 ? text : renderValue(values[index - 1]) + text))
+    .join(""),
 });
 
-const shown = (value: Value): string => {
+const renderValue = (value: Value): string => {
   if (value === undefined || value === false) return "";
-  if (typeof value === "string" || typeof value === "number") return escaped(String(value));
+  if (typeof value === "string" || typeof value === "number") return escapeHtml(String(value));
   return "html" in value ? value.html : value.map(({ html }) => html).join("");
 };
 
@@ -98,4 +100,5 @@ const entities = new Map([
   ["'", "&#39;"],
 ]);
 
-const escaped = (text: string) => text.replace(/[&<>"']/g, (sign) => entities.get(sign) ?? sign);
+const escapeHtml = (text: string) =>
+  text.replace(/[&<>"']/g, (character) => entities.get(character) ?? character);

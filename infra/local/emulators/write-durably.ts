@@ -1,18 +1,21 @@
 import { open, rename } from "node:fs/promises";
 
-/** Puts a file in place all at once: after a crash it is there entire, or not at all. */
+/**
+ * Writes a file atomically, through a synced temporary file and a rename, so that a crash never
+ * leaves it partial.
+ */
 export const writeDurably = async (
   path: string,
   content: string | Uint8Array,
   mode = 0o644,
 ): Promise<void> => {
-  const draft = `${path}.draft`;
-  const file = await open(draft, "w", mode);
+  const tempPath = `${path}.draft`;
+  const file = await open(tempPath, "w", mode);
   try {
     await file.writeFile(content);
     await file.sync();
   } finally {
     await file.close();
   }
-  await rename(draft, path);
+  await rename(tempPath, path);
 };

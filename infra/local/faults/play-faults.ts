@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { reasonOf } from "../reason-of.ts";
-import { runFaults, type Trouble } from "./run-faults.ts";
+import { describeError } from "../reason-of.ts";
+import { runFaults, type InjectedFault } from "./run-faults.ts";
 
 const usage = "usage: npm run faults -- [--times N] [--seed N] [--json]";
 
-const readAsked = () => {
+const parseOptions = () => {
   const { values } = parseArgs({
     options: {
       times: { type: "string", default: "200" },
@@ -20,27 +20,29 @@ const readAsked = () => {
   return { times, seed, json: values.json };
 };
 
-/** Plays seasons while services fail: 0 when nothing was lost and nothing came twice. */
+/** Runs seasons under fault injection. Returns exit code 0 if nothing was lost or duplicated. */
 const playFaults = async (): Promise<number> => {
-  const { times, seed, json } = readAsked();
+  const { times, seed, json } = parseOptions();
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-faults-"));
-  // Machines read the one object on the standard output; people may watch beside it.
-  const say = json ? console.error : console.log;
-  say(`The flag season of Tây Nguyên, with ${times} troubles (--seed ${seed}), in ${folder}\n`);
-  const troubles: Trouble[] = [];
-  const tell = (trouble: Trouble) => {
-    troubles.push(trouble);
-    const { service, what, seconds } = trouble;
-    const long = seconds > 0 ? ` for ${seconds} s` : "";
-    say(`${String(troubles.length).padStart(4)}  ${service} ${what}${long}`);
+  // With --json, stdout holds only the result, so progress goes to stderr.
+  const print = json ? console.error : console.log;
+  print(
+    `The flag season of Tây Nguyên, with ${times} injected faults (--seed ${seed}), in ${folder}\n`,
+  );
+  const troubles: InjectedFault[] = [];
+  const onFault = (injected: InjectedFault) => {
+    troubles.push(injected);
+    const { service, what, seconds } = injected;
+    const duration = seconds > 0 ? ` for ${seconds} s` : "";
+    print(`${String(troubles.length).padStart(4)}  ${service} ${what}${duration}`);
   };
-  const { seasons, faults } = await runFaults({ folder, times, seed, tell });
+  const { seasons, faults } = await runFaults({ folder, times, seed, onFault });
   if (json) console.log(JSON.stringify({ seed, seasons, troubles, faults }));
   for (const fault of faults) console.error(`suy-ton: ${fault}`);
   if (faults.length > 0) return 1;
   rmSync(folder, { recursive: true });
-  say(
-    `\n${seasons} seasons came to their end; every record is proved, nothing lost, nothing twice.`,
+  print(
+    `\n${seasons} seasons finished; every record was verified, and nothing was lost or duplicated.`,
   );
   return 0;
 };
@@ -48,6 +50,6 @@ const playFaults = async (): Promise<number> => {
 try {
   process.exitCode = await playFaults();
 } catch (error) {
-  console.error(`suy-ton: ${reasonOf(error)}`);
+  console.error(`suy-ton: ${describeError(error)}`);
   process.exitCode = 2;
 }

@@ -6,53 +6,67 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import * as z from "zod";
 import { startHost } from "../host.ts";
-import { faultsOf } from "./prove-season.ts";
-import { seeded } from "./seeded.ts";
+import { findSeasonViolations } from "./prove-season.ts";
+import { createSeededRandom } from "./seeded.ts";
 
-/** Something that went wrong on purpose; `seconds` of the play's own time. */
-export const Trouble = z.object({
+/** A fault injected into a service or the host. `seconds` is its duration in virtual time. */
+export const InjectedFault = z.object({
   service: z.string(),
   what: z.enum(["paused", "refused", "throttled", "killed"]),
   seconds: z.number(),
 });
-export type Trouble = z.infer<typeof Trouble>;
+export type InjectedFault = z.infer<typeof InjectedFault>;
 
-type Run = {
-  /** A new folder; one data folder for each season that is played lies in it. */
+type FaultRunOptions = {
+  /** A new folder that receives one data folder per season. */
   readonly folder: string;
   readonly times: number;
   readonly seed: number;
-  readonly tell: (trouble: Trouble) => void;
+  readonly onFault: (injected: InjectedFault) => void;
 };
 
-/** What it came to: how many seasons were played, and whatever was lost or came twice. */
-type FaultsAccount = { readonly seasons: number; readonly faults: readonly string[] };
+/** The number of seasons run, and the violations found in them. */
+type FaultRunResult = { readonly seasons: number; readonly faults: readonly string[] };
 
-/** Troubles of one season; more would only keep it from ending. */
-const mostInSeason = 15;
+/** More faults would only stop a season from finishing. */
+const maxFaultsPerSeason = 15;
 
-/** Plays the flag season again and again until so many troubles were survived, and proves each. */
-export const runFaults = async ({ folder, times, seed, tell }: Run): Promise<FaultsAccount> => {
-  const random = seeded(seed);
+/**
+ * Runs the flag season repeatedly until `times` faults have been injected, and checks each season's
+ * outcome.
+ */
+export const runFaults = async ({
+  folder,
+  times,
+  seed,
+  onFault,
+}: FaultRunOptions): Promise<FaultRunResult> => {
+  const random = createSeededRandom(seed);
   const faults: string[] = [];
   let [seasons, done] = [0, 0];
   while (done < times) {
     seasons += 1;
     const dataDir = join(folder, `season-${seasons}`);
     mkdirSync(dataDir, { recursive: true });
-    let left = Math.min(mostInSeason, times - done);
-    for (let over = false; !over;) {
-      // The last life of a season is left alone, so that it comes to an end.
-      const killAfter = left > 1 ? 1 + Math.floor(random() * left) : Infinity;
-      const seedOfLife = Math.floor(random() * 2 ** 31);
-      const life = await live({ dataDir, seed: seedOfLife, times: left, killAfter, tell });
-      done += life.troubles;
-      left -= life.troubles;
-      over = life.ended;
+    let remaining = Math.min(maxFaultsPerSeason, times - done);
+    for (let finished = false; !finished;) {
+      // The last host process of a season is not killed, so that the season can finish.
+      const killAfter = remaining > 1 ? 1 + Math.floor(random() * remaining) : Infinity;
+      const processSeed = Math.floor(random() * 2 ** 31);
+      const run = await runHostProcess({
+        dataDir,
+        seed: processSeed,
+        times: remaining,
+        killAfter,
+        onFault,
+      });
+      done += run.troubles;
+      remaining -= run.troubles;
+      finished = run.ended;
     }
-    const host = await startHost({ dataDir, port: 0, outside: {} });
+    const host = await startHost({ dataDir, port: 0, env: {} });
     try {
-      const found = await faultsOf(host);
+      const found = await findSeasonViolations(host);
       faults.push(...found.map((fault) => `season ${seasons}: ${fault}`));
     } finally {
       await host.close();
@@ -61,39 +75,39 @@ export const runFaults = async ({ folder, times, seed, tell }: Run): Promise<Fau
   return { seasons, faults };
 };
 
-type Life = Pick<Run, "times" | "seed" | "tell"> & {
+type HostRunOptions = Pick<FaultRunOptions, "times" | "seed" | "onFault"> & {
   readonly dataDir: string;
   readonly killAfter: number;
 };
 
-/** One life of a host: it ends with the season, or is killed when it has seen enough troubles. */
-const live = async ({ dataDir, times, seed, killAfter, tell }: Life) => {
+/** Runs one host process until the season ends, or kills it after `killAfter` faults. */
+const runHostProcess = async ({ dataDir, times, seed, killAfter, onFault }: HostRunOptions) => {
   const child = spawn(process.execPath, [join(import.meta.dirname, "troubled-season.ts")], {
     env: { ...process.env, DATA_DIR: dataDir, TIMES: String(times), SEED: String(seed) },
     stdio: ["ignore", "pipe", "pipe"],
-    // A group of its own, so that all of it can be killed.
+    // Its own process group, so that its children are killed with it.
     detached: true,
   });
   const exited = once(child, "exit");
-  const warned = text(child.stderr);
-  let [troubles, ended] = [0, false];
-  const count = (trouble: Trouble) => {
-    troubles += 1;
-    tell(trouble);
+  const stderrText = text(child.stderr);
+  let [faultCount, ended] = [0, false];
+  const count = (injected: InjectedFault) => {
+    faultCount += 1;
+    onFault(injected);
   };
   for await (const line of createInterface({ input: child.stdout })) {
     ended ||= line === "played";
-    const read = line.startsWith("{") ? Trouble.safeParse(JSON.parse(line)) : undefined;
-    if (!read?.success) continue;
-    count(read.data);
-    if (troubles !== killAfter) continue;
+    const parsed = line.startsWith("{") ? InjectedFault.safeParse(JSON.parse(line)) : undefined;
+    if (!parsed?.success) continue;
+    count(parsed.data);
+    if (faultCount !== killAfter) continue;
     count({ service: "host", what: "killed", seconds: 0 });
     process.kill(-(child.pid ?? 0), "SIGKILL");
   }
   await exited;
   const { exitCode: code } = child;
   if (!ended && code !== null) {
-    throw new Error(`a season in ${dataDir} ended with ${code}: ${await warned}`);
+    throw new Error(`a season in ${dataDir} ended with ${code}: ${await stderrText}`);
   }
-  return { troubles, ended };
+  return { troubles: faultCount, ended };
 };

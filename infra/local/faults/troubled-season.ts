@@ -1,39 +1,41 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../../functions/manifest.ts";
 import { playTayNguyen } from "../demo/play-tay-nguyen.ts";
-import { stage } from "../demo/play.ts";
-import { prompterIn } from "../demo/plays.ts";
-import { demoStart, loadBase, loadDemo } from "../demo/start-demo.ts";
+import { createScenarioContext } from "../demo/play.ts";
+import { openSceneProgress } from "../demo/plays.ts";
+import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "../demo/start-demo.ts";
 import { startHost } from "../host.ts";
-import { reasonOf } from "../reason-of.ts";
-import { seeded } from "./seeded.ts";
-import { troubledNames, troubledServices, troubleKinds } from "./troubled-services.ts";
+import { describeError } from "../reason-of.ts";
+import { createSeededRandom } from "./seeded.ts";
+import { faultableServices, createFaultProxies, faultKinds } from "./troubled-services.ts";
 
 /*
- * A program of its own, so that it can be killed: plays the flag season of Tây Nguyên to its end while
- * its services get into trouble, one after the other. People whose page fails try again.
+ * Runs the Tây Nguyên flag season while injecting service faults one at a time. Simulated users
+ * retry failed pages. It is a separate process so that it can be killed.
  */
 
 const { DATA_DIR: dataDir = "", SEED: seed = "1", TIMES: times = "0" } = process.env;
-const random = seeded(Number(seed));
-const services = troubledServices();
+const random = createSeededRandom(Number(seed));
+const services = createFaultProxies();
 
 /**
- * A function that is called during a trouble gives up after so many seconds, so that waiting for one that hangs is
- * not long. Others have their own time: the machine may be busy.
+ * The timeout of a function invoked during a fault, so that hung calls end quickly. Other calls
+ * keep their normal timeout, because the machine may be busy.
  */
-const secondsToRun = 3;
-let isTroubled = false;
-const hurried = ({ timeout = 10, ...spec }: FunctionSpec): FunctionSpec => ({
+const faultTimeoutSeconds = 3;
+let isFaultActive = false;
+const withFaultTimeout = ({ timeout = 10, ...spec }: FunctionSpec): FunctionSpec => ({
   ...spec,
   get timeout() {
-    return isTroubled ? secondsToRun : timeout;
+    return isFaultActive ? faultTimeoutSeconds : timeout;
   },
 });
 const everySixHours = { schedule: "rate(360 minutes)" } as const;
 const functions: Readonly<Record<string, FunctionSpec>> = {
-  ...Object.fromEntries(Object.entries(manifest).map(([name, spec]) => [name, hurried(spec)])),
-  // A season has weeks, in which nothing happens at most hours.
+  ...Object.fromEntries(
+    Object.entries(manifest).map(([name, spec]) => [name, withFaultTimeout(spec)]),
+  ),
+  // A season lasts weeks, and most hourly runs would have nothing to do.
   SweepDeadlines: { ...manifest.SweepDeadlines, on: everySixHours },
   SealRecords: { ...manifest.SealRecords, on: everySixHours },
 };
@@ -41,82 +43,87 @@ const functions: Readonly<Record<string, FunctionSpec>> = {
 const host = await startHost({
   dataDir,
   port: 0,
-  clockStart: demoStart,
-  outside: {},
+  clockStart: demoStartMs,
+  env: {},
   functions,
-  detour: services.stand,
+  overrideEndpoints: services.start,
 });
 
-const pick = <Thing>(things: readonly [Thing, ...Thing[]]): Thing =>
-  things[Math.floor(random() * things.length)] ?? things[0];
+const pick = <T>(options: readonly [T, ...T[]]): T =>
+  options[Math.floor(random() * options.length)] ?? options[0];
 
 /**
- * Seconds of the play that trouble may take from one scene: in one of them the last member votes
- * forty minutes before the closing.
+ * The virtual time that faults may consume per scene. In one scene the last member votes forty
+ * minutes before the deadline.
  */
-const secondsInScene = 1_500;
-let left = secondsInScene;
+const faultSecondsPerScene = 1_500;
+let remainingSeconds = faultSecondsPerScene;
 
-const trouble = async (): Promise<void> => {
-  const [name, kind] = [pick(troubledNames), pick(troubleKinds)];
-  const seconds = Math.min(left, Math.round(300 ** random()));
-  left -= seconds;
+const injectFault = async (): Promise<void> => {
+  const [name, kind] = [pick(faultableServices), pick(faultKinds)];
+  const seconds = Math.min(remainingSeconds, Math.round(300 ** random()));
+  remainingSeconds -= seconds;
   process.stdout.write(`${JSON.stringify({ service: name, what: kind, seconds })}\n`);
-  const release = services.begin(name, kind);
-  isTroubled = true;
+  const release = services.beginFault(name, kind);
+  isFaultActive = true;
   const end = () => {
-    isTroubled = false;
+    isFaultActive = false;
     release();
   };
-  // What lasts longer than a function may run is felt as such; the rest of it passes on the clock.
-  await pause(Math.min(seconds * 100, (secondsToRun + 0.3) * 1_000));
-  // The play may be moving the clock already, by days: the trouble ends on its way, not after it.
+  // Wait in real time for at most just over a function timeout; the rest passes on the virtual
+  // clock.
+  await pause(Math.min(seconds * 100, (faultTimeoutSeconds + 0.3) * 1_000));
+  // The scenario may already be advancing the clock by days. A timer ends the fault during that
+  // advance, not after it.
   host.clock.at(host.clock.now() + seconds * 1_000, end);
   await host.clock.advance(seconds * 1_000);
 };
 
 let ended = false;
 const isOver = () => ended;
-const troubles = async () => {
+const injectFaults = async () => {
   for (let number = 0; number < Number(times) && !isOver(); number += 1) {
-    const next = services.asked() + 10 + Math.floor(random() * 60);
-    while (services.asked() < next && !isOver()) await pause(20);
-    if (!isOver()) await trouble();
+    const next = services.requestCount() + 10 + Math.floor(random() * 60);
+    while (services.requestCount() < next && !isOver()) await pause(20);
+    if (!isOver()) await injectFault();
   }
 };
 
-/** Somebody who waits for a mail that could not leave has it after the next sweep, and time has to come to that. */
-const waiting = async () => {
+/**
+ * An email that could not be sent goes out with the next sweep, so advance the clock whenever the
+ * scenario is idle.
+ */
+const advanceWhenIdle = async () => {
   while (!isOver()) {
-    const before = services.asked();
+    const before = services.requestCount();
     await pause(3_000);
-    if (services.asked() === before && !isOver()) await host.clock.advance(3_600_000);
+    if (services.requestCount() === before && !isOver()) await host.clock.advance(3_600_000);
   }
 };
 
-const prompter = prompterIn(host.folder, () => {
-  left = secondsInScene;
+const progress = openSceneProgress(host.folder, () => {
+  remainingSeconds = faultSecondsPerScene;
 });
-const play = async () => {
+const runSeasonWithRetries = async () => {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      await playTayNguyen(stage(host.url, prompter));
+      await playTayNguyen(createScenarioContext(host.url, progress));
       return;
     } catch (error) {
       if (attempt === 100) throw error;
-      process.stdout.write(`${JSON.stringify({ again: reasonOf(error).slice(0, 120) })}\n`);
+      process.stdout.write(`${JSON.stringify({ again: describeError(error).slice(0, 120) })}\n`);
       await pause(200);
     }
   }
 };
 
-await loadBase(host);
-await loadDemo(host);
-const troubling = Promise.all([troubles(), waiting()]);
-await play();
+await loadBaseRegistry(host);
+await loadDemoRegistry(host);
+const backgroundLoops = Promise.all([injectFaults(), advanceWhenIdle()]);
+await runSeasonWithRetries();
 ended = true;
-await troubling;
-// Whatever stopped goes on within one sweep; what the last scene began has to end first, or fail.
+await backgroundLoops;
+// Stalled work resumes within one sweep. First let what the last scene started finish or fail.
 await host.settled();
 await host.clock.advance(2 * 360 * 60_000);
 await host.settled();

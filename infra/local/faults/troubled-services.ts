@@ -1,78 +1,83 @@
 import { request as ask, type IncomingMessage, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
-import { listening } from "../emulators/emulator.ts";
+import { startLoopbackServer } from "../emulators/emulator.ts";
 import type { Endpoints } from "../settings.ts";
 
-/** Services that may be in trouble, as the functions see them. */
-export const troubledNames = ["dynamodb", "s3", "states", "ses", "kms"] as const;
-type TroubledName = (typeof troubledNames)[number];
+/** The services into which faults can be injected. */
+export const faultableServices = ["dynamodb", "s3", "states", "ses", "kms"] as const;
+type FaultableService = (typeof faultableServices)[number];
 
-/** `paused`: no answer until it is over, then all at once; `refused`: no connection; `throttled`: too busy. */
-export const troubleKinds = ["paused", "refused", "throttled"] as const;
-type TroubleKind = (typeof troubleKinds)[number];
+/**
+ * The kinds of injected fault. `paused` holds requests until the fault ends, `refused` drops the
+ * connection, `throttled` returns a throttling error.
+ */
+export const faultKinds = ["paused", "refused", "throttled"] as const;
+type FaultKind = (typeof faultKinds)[number];
 
-/** Services behind doors that can be held shut. */
-type TroubledServices = {
-  /** What the functions are given instead of the services' own addresses. */
-  readonly stand: (endpoints: Endpoints) => Promise<Endpoints>;
-  /** Puts a service into trouble; the answer ends it. */
-  readonly begin: (name: TroubledName, kind: TroubleKind) => () => void;
-  /** How many requests have come to the doors. */
-  readonly asked: () => number;
+type FaultProxies = {
+  /** Starts the proxies and returns the endpoints that the functions should use instead. */
+  readonly start: (endpoints: Endpoints) => Promise<Endpoints>;
+  /** Starts a fault on a service. Returns a function that ends it. */
+  readonly beginFault: (name: FaultableService, kind: FaultKind) => () => void;
+  /** The number of requests that the proxies have received. */
+  readonly requestCount: () => number;
   readonly close: () => Promise<void>;
 };
 
-/** Stands between the functions and their services, and passes everything on but for the trouble. */
-export const troubledServices = (): TroubledServices => {
-  const troubles = new Map<TroubledName, { kind: TroubleKind; over: Promise<unknown> }>();
-  const doors: { readonly close: () => Promise<void> }[] = [];
-  let asked = 0;
+/**
+ * Creates proxies between the functions and the emulators. They forward every request unless a
+ * fault is active.
+ */
+export const createFaultProxies = (): FaultProxies => {
+  const activeFaults = new Map<FaultableService, { kind: FaultKind; over: Promise<unknown> }>();
+  const proxies: { readonly close: () => Promise<void> }[] = [];
+  let requestCount = 0;
 
-  const answer =
-    (name: TroubledName, target: string) =>
+  const createHandler =
+    (name: FaultableService, target: string) =>
     async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-      asked += 1;
+      requestCount += 1;
       const body = await buffer(request);
-      const trouble = troubles.get(name);
-      if (trouble?.kind === "refused") {
+      const fault = activeFaults.get(name);
+      if (fault?.kind === "refused") {
         request.socket.destroy();
         return;
       }
-      if (trouble?.kind === "throttled") {
-        tooBusy(name, response);
+      if (fault?.kind === "throttled") {
+        sendThrottled(name, response);
         return;
       }
-      // Whoever gave up meanwhile does not hear of it, yet it is done.
-      await trouble?.over;
-      await passOn(target, request, body, response);
+      // A request is still forwarded if its caller has timed out in the meantime.
+      await fault?.over;
+      await forwardRequest(target, request, body, response);
     };
 
   return {
-    stand: async (endpoints) => {
-      const standing = troubledNames.map(async (name) => {
-        const door = await listening(answer(name, endpoints[name]));
-        doors.push(door);
-        return [name, door.url] as const;
+    start: async (endpoints) => {
+      const starting = faultableServices.map(async (name) => {
+        const proxy = await startLoopbackServer(createHandler(name, endpoints[name]));
+        proxies.push(proxy);
+        return [name, proxy.url] as const;
       });
-      return { ...endpoints, ...Object.fromEntries(await Promise.all(standing)) };
+      return { ...endpoints, ...Object.fromEntries(await Promise.all(starting)) };
     },
-    begin: (name, kind) => {
+    beginFault: (name, kind) => {
       const { promise: over, resolve } = Promise.withResolvers<unknown>();
-      troubles.set(name, { kind, over });
+      activeFaults.set(name, { kind, over });
       return () => {
-        troubles.delete(name);
+        activeFaults.delete(name);
         resolve(undefined);
       };
     },
-    asked: () => asked,
+    requestCount: () => requestCount,
     close: async () => {
-      await Promise.all(doors.map((door) => door.close()));
+      await Promise.all(proxies.map((proxy) => proxy.close()));
     },
   };
 };
 
-/** As each service says that it has too much to do. */
-const tooBusy = (name: TroubledName, response: ServerResponse): void => {
+/** Sends the service's own throttling error. */
+const sendThrottled = (name: FaultableService, response: ServerResponse): void => {
   if (name === "s3") {
     response.writeHead(503, { "content-type": "application/xml" });
     response.end(
@@ -85,23 +90,27 @@ const tooBusy = (name: TroubledName, response: ServerResponse): void => {
   response.end(JSON.stringify({ __type: type, message: "Rate exceeded" }));
 };
 
-/** The signature holds, since it was made over the headers as they came. */
-const passOn = async (
+/** Headers are forwarded unchanged, so the signature stays valid. */
+const forwardRequest = async (
   target: string,
   { method, url, headers }: IncomingMessage,
   body: Buffer,
   response: ServerResponse,
 ): Promise<void> => {
-  const answered = Promise.withResolvers<unknown>();
-  const passed = ask(new URL(url ?? "/", target), { method, headers }, (from) => {
-    response.writeHead(from.statusCode ?? 502, from.headers);
-    from.pipe(response);
-    from.once("close", answered.resolve);
-  });
-  passed.once("error", () => {
+  const finished = Promise.withResolvers<unknown>();
+  const upstreamRequest = ask(
+    new URL(url ?? "/", target),
+    { method, headers },
+    (upstreamResponse) => {
+      response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers);
+      upstreamResponse.pipe(response);
+      upstreamResponse.once("close", finished.resolve);
+    },
+  );
+  upstreamRequest.once("error", () => {
     response.destroy();
-    answered.resolve(undefined);
+    finished.resolve(undefined);
   });
-  passed.end(body);
-  await answered.promise;
+  upstreamRequest.end(body);
+  await finished.promise;
 };

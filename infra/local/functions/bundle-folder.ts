@@ -2,34 +2,34 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import { bundling } from "../../../schemas/bundling.ts";
+import { bundlingOptions } from "../../../schemas/bundling.ts";
 
-const rooms = ["functions", "schemas", "workflows"];
-const settings = [
+const sourceFolders = ["functions", "schemas", "workflows"];
+const extraInputFiles = [
   "infra/local/emulators/dynamodb/near-client.ts",
   "infra/routes.ts",
   "package-lock.json",
   "tsconfig.json",
 ];
-const daysKept = 7;
+const maxUnusedDays = 7;
 
 /**
- * The folder that keeps the bundles of exactly these sources, options and packages, made if it is
- * new. Folders that nobody used for a week are removed.
+ * Returns the cache folder for bundles of exactly these sources, options and packages, creating it
+ * if needed. Removes cache folders unused for a week.
  */
-export const bundleFolder = (
+export const prepareBundleFolder = (
   root: string,
   functions: Readonly<Record<string, FunctionSpec>>,
   options: readonly string[] = [],
 ): string => {
   const entries = Object.values(functions).map(({ entry, routes }) => entry ?? routes);
-  const digest = createHash("sha256").update(JSON.stringify([bundling, options, entries]));
+  const digest = createHash("sha256").update(JSON.stringify([bundlingOptions, options, entries]));
   const entryFolders = entries.flatMap((entry) =>
     (typeof entry === "string" ? [entry] : Object.values(entry)).map((file) => dirname(file)),
   );
-  const folders = new Set([...rooms, ...entryFolders]);
+  const folders = new Set([...sourceFolders, ...entryFolders]);
   const files = [...folders].flatMap((folder) => filesUnder(root, folder));
-  for (const file of [...new Set(files), ...settings]) {
+  for (const file of [...new Set(files), ...extraInputFiles]) {
     digest.update(`\0${file}\0`).update(readFileSync(join(root, file)));
   }
   const cache = join(root, "node_modules/.cache/suy-ton");
@@ -47,7 +47,7 @@ const filesUnder = (root: string, folder: string): readonly string[] =>
     .sort();
 
 const removeStale = (cache: string) => {
-  const oldest = Date.now() - daysKept * 86_400_000;
+  const oldest = Date.now() - maxUnusedDays * 86_400_000;
   for (const name of readdirSync(cache)) {
     const path = join(cache, name);
     const changed = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;

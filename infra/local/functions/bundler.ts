@@ -6,45 +6,52 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import { bundling } from "../../../schemas/bundling.ts";
+import { bundlingOptions } from "../../../schemas/bundling.ts";
 import { isPackaged } from "../../installation.ts";
-import { entryOf } from "../../routes.ts";
-import { bundleFolder } from "./bundle-folder.ts";
+import { prepareEntryFile } from "../../routes.ts";
+import { prepareBundleFolder } from "./bundle-folder.ts";
 import { prebuiltBundle } from "./prebuilt-bundle.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
 
-/** All functions of a host in one file, made once for as long as their sources stay the same. */
+/** One file with all of the embedded host's functions, rebuilt only when their sources change. */
 export type Bundle = {
   /** Where V8's code cache for this bundle is stored. */
   readonly folder: string;
-  /** What it says, when it is there. It exports a function for each name, which gives the handler. */
+  /**
+   * Resolves to the bundle's source once it is built. It exports one loader per function name,
+   * which returns the handler.
+   */
   readonly text: () => Promise<string>;
-  /** Ends the bundling. */
+  /** Stops a build in progress. */
   readonly close: () => Promise<void>;
 };
 
-const nearClient = "infra/local/emulators/dynamodb/near-client.ts";
+const inProcessClientPath = "infra/local/emulators/dynamodb/near-client.ts";
 
 /**
- * Begins to bundle what no earlier host on these sources has. On AWS each function is a bundle of its own; here
- * they share one, since what they have in common is then bundled, compiled and kept in memory once. Functions that
- * have the database beside them get its client in place of the SDK's. An installed package has no sources and
- * uses the bundle that it ships.
+ * Returns the bundle for these sources, starting a build if none is cached. On AWS each function
+ * has its own bundle; here they share one, so common code is bundled, compiled and held in memory
+ * once. With `inProcessDatabase`, the in-process DynamoDB client replaces the SDK's. An installed
+ * package has no sources and uses the bundle that it ships.
  */
-export const bundleOf = (root: string, functions: Functions, besideDatabase = false): Bundle => {
-  if (isPackaged) return prebuiltBundle(besideDatabase);
-  const aliases = besideDatabase ? nearAliases : [];
-  const folder = bundleFolder(root, functions, aliases);
+export const prepareBundle = (
+  root: string,
+  functions: Functions,
+  inProcessDatabase = false,
+): Bundle => {
+  if (isPackaged) return prebuiltBundle(inProcessDatabase);
+  const aliases = inProcessDatabase ? inProcessAliases : [];
+  const folder = prepareBundleFolder(root, functions, aliases);
   const path = join(folder, "functions.js");
-  const bundler = existsSync(path) ? undefined : bundled(root, functions, aliases, path);
-  // Whoever calls a function hears of it.
+  const bundler = existsSync(path) ? undefined : startBuild(root, functions, aliases, path);
+  // A build failure is reported when a function is invoked.
   bundler?.done.catch(() => undefined);
   return {
     folder,
     text: async () => {
       await bundler?.done;
-      return inAscii(await readFile(path, "utf8"));
+      return escapeNonAscii(await readFile(path, "utf8"));
     },
     close: async () => {
       bundler?.stop();
@@ -54,56 +61,61 @@ export const bundleOf = (root: string, functions: Functions, besideDatabase = fa
 };
 
 /**
- * esbuild escapes what is not ASCII everywhere but in regular expressions, where the same escapes
- * mean the same. One such letter makes the whole text take twice the memory, also after it was replaced:
- * only a text that is read anew takes a byte for each letter.
+ * Escapes the non-ASCII characters that esbuild leaves in regular expressions. A single one makes
+ * V8 store the whole string at two bytes per character, even after it is replaced, so the result is
+ * decoded again to get a one-byte string.
  */
-const inAscii = (written: string): string => {
-  const escaped = written.replace(/[^\p{ASCII}]/gu, (letter) =>
-    Array.from({ length: letter.length }, (_, at) => letter.charCodeAt(at))
+const escapeNonAscii = (source: string): string => {
+  const escaped = source.replace(/[^\p{ASCII}]/gu, (letter) =>
+    Array.from({ length: letter.length }, (_, index) => letter.charCodeAt(index))
       .map((unit) => `\\u${unit.toString(16).padStart(4, "0")}`)
       .join(""),
   );
   return Buffer.from(escaped, "latin1").toString("latin1");
 };
 
-const nearAliases = ["client-dynamodb", "lib-dynamodb"].map(
-  (name) => `--alias:@aws-sdk/${name}=./${nearClient}`,
+const inProcessAliases = ["client-dynamodb", "lib-dynamodb"].map(
+  (name) => `--alias:@aws-sdk/${name}=./${inProcessClientPath}`,
 );
 
 /**
- * Bundles in a process that ends with its work. The file is there whole or not at all: it is written elsewhere
- * and moved.
+ * Runs esbuild in a short-lived process. The output is written to a temporary path and renamed, so
+ * it is never partial.
  */
-const bundled = (root: string, functions: Functions, aliases: readonly string[], path: string) => {
-  const drafts = mkdtempSync(join(path, "../.building-"));
-  const [entry, draft] = [join(drafts, "functions.js"), join(drafts, "made.js")];
+const startBuild = (
+  root: string,
+  functions: Functions,
+  aliases: readonly string[],
+  path: string,
+) => {
+  const buildFolder = mkdtempSync(join(path, "../.building-"));
+  const [entry, output] = [join(buildFolder, "functions.js"), join(buildFolder, "made.js")];
   const handlers = Object.entries(functions).map(([name, spec]) => {
-    const file = JSON.stringify(entryOf(root, drafts, name, spec));
+    const file = JSON.stringify(prepareEntryFile(root, buildFolder, name, spec));
     return `exports[${JSON.stringify(name)}] = () => require(${file}).handler;`;
   });
   writeFileSync(entry, handlers.join("\n"));
-  const given = [entry, ...flags, ...aliases, `--outfile=${draft}`, "--log-level=error"];
+  const args = [entry, ...flags, ...aliases, `--outfile=${output}`, "--log-level=error"];
   const program = createRequire(import.meta.url).resolve("esbuild/bin/esbuild");
-  const child = spawn(program, given, { cwd: root, stdio: ["ignore", "ignore", "pipe"] });
+  const child = spawn(program, args, { cwd: root, stdio: ["ignore", "ignore", "pipe"] });
   const run = async () => {
     try {
-      const [said] = await Promise.all([text(child.stderr), once(child, "close")]);
-      if (child.exitCode !== 0) throw new Error(said.trim() || "the bundler was stopped");
-      renameSync(draft, path);
+      const [stderr] = await Promise.all([text(child.stderr), once(child, "close")]);
+      if (child.exitCode !== 0) throw new Error(stderr.trim() || "the bundler was stopped");
+      renameSync(output, path);
     } finally {
-      rmSync(drafts, { recursive: true, force: true });
+      rmSync(buildFolder, { recursive: true, force: true });
     }
   };
   return { done: run(), stop: () => child.kill() };
 };
 
-/** The options as the program takes them: `mainFields: ["a", "b"]` is `--main-fields=a,b`. */
-const flags = Object.entries(bundling).flatMap(([option, value]) => {
+/** The bundling options as esbuild flags: `mainFields: ["a", "b"]` becomes `--main-fields=a,b`. */
+const flags = Object.entries(bundlingOptions).flatMap(([option, value]) => {
   const name = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   if (value === true) return [name];
   if (typeof value === "string") return [`${name}=${value}`];
-  if (option === "external") return bundling.external.map((module) => `${name}:${module}`);
+  if (option === "external") return bundlingOptions.external.map((module) => `${name}:${module}`);
   if (Array.isArray(value)) return [`${name}=${value.join(",")}`];
   return Object.entries(value).map(([key, set]) => `${name}:${key}=${String(set)}`);
 });

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Script } from "node:vm";
 
-const names = [
+const globalNames = [
   "process",
   "Date",
   "console",
@@ -17,22 +17,22 @@ const names = [
   "__dirname",
 ] as const;
 
-/** What a bundle finds around it in place of the platform's own. */
-type Surroundings = Readonly<Record<(typeof names)[number], unknown>>;
+/** The globals that the host substitutes for Node's own when it runs a bundle. */
+type BundleGlobals = Readonly<Record<(typeof globalNames)[number], unknown>>;
 
-/** A compiled bundle: runs it in some surroundings, each time anew. */
-export type Program = (surroundings: Surroundings) => void;
+/** A compiled bundle. Each call evaluates it afresh with the given globals. */
+export type CompiledBundle = (globals: BundleGlobals) => void;
 
-/** Milliseconds after which functions have compiled most of what they need. */
-const settled = 5_000;
+/** By this time, the functions have compiled most of the code they need. */
+const codeCacheDelayMs = 5_000;
 
 /**
- * Compiles a bundle. What V8 made of it is kept in a folder for the next host, which then takes a quarter less time
- * for a season.
+ * Compiles a bundle and stores V8's code cache in `folder`, which makes a season about a quarter
+ * faster on the next start.
  */
-export const compiled = (text: string, folder: string): Program => {
-  const source = `(function (${names.join(", ")}) {${text}\n})`;
-  // V8 itself compares no more than the length.
+export const compileBundle = (text: string, folder: string): CompiledBundle => {
+  const source = `(function (${globalNames.join(", ")}) {${text}\n})`;
+  // V8 validates the cache only by the length of the source.
   const digest = createHash("sha256").update(source).digest("hex").slice(0, 16);
   const path = join(folder, `${digest}.code`);
   const cachedData = existsSync(path) ? readFileSync(path) : undefined;
@@ -42,26 +42,26 @@ export const compiled = (text: string, folder: string): Program => {
   });
   if (!cachedData || script.cachedDataRejected) {
     setTimeout(() => {
-      keep(path, script.createCachedData());
-    }, settled).unref();
+      saveCodeCache(path, script.createCachedData());
+    }, codeCacheDelayMs).unref();
   }
   const run: unknown = script.runInThisContext();
-  if (typeof run !== "function") throw new Error("the bundle is no program");
-  return (surroundings) => {
+  if (typeof run !== "function") throw new Error("The bundle did not evaluate to a function");
+  return (globals) => {
     Reflect.apply(
       run,
       undefined,
-      names.map((name) => surroundings[name]),
+      globalNames.map((name) => globals[name]),
     );
   };
 };
 
-const keep = (path: string, code: Uint8Array) => {
-  const draft = `${path}.${process.pid}`;
+const saveCodeCache = (path: string, code: Uint8Array) => {
+  const tempPath = `${path}.${process.pid}`;
   try {
-    writeFileSync(draft, code);
-    renameSync(draft, path);
+    writeFileSync(tempPath, code);
+    renameSync(tempPath, path);
   } catch {
-    // The folder may be gone, or the disk full: the next host compiles for itself.
+    // The folder may be gone or the disk full. The next host then compiles without a cache.
   }
 };

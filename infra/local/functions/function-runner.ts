@@ -1,58 +1,57 @@
 import { randomUUID } from "node:crypto";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
 import type { VirtualClock } from "../clock.ts";
-import type { Dynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
+import type { DynamodbEmulator } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { LogFile } from "../log-file.ts";
 import type { Bundle } from "./bundler.ts";
-import { compiled, type Program } from "./compiled.ts";
-import { errorOf } from "./error-of.ts";
-import { instances } from "./instances.ts";
+import { compileBundle, type CompiledBundle } from "./compiled.ts";
+import { toFunctionError } from "./error-of.ts";
+import { createInstancePool } from "./instances.ts";
 import type { Invocation, Invoke } from "./invocation.ts";
-import { loadBundle } from "./load-bundle.ts";
-import { runOnce } from "./run-once.ts";
-import { running } from "./running.ts";
-import { turns } from "./turns.ts";
+import { loadFunction } from "./load-bundle.ts";
+import { invokeHandler } from "./run-once.ts";
+import { currentInvocation } from "./running.ts";
+import { createSemaphore } from "./turns.ts";
 
-/** The embedded Lambda. */
+/** The in-process Lambda emulator. */
 export type FunctionRunner = {
   readonly invoke: Invoke;
   readonly loaded: () => readonly string[];
-  /** Resolves when nothing runs. */
+  /** Resolves when no invocation is running. */
   readonly settled: () => Promise<void>;
 };
 
-/** What the runner needs to run functions. */
-type RunnerParts = {
+type FunctionRunnerDeps = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;
   readonly bundle: Bundle;
   readonly clock: VirtualClock;
-  /** The database, when it lives in this process. */
-  readonly database?: Dynamodb["as"] | undefined;
+  /** Set if the database emulator runs in this process. */
+  readonly database?: DynamodbEmulator["clientFor"] | undefined;
   readonly envOf: (name: string) => Readonly<Record<string, string>>;
   readonly log: LogFile;
-  /** Idle functions kept in memory. */
-  readonly keep: number;
+  /** The number of idle functions kept in memory. */
+  readonly maxIdleFunctions: number;
 };
 
-const secondsToRun = 10;
+const defaultTimeoutSeconds = 10;
 
 /**
- * Runs functions in this process as Lambda would: loaded at the first call, JSON in and out, with a
- * timeout, an error as an answer. One instance of a function serves calls that overlap.
- * Not in workers: those take more memory than the whole host may. So a function that never yields stops
- * everyone here, and only itself on AWS.
+ * Creates the Lambda emulator: functions load on first use, exchange JSON, time out, and return
+ * errors as results. One instance serves concurrent calls. Functions run in this process because
+ * workers would exceed the host's memory budget, so a function that never yields blocks all the
+ * others, unlike on AWS.
  */
-export const functionRunner = (parts: RunnerParts): FunctionRunner => {
-  const { functions, bundle, clock, database, envOf, log, keep } = parts;
+export const createFunctionRunner = (deps: FunctionRunnerDeps): FunctionRunner => {
+  const { functions, bundle, clock, database, envOf, log, maxIdleFunctions } = deps;
   const print = (name: string) => (level: string, text: string) => {
-    const requestId = running.getStore()?.requestId;
+    const requestId = currentInvocation.getStore()?.requestId;
     log.write({ at: new Date(clock.now()).toISOString(), name, requestId, level, text });
   };
-  let program: Promise<Program> | undefined;
-  const compile = async () => compiled(await bundle.text(), bundle.folder);
-  const kept = instances(keep, async (name) => {
+  let program: Promise<CompiledBundle> | undefined;
+  const compile = async () => compileBundle(await bundle.text(), bundle.folder);
+  const pool = createInstancePool(maxIdleFunctions, async (name) => {
     program ??= compile();
-    return loadBundle({
+    return loadFunction({
       name,
       program: await program,
       env: envOf(name),
@@ -61,31 +60,36 @@ export const functionRunner = (parts: RunnerParts): FunctionRunner => {
       database: database?.({ name, grants: functions[name]?.grants ?? {} }),
     });
   });
-  const lines = new Map(
-    Object.entries(functions).map(([name, { concurrency = Infinity, timeout = secondsToRun }]) => [
-      name,
-      turns(concurrency, timeout * 1000),
-    ]),
+  const semaphores = new Map(
+    Object.entries(functions).map(
+      ([name, { concurrency = Infinity, timeout = defaultTimeoutSeconds }]) => [
+        name,
+        createSemaphore(concurrency, timeout * 1000),
+      ],
+    ),
   );
   const active = new Set<Promise<unknown>>();
 
   const invoke = async (name: string, payload: string): Promise<Invocation> => {
     const spec = functions[name];
-    const done = await lines.get(name)?.take();
+    const release = await semaphores.get(name)?.acquire();
     if (!spec) return { outcome: "unknown" };
-    if (!done) return { outcome: "throttled" };
-    const { timeout = secondsToRun, memory = 512 } = spec;
+    if (!release) return { outcome: "throttled" };
+    const { timeout = defaultTimeoutSeconds, memory = 512 } = spec;
     const call = { name, payload, requestId: randomUUID(), timeout, memory };
     try {
-      const invocation = await kept
-        .use(name, (handler) => runOnce(handler, call), isSpent)
-        .catch((error: unknown): Invocation => ({ outcome: "failed", error: errorOf(error) }));
+      const invocation = await pool
+        .use(name, (handler) => invokeHandler(handler, call), isFatal)
+        .catch((error: unknown): Invocation => ({
+          outcome: "failed",
+          error: toFunctionError(error),
+        }));
       if (invocation.outcome === "failed") {
         print(name)("ERROR", JSON.stringify({ requestId: call.requestId, ...invocation.error }));
       }
       return invocation;
     } finally {
-      done();
+      release();
     }
   };
 
@@ -95,15 +99,15 @@ export const functionRunner = (parts: RunnerParts): FunctionRunner => {
       active.add(invocation);
       return invocation.finally(() => active.delete(invocation));
     },
-    loaded: kept.loaded,
+    loaded: pool.loaded,
     settled: async () => {
       while (active.size > 0) await Promise.allSettled(active);
     },
   };
 };
 
-const fatal = new Set(["Sandbox.Timedout", "Runtime.UnhandledPromiseRejection"]);
+const fatalErrorTypes = new Set(["Sandbox.Timedout", "Runtime.UnhandledPromiseRejection"]);
 
-/** Lambda ends the copy that timed out or fell; what it left half done must not be reused. */
-const isSpent = (invocation: Invocation): boolean =>
-  invocation.outcome === "failed" && fatal.has(invocation.error.errorType);
+/** Lambda discards an instance that timed out or crashed, because its state may be inconsistent. */
+const isFatal = (invocation: Invocation): boolean =>
+  invocation.outcome === "failed" && fatalErrorTypes.has(invocation.error.errorType);

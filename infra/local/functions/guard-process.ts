@@ -1,15 +1,15 @@
-import { running } from "./running.ts";
+import { currentInvocation } from "./running.ts";
 
 /**
- * Keeps what a function forgot to catch with that function: its invocation fails and the host goes
- * on. Anything else is the host's own and goes to `fell`.
+ * Routes uncaught errors and unhandled rejections to the invocation that caused them, which fails
+ * while the host continues. Errors outside any invocation go to `onHostError`.
  */
-export const guardProcess = (fell: (error: unknown) => void): void => {
-  const caught = (error: unknown) => {
-    const invocation = running.getStore();
+export const routeUncaughtErrors = (onHostError: (error: unknown) => void): void => {
+  const onUncaught = (error: unknown) => {
+    const invocation = currentInvocation.getStore();
     if (invocation) invocation.fail(error);
-    else fell(error);
+    else onHostError(error);
   };
-  process.on("unhandledRejection", caught);
-  process.on("uncaughtException", caught);
+  process.on("unhandledRejection", onUncaught);
+  process.on("uncaughtException", onUncaught);
 };

@@ -1,62 +1,72 @@
-import type { Handler, Loaded } from "./load-bundle.ts";
+import type { Handler, LoadedFunction } from "./load-bundle.ts";
 
-/** Loaded functions, one instance of each, the idle ones dropped when there are too many. */
-type Instances = {
-  /** Runs something with a function's instance, loading it first if need be; one that is spent serves no other call. */
+/** An LRU pool of loaded functions, one instance each. */
+type InstancePool = {
+  /**
+   * Runs `run` with a function's handler, loading it if needed. The instance is discarded if
+   * `shouldDiscard` returns true.
+   */
   readonly use: <Result>(
     name: string,
     run: (handler: Handler) => Promise<Result>,
-    isSpent?: (result: Result) => boolean,
+    shouldDiscard?: (result: Result) => boolean,
   ) => Promise<Result>;
   readonly loaded: () => readonly string[];
 };
 
-type Instance = { readonly loaded: Promise<Loaded>; users: number };
+type Instance = { readonly loaded: Promise<LoadedFunction>; users: number };
 
-/** Keeps at most `most` instances that nobody is using. */
-export const instances = (most: number, load: (name: string) => Promise<Loaded>): Instances => {
-  // A map keeps its order of insertion: the first is the one unused for longest.
-  const kept = new Map<string, Instance>();
+/**
+ * Creates a pool of loaded functions that evicts the least recently used idle ones beyond
+ * `maxSize`.
+ */
+export const createInstancePool = (
+  maxSize: number,
+  load: (name: string) => Promise<LoadedFunction>,
+): InstancePool => {
+  // A Map keeps insertion order, so the first entry is the least recently used.
+  const pool = new Map<string, Instance>();
 
-  const taken = (name: string) => {
-    const instance = kept.get(name) ?? { loaded: load(name), users: 0 };
-    kept.delete(name);
-    kept.set(name, instance);
+  const acquire = (name: string) => {
+    const instance = pool.get(name) ?? { loaded: load(name), users: 0 };
+    pool.delete(name);
+    pool.set(name, instance);
     return instance;
   };
 
-  /** Ends what an instance has open, once it is kept no more and its last user has left. */
+  /** Closes an instance's connections once it is evicted and its last call has ended. */
   const release = (name: string, instance: Instance) => {
-    if (instance.users > 0 || kept.get(name) === instance) return;
+    if (instance.users > 0 || pool.get(name) === instance) return;
     instance.loaded.then(
-      ({ hangUp }) => {
-        hangUp();
+      ({ closeIdleConnections }) => {
+        closeIdleConnections();
       },
       () => undefined,
     );
   };
 
   const trim = () => {
-    for (const [name, instance] of kept) {
-      if (kept.size <= most) return;
+    for (const [name, instance] of pool) {
+      if (pool.size <= maxSize) return;
       if (instance.users > 0) continue;
-      kept.delete(name);
+      pool.delete(name);
       release(name, instance);
     }
   };
 
   return {
-    use: async (name, run, isSpent) => {
-      const instance = taken(name);
+    use: async (name, run, shouldDiscard) => {
+      const instance = acquire(name);
       instance.users += 1;
       try {
         const { handler } = await instance.loaded.catch((error: unknown) => {
-          if (kept.get(name) === instance) kept.delete(name);
+          if (pool.get(name) === instance) pool.delete(name);
           throw error;
         });
         const result = await run(handler);
-        // Many calls may end late together: the instance that has come meanwhile is whole.
-        if (isSpent?.(result) === true && kept.get(name) === instance) kept.delete(name);
+        // Several calls may time out together. Do not discard a replacement that was loaded
+        // meanwhile.
+        if (shouldDiscard?.(result) === true && pool.get(name) === instance) pool.delete(name);
         return result;
       } finally {
         instance.users -= 1;
@@ -64,6 +74,6 @@ export const instances = (most: number, load: (name: string) => Promise<Loaded>)
         trim();
       }
     },
-    loaded: () => [...kept.keys()],
+    loaded: () => [...pool.keys()],
   };
 };

@@ -1,18 +1,18 @@
-/** What a function's error looks like in Lambda's answer. */
+/** The error payload in a Lambda response. */
 export type FunctionError = {
   readonly errorType: string;
   readonly errorMessage: string;
   readonly trace?: readonly string[];
 };
 
-/** How an invocation ended; payloads are JSON text, as they travel between services. */
+/** The outcome of a Lambda invocation. Payloads are JSON text. */
 export type Invocation =
   | { readonly outcome: "answered"; readonly payload: string }
   | { readonly outcome: "failed"; readonly error: FunctionError }
-  /** No function has the name. */
+  /** No function has this name. */
   | { readonly outcome: "unknown" }
-  /** More run at once than the manifest allows, and none ended in time. */
+  /** The manifest's concurrency limit was reached and no slot became free in time. */
   | { readonly outcome: "throttled" };
 
-/** Calls a function by name with a JSON payload, and waits for its answer. */
+/** Invokes a function by name with a JSON payload and waits for the outcome. */
 export type Invoke = (name: string, payload: string) => Promise<Invocation>;

@@ -1,59 +1,69 @@
 import type { Agent } from "node:http";
 import type { VirtualClock } from "../clock.ts";
 import { isRecord } from "../is-record.ts";
-import type { AskDatabase } from "../emulators/dynamodb/gate.ts";
-import { placeOfDatabase } from "../emulators/dynamodb/near-client.ts";
-import type { Program } from "./compiled.ts";
-import { ownConsole } from "./own-console.ts";
-import { ownProcess } from "./own-process.ts";
-import { ownRequire } from "./own-require.ts";
+import type { SendDynamodbRequest } from "../emulators/dynamodb/gate.ts";
+import { databaseGlobalKey } from "../emulators/dynamodb/near-client.ts";
+import type { CompiledBundle } from "./compiled.ts";
+import { createSandboxConsole } from "./own-console.ts";
+import { createSandboxProcess } from "./own-process.ts";
+import { createSandboxRequire } from "./own-require.ts";
 
-/** A Lambda's handler. */
+/** A Lambda handler function. */
 export type Handler = (event: unknown, context: unknown) => unknown;
 
-/** A function in memory. */
-export type Loaded = {
+/** A function instance that is loaded in this process. */
+export type LoadedFunction = {
   readonly handler: Handler;
-  /** Closes the connections that nobody uses any more: each would keep the whole function in memory. */
-  readonly hangUp: () => void;
+  /** Closes idle connections, each of which would keep the whole instance in memory. */
+  readonly closeIdleConnections: () => void;
 };
 
-/** What a function is loaded with. */
-type Loading = {
+type LoadOptions = {
   readonly name: string;
-  /** The bundle that it is in. */
-  readonly program: Program;
+  /** The bundle that contains the function. */
+  readonly program: CompiledBundle;
   readonly env: Readonly<Record<string, string>>;
   readonly clock: VirtualClock;
-  /** The database, when it lives in this process. */
-  readonly database: AskDatabase | undefined;
-  /** Takes each line that the function prints. */
+  /** Set if the database emulator runs in this process. */
+  readonly database: SendDynamodbRequest | undefined;
+  /** Receives each line that the function logs. */
   readonly print: (level: string, text: string) => void;
 };
 
 /**
- * Loads a function into this process with surroundings of its own: settings, time, output and modules.
- * One process for all functions keeps the host small; a function that never yields stops everyone,
- * as it would stop only itself on AWS.
+ * Loads one function from the bundle with its own environment, clock, console and modules. All
+ * functions share the host's process to save memory.
  */
-export const loadBundle = ({ name, program, env, clock, database, print }: Loading): Loaded => {
+export const loadFunction = ({
+  name,
+  program,
+  env,
+  clock,
+  database,
+  print,
+}: LoadOptions): LoadedFunction => {
   const output = (level: string) => ({
     write: (line: string) => {
       print(level, line.trimEnd());
       return true;
     },
   });
-  const process = ownProcess({ name, env, stdout: output("INFO"), stderr: output("ERROR") });
+  const process = createSandboxProcess({
+    name,
+    env,
+    stdout: output("INFO"),
+    stderr: output("ERROR"),
+  });
   const Date = virtualDate(clock.now);
-  const console = ownConsole(print);
+  const console = createSandboxConsole(print);
   const agents: Agent[] = [];
-  const require = ownRequire(process, env, agents);
-  const globals = ownGlobals({
+  const require = createSandboxRequire(process, env, agents);
+  const globals = createSandboxGlobals({
     process,
     Date,
     console,
-    Reflect: ownReflect(),
-    ...(database && { [placeOfDatabase]: database }),
+    Reflect: copyReflect(),
+    ...(database && { [databaseGlobalKey]: database }),
   });
   const module = { exports: {} };
   program({
@@ -70,8 +80,8 @@ export const loadBundle = ({ name, program, env, clock, database, print }: Loadi
     __dirname: "/var/task",
   });
   return {
-    handler: handlerOf(name, module.exports),
-    hangUp: () => {
+    handler: findHandler(name, module.exports),
+    closeIdleConnections: () => {
       for (const agent of agents) {
         agent.maxFreeSockets = 0;
         for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
@@ -80,7 +90,7 @@ export const loadBundle = ({ name, program, env, clock, database, print }: Loadi
   };
 };
 
-const handlerOf = (name: string, exported: unknown): Handler => {
+const findHandler = (name: string, exported: unknown): Handler => {
   const load = isRecord(exported) ? exported[name] : undefined;
   const handler: unknown = typeof load === "function" ? Reflect.apply(load, undefined, []) : load;
   if (typeof handler !== "function") throw new Error(`${name} exports no handler`);
@@ -88,10 +98,10 @@ const handlerOf = (name: string, exported: unknown): Handler => {
 };
 
 /**
- * A `globalThis` of a function's own: it reads through to the platform's, its own members come
- * first, and what the function adds stays with the function.
+ * Creates a per-function `globalThis`. Reads fall through to the real one, and writes stay with the
+ * function.
  */
-const ownGlobals = (
+const createSandboxGlobals = (
   members: Readonly<Record<PropertyKey, unknown>>,
 ): Readonly<Record<string, unknown>> => {
   const own: Record<PropertyKey, unknown> = { ...members };
@@ -105,16 +115,19 @@ const ownGlobals = (
   return view;
 };
 
-/** Libraries put decorators into `Reflect`; in the platform's own they would keep their function in memory. */
-const ownReflect = (): object =>
+/**
+ * Libraries attach decorator helpers to `Reflect`. On the real one they would keep their function
+ * in memory.
+ */
+const copyReflect = (): object =>
   Object.defineProperties({}, Object.getOwnPropertyDescriptors(Reflect));
 
-/** A `Date` that tells the time of a clock and is otherwise the platform's own. */
+/** Returns a `Date` constructor that takes the current time from `now`. */
 const virtualDate = (now: () => number): DateConstructor =>
   new Proxy(Date, {
     apply: () => new Date(now()).toString(),
-    construct: (target, given: readonly unknown[], made) => {
-      const date: unknown = Reflect.construct(target, given.length > 0 ? given : [now()], made);
+    construct: (target, args: readonly unknown[], newTarget) => {
+      const date: unknown = Reflect.construct(target, args.length > 0 ? args : [now()], newTarget);
       return date instanceof Date ? date : new Date(now());
     },
     get: (target, key): unknown => (key === "now" ? now : Reflect.get(target, key)),

@@ -9,13 +9,13 @@ const levels = {
   error: "ERROR",
 } as const;
 
-/** A `console` that hands each line to `print`, with the level that Lambda gives it. */
-export const ownConsole = (print: (level: string, text: string) => void): Console => {
-  const own = { ...console };
+/** Creates a `console` that passes each line to `print` with its Lambda log level. */
+export const createSandboxConsole = (print: (level: string, text: string) => void): Console => {
+  const sandboxed = { ...console };
   for (const method of ["log", "info", "debug", "trace", "warn", "error"] as const) {
-    own[method] = (...given: readonly unknown[]) => {
-      print(levels[method], format(...given));
+    sandboxed[method] = (...args: readonly unknown[]) => {
+      print(levels[method], format(...args));
     };
   }
-  return own;
+  return sandboxed;
 };

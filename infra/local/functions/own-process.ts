@@ -2,8 +2,7 @@ import { Writable } from "node:stream";
 
 type Output = { readonly write: (text: string) => boolean };
 
-/** What a function's `process` differs in from the host's. */
-type OwnProcess = {
+type SandboxProcessOptions = {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
   readonly stdout: Output;
@@ -11,36 +10,41 @@ type OwnProcess = {
 };
 
 /**
- * The `process` that a function sees: its own settings and nothing of the machine's, no way to end
- * the host or to listen in on it.
+ * Creates the `process` that a function sees. It has only the function's environment variables, and
+ * cannot end the host or listen to its events.
  */
-export const ownProcess = ({ name, env, stdout, stderr }: OwnProcess): object => {
-  const refuse = (what: string) => () => {
-    throw new Error(`${name} called process.${what}, which ends more than itself`);
+export const createSandboxProcess = ({
+  name,
+  env,
+  stdout,
+  stderr,
+}: SandboxProcessOptions): object => {
+  const forbid = (methodName: string) => () => {
+    throw new Error(`${name} called process.${methodName}, which would affect the whole host`);
   };
-  const own: Record<PropertyKey, unknown> = {
+  const overrides: Record<PropertyKey, unknown> = {
     env: { ...env },
     argv: ["node", name],
     execArgv: [],
     stdout: streamTo(stdout),
     stderr: streamTo(stderr),
-    exit: refuse("exit"),
-    abort: refuse("abort"),
-    kill: refuse("kill"),
-    chdir: refuse("chdir"),
+    exit: forbid("exit"),
+    abort: forbid("abort"),
+    kill: forbid("kill"),
+    chdir: forbid("chdir"),
     emitWarning: () => undefined,
   };
   for (const method of ["on", "once", "addListener", "off", "removeListener"]) {
-    own[method] = () => view;
+    overrides[method] = () => view;
   }
   const view: object = new Proxy(process, {
     get: (target, key): unknown => {
-      if (Object.hasOwn(own, key)) return own[key];
+      if (Object.hasOwn(overrides, key)) return overrides[key];
       const value: unknown = Reflect.get(target, key, target);
-      return typeof value === "function" ? bound(value, target) : value;
+      return typeof value === "function" ? bindTo(value, target) : value;
     },
-    set: (_target, key, value) => Reflect.set(own, key, value),
-    deleteProperty: (_target, key) => Reflect.deleteProperty(own, key),
+    set: (_target, key, value) => Reflect.set(overrides, key, value),
+    deleteProperty: (_target, key) => Reflect.deleteProperty(overrides, key),
   });
   return view;
 };
@@ -55,9 +59,9 @@ const streamTo = (output: Output): Writable =>
     },
   });
 
-/** Keeps what hangs on a function, such as `hrtime.bigint`. */
-const bound = (value: object, target: object) =>
+/** Binds through a Proxy to preserve function properties such as `hrtime.bigint`. */
+const bindTo = (value: object, target: object) =>
   new Proxy(value, {
-    apply: (method, _receiver, given): unknown =>
-      typeof method === "function" ? Reflect.apply(method, target, given) : undefined,
+    apply: (method, _receiver, args): unknown =>
+      typeof method === "function" ? Reflect.apply(method, target, args) : undefined,
   });

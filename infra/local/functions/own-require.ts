@@ -7,33 +7,39 @@ import { isRecord } from "../is-record.ts";
 const builtin: (id: string) => unknown = createRequire(import.meta.url);
 
 /**
- * The `require` that a bundle gets: what Node brings and nothing else, with the doors to the host's
- * own settings closed. The SDK would read the person's AWS files from the home folder, and a child
- * process would inherit every variable of the machine. `agents` gets those that keep its connections.
+ * Creates a bundle's `require`, limited to Node built-ins. It hides the home folder, where the SDK
+ * would find the user's AWS files, and blocks child processes, which would inherit the host's
+ * environment. HTTP agents that the bundle creates are added to `agents`.
  */
-export const ownRequire = (ownProcess: object, env: NodeJS.ProcessEnv, agents: Agent[]) => {
+export const createSandboxRequire = (
+  sandboxProcess: object,
+  env: NodeJS.ProcessEnv,
+  agents: Agent[],
+) => {
   const replaced: Readonly<Record<string, unknown>> = {
-    process: ownProcess,
-    http: overlay(builtin("node:http"), { Agent: agentIn(agents) }),
+    process: sandboxProcess,
+    http: overlay(builtin("node:http"), { Agent: trackedAgentClass(agents) }),
     os: overlay(builtin("node:os"), { homedir: () => `${homedir()}/.none` }),
-    child_process: refusing(builtin("node:child_process"), "child_process"),
-    cluster: refusing(builtin("node:cluster"), "cluster"),
+    child_process: forbidAll(builtin("node:child_process"), "child_process"),
+    cluster: forbidAll(builtin("node:cluster"), "cluster"),
     worker_threads: overlay(builtin("node:worker_threads"), {
-      Worker: workerWith(env),
+      Worker: workerClassWithEnv(env),
     }),
   };
   return (id: string): unknown => {
     const name = id.replace(/^node:/, "");
     if (Object.hasOwn(replaced, name)) return replaced[name];
     if (isBuiltin(id)) return builtin(id);
-    throw new Error(`Cannot find module '${id}': a bundle brings all it needs`);
+    throw new Error(
+      `Cannot find module '${id}': only Node built-ins can be required from a bundle`,
+    );
   };
 };
 
-const overlay = (target: unknown, own: Readonly<Record<string, unknown>>): unknown =>
-  isRecord(target) ? { ...target, ...own } : own;
+const overlay = (target: unknown, overrides: Readonly<Record<string, unknown>>): unknown =>
+  isRecord(target) ? { ...target, ...overrides } : overrides;
 
-const refusing = (target: unknown, name: string): unknown =>
+const forbidAll = (target: unknown, name: string): unknown =>
   Object.fromEntries(
     Object.keys(isRecord(target) ? target : {}).map((key) => [
       key,
@@ -43,7 +49,7 @@ const refusing = (target: unknown, name: string): unknown =>
     ]),
   );
 
-const agentIn = (agents: Agent[]): unknown =>
+const trackedAgentClass = (agents: Agent[]): unknown =>
   class extends Agent {
     constructor(options?: AgentOptions) {
       super(options);
@@ -51,7 +57,7 @@ const agentIn = (agents: Agent[]): unknown =>
     }
   };
 
-const workerWith = (env: NodeJS.ProcessEnv): unknown =>
+const workerClassWithEnv = (env: NodeJS.ProcessEnv): unknown =>
   class extends Worker {
     constructor(file: string | URL, options: WorkerOptions = {}) {
       super(file, { env, ...options });

@@ -2,20 +2,20 @@ import { mkdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { codeRoot, workFolder } from "../../installation.ts";
-import { codeOf } from "../reason-of.ts";
+import { errorCodeOf } from "../reason-of.ts";
 
 /**
  * Where the package holds the bundle of all functions, relative to `dist/`. One variant calls the
  * embedded database in process; the other uses the SDK's client.
  */
-export const prebuiltBundlePath = (besideDatabase: boolean): string =>
-  `bundles/embedded/${besideDatabase ? "in-process" : "sdk"}.js`;
+export const prebuiltBundlePath = (inProcessDatabase: boolean): string =>
+  `bundles/embedded/${inProcessDatabase ? "in-process" : "sdk"}.js`;
 
-/** The bundle that an installed package ships. */
-export const prebuiltBundle = (besideDatabase: boolean) => ({
+/** Returns the function bundle that an installed package ships. */
+export const prebuiltBundle = (inProcessDatabase: boolean) => ({
   folder: prepareCacheFolder(),
   text: (): Promise<string> =>
-    readFile(join(codeRoot, prebuiltBundlePath(besideDatabase)), "latin1"),
+    readFile(join(codeRoot, prebuiltBundlePath(inProcessDatabase)), "latin1"),
   close: (): Promise<void> => Promise.resolve(),
 });
 
@@ -26,7 +26,7 @@ const prepareCacheFolder = (): string => {
     mkdirSync(folder);
   } catch (error) {
     const expected = ["EEXIST", "ENOENT", "EACCES", "EPERM", "EROFS"];
-    if (!expected.includes(codeOf(error) ?? "")) throw error;
+    if (!expected.includes(errorCodeOf(error) ?? "")) throw error;
   }
   return folder;
 };

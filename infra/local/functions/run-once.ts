@@ -1,9 +1,8 @@
-import { errorOf } from "./error-of.ts";
+import { toFunctionError } from "./error-of.ts";
 import type { FunctionError, Invocation } from "./invocation.ts";
 import type { Handler } from "./load-bundle.ts";
-import { running } from "./running.ts";
+import { currentInvocation } from "./running.ts";
 
-/** One call of a function. */
 type Call = {
   readonly name: string;
   readonly payload: string;
@@ -14,47 +13,48 @@ type Call = {
   readonly memory: number;
 };
 
-const largestAnswer = 6 * 1024 * 1024;
+const maxResponseBytes = 6 * 1024 * 1024;
 
-/** Calls a handler once with Lambda's rules for time, size and errors. It never rejects. */
-export const runOnce = async (handler: Handler, call: Call): Promise<Invocation> => {
+/** Invokes a handler with Lambda's timeout, response size limit and error format. Never rejects. */
+export const invokeHandler = async (handler: Handler, call: Call): Promise<Invocation> => {
   const { name, requestId, timeout } = call;
   const deadline = Date.now() + timeout * 1000;
-  const ended = Promise.withResolvers<Invocation>();
-  const alarm = setTimeout(() => {
-    ended.resolve(failed(timedOut(requestId, timeout)));
+  const outcome = Promise.withResolvers<Invocation>();
+  const timer = setTimeout(() => {
+    outcome.resolve(failed(timeoutError(requestId, timeout)));
   }, timeout * 1000);
-  const store = { name, requestId, fail: failing(ended.resolve) };
-  running
+  const store = { name, requestId, fail: createFailCallback(outcome.resolve) };
+  currentInvocation
     .run(store, async (): Promise<unknown> => {
-      return await handler(eventOf(call), contextOf(call, deadline));
+      return await handler(parseEvent(call), createLambdaContext(call, deadline));
     })
     .then(
-      (answer) => {
-        ended.resolve(answered(answer));
+      (result) => {
+        outcome.resolve(toInvocation(result));
       },
       (error: unknown) => {
-        ended.resolve(failed(errorOf(error)));
+        outcome.resolve(failed(toFunctionError(error)));
       },
     );
   try {
-    return await ended.promise;
+    return await outcome.promise;
   } finally {
-    clearTimeout(alarm);
+    clearTimeout(timer);
   }
 };
 
 /**
- * Made here, where no handler is in sight: a connection that stays open keeps the store of the call
- * it was opened in, and with a handler in its reach a dropped function would never leave memory.
+ * Defined outside `invokeHandler` so that it does not close over the handler. An open connection
+ * retains the async store of the call that opened it, which would keep an evicted function in
+ * memory.
  */
-const failing = (resolve: (invocation: Invocation) => void) => (error: unknown) => {
-  resolve(failed(uncaught(error)));
+const createFailCallback = (resolve: (invocation: Invocation) => void) => (error: unknown) => {
+  resolve(failed(uncaughtError(error)));
 };
 
-const eventOf = ({ payload }: Call): unknown => (payload === "" ? {} : JSON.parse(payload));
+const parseEvent = ({ payload }: Call): unknown => (payload === "" ? {} : JSON.parse(payload));
 
-const contextOf = ({ name, requestId, memory }: Call, deadline: number) => ({
+const createLambdaContext = ({ name, requestId, memory }: Call, deadline: number) => ({
   functionName: name,
   functionVersion: "$LATEST",
   invokedFunctionArn: `arn:aws:lambda:local:000000000000:function:${name}`,
@@ -66,29 +66,29 @@ const contextOf = ({ name, requestId, memory }: Call, deadline: number) => ({
   getRemainingTimeInMillis: () => Math.max(0, deadline - Date.now()),
 });
 
-const answered = (answer: unknown): Invocation => {
+const toInvocation = (result: unknown): Invocation => {
   let payload: string;
   try {
-    payload = answer === undefined ? "null" : JSON.stringify(answer);
+    payload = result === undefined ? "null" : JSON.stringify(result);
   } catch (error) {
-    return failed({ ...errorOf(error), errorType: "Runtime.MarshalError" });
+    return failed({ ...toFunctionError(error), errorType: "Runtime.MarshalError" });
   }
-  if (Buffer.byteLength(payload) <= largestAnswer) return { outcome: "answered", payload };
+  if (Buffer.byteLength(payload) <= maxResponseBytes) return { outcome: "answered", payload };
   return failed({
     errorType: "Function.ResponseSizeTooLarge",
-    errorMessage: `Response payload size exceeded maximum allowed payload size (${largestAnswer} bytes).`,
+    errorMessage: `Response payload size exceeded maximum allowed payload size (${maxResponseBytes} bytes).`,
   });
 };
 
 const failed = (error: FunctionError): Invocation => ({ outcome: "failed", error });
 
-const timedOut = (requestId: string, seconds: number): FunctionError => ({
+const timeoutError = (requestId: string, seconds: number): FunctionError => ({
   errorType: "Sandbox.Timedout",
   errorMessage: `RequestId: ${requestId} Error: Task timed out after ${seconds.toFixed(2)} seconds`,
 });
 
-const uncaught = (error: unknown): FunctionError => {
-  const { errorType, errorMessage, trace } = errorOf(error);
+const uncaughtError = (error: unknown): FunctionError => {
+  const { errorType, errorMessage, trace } = toFunctionError(error);
   return {
     errorType: "Runtime.UnhandledPromiseRejection",
     errorMessage: `${errorType}: ${errorMessage}`,

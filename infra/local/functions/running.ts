@@ -1,12 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 
-/** The invocation that some code runs for, however deep in callbacks it is. */
-type Running = {
+type InvocationContext = {
   readonly name: string;
   readonly requestId: string;
-  /** Ends the invocation with an error that nothing in the function caught. */
+  /** Fails the invocation with an error that the function did not catch. */
   readonly fail: (error: unknown) => void;
 };
 
-/** Tells which invocation the present code belongs to. */
-export const running = new AsyncLocalStorage<Running>();
+/** Tracks which Lambda invocation the current code belongs to, across async callbacks. */
+export const currentInvocation = new AsyncLocalStorage<InvocationContext>();

@@ -1,17 +1,16 @@
-/** Lets at most so many run at once; the others wait in line. */
-type Turns = {
-  /** Resolves to a release when it is one's turn, to `undefined` when the wait was too long. */
-  readonly take: () => Promise<(() => void) | undefined>;
+type Semaphore = {
+  /** Resolves to a release function when a slot is free, or to `undefined` on timeout. */
+  readonly acquire: () => Promise<(() => void) | undefined>;
 };
 
-/** Turns for `atOnce` at a time, each waited for at most `patience` milliseconds. */
-export const turns = (atOnce: number, patience: number): Turns => {
+/** Creates a FIFO semaphore with `slots` slots, for which callers wait at most `timeoutMs`. */
+export const createSemaphore = (slots: number, timeoutMs: number): Semaphore => {
   let taken = 0;
-  const line = new Set<() => void>();
+  const waiters = new Set<() => void>();
 
   const release = () => {
     taken -= 1;
-    const [next] = line;
+    const [next] = waiters;
     next?.();
   };
   const start = () => {
@@ -20,20 +19,20 @@ export const turns = (atOnce: number, patience: number): Turns => {
   };
 
   return {
-    take: () =>
-      taken < atOnce
+    acquire: () =>
+      taken < slots
         ? Promise.resolve(start())
         : new Promise((resolve) => {
-            const called = () => {
-              clearTimeout(giveUp);
-              line.delete(called);
+            const wake = () => {
+              clearTimeout(timer);
+              waiters.delete(wake);
               resolve(start());
             };
-            const giveUp = setTimeout(() => {
-              line.delete(called);
+            const timer = setTimeout(() => {
+              waiters.delete(wake);
               resolve(undefined);
-            }, patience);
-            line.add(called);
+            }, timeoutMs);
+            waiters.add(wake);
           }),
   };
 };

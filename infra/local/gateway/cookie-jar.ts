@@ -1,22 +1,22 @@
-/** The cookies of one origin, as a browser would keep them through a sign-in. */
+/** Stores the cookies of one origin, like a browser. */
 export type CookieJar = {
-  readonly keep: (response: Pick<Response, "headers">) => void;
+  readonly store: (response: Pick<Response, "headers">) => void;
   readonly header: () => Readonly<Record<string, string>>;
 };
 
-/** Makes an empty jar. */
-export const cookieJar = (): CookieJar => {
-  const kept = new Map<string, string>();
+/** Creates an empty cookie jar. */
+export const createCookieJar = (): CookieJar => {
+  const cookies = new Map<string, string>();
   return {
-    keep: ({ headers }) => {
+    store: ({ headers }) => {
       for (const cookie of headers.getSetCookie()) {
         const [pair = "", ...rest] = cookie.split(";");
         const [name = "", ...value] = pair.split("=");
-        const isGone = rest.some((part) => /^\s*max-age=0\s*$/i.test(part));
-        if (isGone) kept.delete(name.trim());
-        else kept.set(name.trim(), value.join("=").trim());
+        const isExpired = rest.some((part) => /^\s*max-age=0\s*$/i.test(part));
+        if (isExpired) cookies.delete(name.trim());
+        else cookies.set(name.trim(), value.join("=").trim());
       }
     },
-    header: () => ({ cookie: [...kept].map(([name, value]) => `${name}=${value}`).join("; ") }),
+    header: () => ({ cookie: [...cookies].map(([name, value]) => `${name}=${value}`).join("; ") }),
   };
 };

@@ -1,39 +1,42 @@
 import type { RequestListener } from "node:http";
-import { codeOf, StartFailure } from "../reason-of.ts";
-import { loopback } from "./loopback.ts";
-import { problem } from "./problem.ts";
+import { errorCodeOf, StartFailure } from "../reason-of.ts";
+import { listenOnLoopback } from "./loopback.ts";
+import { problemReply } from "./problem.ts";
 import { sendReply } from "./send-reply.ts";
 
-/** The port that people and programs come to. */
-type Door = {
+/** The host's public HTTP server. */
+type PublicServer = {
   readonly url: string;
-  /** From here on requests are answered by this; until then they hear that the host is starting. */
+  /** Starts passing requests to `listener`. Until then, they get a 503. */
   readonly serve: (listener: RequestListener) => void;
   readonly close: () => Promise<void>;
 };
 
-/** Takes the port before anything else is started, so that a taken one does no harm. */
-export const openDoor = async (port: number): Promise<Door> => {
+/**
+ * Binds the host's public port. Call it before starting anything else, so that a port conflict
+ * fails without side effects.
+ */
+export const openPublicServer = async (port: number): Promise<PublicServer> => {
   let listener: RequestListener = (request, response) => {
-    sendReply(request, response, problem(503, request.headers.accept, { "retry-after": "1" }));
+    sendReply(request, response, problemReply(503, request.headers.accept, { "retry-after": "1" }));
   };
-  const taken = await loopback((request, response) => {
+  const server = await listenOnLoopback((request, response) => {
     listener(request, response);
   }, port).catch((error: unknown) => {
-    throw failureOf(error, port);
+    throw toListenFailure(error, port);
   });
 
   return {
-    url: `http://localhost:${taken.port}`,
+    url: `http://localhost:${server.port}`,
     serve: (next) => {
       listener = next;
     },
-    close: taken.close,
+    close: server.close,
   };
 };
 
-const failureOf = (error: unknown, port: number) => {
-  const code = codeOf(error);
+const toListenFailure = (error: unknown, port: number) => {
+  const code = errorCodeOf(error);
   const cause = { cause: error };
   if (code === "EADDRINUSE") {
     return new StartFailure(`port ${port} is in use: stop what uses it, or set PORT`, cause);

@@ -3,79 +3,84 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
 import type { VirtualClock } from "../clock.ts";
 import type { Invoke } from "../functions/invocation.ts";
-import { turns } from "../functions/turns.ts";
+import { createSemaphore } from "../functions/turns.ts";
 import type { LogFile } from "../log-file.ts";
-import { httpAnswer } from "./http-answer.ts";
-import { httpEvent } from "./http-event.ts";
-import { largestBody, largestFileForm, limitedBody } from "./limited-body.ts";
-import { problem } from "./problem.ts";
+import { parseHttpResult } from "./http-answer.ts";
+import { buildHttpEvent } from "./http-event.ts";
+import { maxBodyBytes, maxFileFormBytes, readLimitedBody } from "./limited-body.ts";
+import { problemReply } from "./problem.ts";
 import type { Reply } from "./reply.ts";
-import { routeTable, segmentsOf, type Match } from "./route-table.ts";
+import { createRouter, parsePathSegments, type RouteResult } from "./route-table.ts";
 import { sendReply } from "./send-reply.ts";
 
-/** What the gateway answers from. */
-type GatewayParts = {
+type GatewayDeps = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;
   readonly invoke: Invoke;
   readonly clock: VirtualClock;
   readonly log: LogFile;
-  /** Paths that are the host's own; `undefined` for every other. */
-  readonly own: (request: IncomingMessage, path: string) => Promise<Reply | undefined>;
+  /** Handles the host's own paths. Returns `undefined` for any other path. */
+  readonly handleHostPath: (request: IncomingMessage, path: string) => Promise<Reply | undefined>;
 };
 
-type Found = Extract<Match, { readonly found: "route" }>;
+type RouteMatch = Extract<RouteResult, { readonly found: "route" }>;
 
-/** Bytes from which on a body waits for its turn, and the milliseconds that it waits at most. */
-const large = 100_000;
-const patience = 60_000;
+/** Bodies of this size or more queue for a slot, for at most `largeBodyWaitMs`. */
+const largeBodyBytes = 100_000;
+const largeBodyWaitMs = 60_000;
 
 /**
- * Answers requests as an HTTP API in front of the functions would. Large bodies are let in by twos: on
- * its way into a function each becomes several times as large, and many would take the host's memory.
+ * Creates the request listener that emulates an API Gateway HTTP API in front of the functions. At
+ * most two large bodies are processed at once: each is copied several times on its way into a
+ * function, and more would exhaust the host's memory.
  */
-export const gateway = (parts: GatewayParts) => {
-  const { functions, invoke, clock, log, own } = parts;
-  const find = routeTable(functions);
-  const largeOnes = turns(2, patience);
+export const createGateway = (deps: GatewayDeps) => {
+  const { functions, invoke, clock, log, handleHostPath } = deps;
+  const findRoute = createRouter(functions);
+  const largeBodySlots = createSemaphore(2, largeBodyWaitMs);
 
   const reply = async (request: IncomingMessage, logged: { route: string }): Promise<Reply> => {
     const { method = "", url = "", headers } = request;
     const { accept } = headers;
     const [path = ""] = url.split("?");
-    const segments = segmentsOf(path);
-    if (!segments) return problem(400, accept);
-    const owned = await own(request, path);
-    if (owned) {
+    const segments = parsePathSegments(path);
+    if (!segments) return problemReply(400, accept);
+    const hostReply = await handleHostPath(request, path);
+    if (hostReply) {
       logged.route = `${method} /${segments[0] ?? ""}`;
-      return owned;
+      return hostReply;
     }
-    // HEAD is GET without the body; a route never sees it and so cannot act on it.
-    const seen = method === "HEAD" ? "GET" : method;
-    const match = find(seen, segments);
-    if (match.found === "nothing") return problem(404, accept);
+    // HEAD is routed as GET, and the body is dropped when the reply is sent.
+    const routedMethod = method === "HEAD" ? "GET" : method;
+    const match = findRoute(routedMethod, segments);
+    if (match.found === "nothing") return problemReply(404, accept);
     if (match.found === "other methods") {
-      return problem(405, accept, { allow: match.methods.join(", ") });
+      return problemReply(405, accept, { allow: match.methods.join(", ") });
     }
-    logged.route = `${seen} ${match.routeKey.split(" ")[1] ?? ""}`;
-    const isLarge = seen !== "GET" && !(Number(headers["content-length"]) < large);
-    const done = isLarge ? await largeOnes.take() : () => undefined;
-    if (!done) return problem(503, accept, { "retry-after": "10" });
+    logged.route = `${routedMethod} ${match.routeKey.split(" ")[1] ?? ""}`;
+    const isLarge = routedMethod !== "GET" && !(Number(headers["content-length"]) < largeBodyBytes);
+    const release = isLarge ? await largeBodySlots.acquire() : () => undefined;
+    if (!release) return problemReply(503, accept, { "retry-after": "10" });
     try {
-      return await answered(request, match, seen, url);
+      return await invokeRoute(request, match, routedMethod, url);
     } finally {
-      done();
+      release();
     }
   };
 
-  const answered = async (request: IncomingMessage, match: Found, method: string, url: string) => {
+  const invokeRoute = async (
+    request: IncomingMessage,
+    match: RouteMatch,
+    method: string,
+    url: string,
+  ) => {
     const { headers } = request;
     const { accept } = headers;
     const { name, routeKey, parameters } = match;
     const [path = "", ...rest] = url.split("?");
-    const withFile = (headers["content-type"] ?? "").startsWith("multipart/form-data");
-    const body = await limitedBody(request, withFile ? largestFileForm : largestBody);
-    if (!body) return problem(413, accept);
-    const event = httpEvent({
+    const isMultipart = (headers["content-type"] ?? "").startsWith("multipart/form-data");
+    const body = await readLimitedBody(request, isMultipart ? maxFileFormBytes : maxBodyBytes);
+    if (!body) return problemReply(413, accept);
+    const event = buildHttpEvent({
       routeKey,
       method,
       path,
@@ -88,9 +93,10 @@ export const gateway = (parts: GatewayParts) => {
       at: clock.now(),
     });
     const invocation = await invoke(name, JSON.stringify(event));
-    if (invocation.outcome === "throttled") return problem(503, accept, { "retry-after": "1" });
-    if (invocation.outcome !== "answered") return problem(500, accept);
-    return httpAnswer(invocation.payload) ?? problem(500, accept);
+    if (invocation.outcome === "throttled")
+      return problemReply(503, accept, { "retry-after": "1" });
+    if (invocation.outcome !== "answered") return problemReply(500, accept);
+    return parseHttpResult(invocation.payload) ?? problemReply(500, accept);
   };
 
   return (request: IncomingMessage, response: ServerResponse): void => {
@@ -100,15 +106,15 @@ export const gateway = (parts: GatewayParts) => {
       .catch((error: unknown) => {
         if (!request.complete && request.destroyed) return undefined;
         console.error("the gateway failed", error);
-        return problem(500, request.headers.accept);
+        return problemReply(500, request.headers.accept);
       })
-      .then((answer) => {
-        if (!answer) return;
-        sendReply(request, response, answer);
-        // The route and never the path: a link's path is what opens it.
+      .then((result) => {
+        if (!result) return;
+        sendReply(request, response, result);
+        // Log the route, never the path: a link's path contains its token.
         const milliseconds = Math.round(performance.now() - start);
         const at = new Date(clock.now()).toISOString();
-        log.write({ at, route: logged.route, status: answer.status, milliseconds });
+        log.write({ at, route: logged.route, status: result.status, milliseconds });
       })
       .catch(() => response.destroy());
   };

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 
-/** A request that found its route. */
-type Routed = {
+/** A request matched to a route. */
+type RoutedRequest = {
   readonly routeKey: string;
   readonly method: string;
   readonly path: string;
@@ -11,28 +11,28 @@ type Routed = {
   readonly parameters: Readonly<Record<string, string>>;
   readonly sourceIp: string;
   readonly requestId: string;
-  /** Milliseconds since 1970. */
+  /** Epoch milliseconds. */
   readonly at: number;
 };
 
-const text = /^(text\/.*|application\/(json|xml|javascript|.*\+json|.*\+xml))\s*(;|$)/i;
+const textContentType = /^(text\/.*|application\/(json|xml|javascript|.*\+json|.*\+xml))\s*(;|$)/i;
 
-/** The event that an HTTP API hands to a Lambda, payload format 2.0. */
-export const httpEvent = (request: Routed) => {
+/** Builds the event that an HTTP API sends to a Lambda function, in payload format 2.0. */
+export const buildHttpEvent = (request: RoutedRequest) => {
   const { routeKey, method, path, query, body, parameters, sourceIp, requestId, at } = request;
   const { cookie, ...others } = request.headers;
-  const headers = joined(others);
-  // As on AWS, a form's body counts as binary; only text and JSON arrive as they are.
-  const isBase64Encoded = body.length > 0 && !text.test(headers["content-type"] ?? "");
+  const headers = flattenHeaders(others);
+  // As on AWS, a form body is base64-encoded; only text types such as JSON are passed as they are.
+  const isBase64Encoded = body.length > 0 && !textContentType.test(headers["content-type"] ?? "");
 
   return {
     version: "2.0",
     routeKey,
     rawPath: path,
     rawQueryString: query,
-    ...(cookie !== undefined && { cookies: cookie.split(/;\s*/).filter((one) => one !== "") }),
+    ...(cookie !== undefined && { cookies: cookie.split(/;\s*/).filter((pair) => pair !== "") }),
     headers,
-    ...(query !== "" && { queryStringParameters: parametersIn(query) }),
+    ...(query !== "" && { queryStringParameters: parseQuery(query) }),
     ...(Object.keys(parameters).length > 0 && { pathParameters: parameters }),
     requestContext: {
       accountId: "000000000000",
@@ -57,15 +57,15 @@ export const httpEvent = (request: Routed) => {
   };
 };
 
-const joined = (headers: IncomingHttpHeaders): Readonly<Record<string, string>> =>
+const flattenHeaders = (headers: IncomingHttpHeaders): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(headers).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, typeof value === "string" ? value : value.join(",")]],
     ),
   );
 
-/** Several values of one name are joined by commas, as the format has it. */
-const parametersIn = (query: string): Readonly<Record<string, string>> => {
+/** Repeated parameters are joined with commas, as payload format 2.0 specifies. */
+const parseQuery = (query: string): Readonly<Record<string, string>> => {
   const all = new URLSearchParams(query);
   return Object.fromEntries([...all.keys()].map((name) => [name, all.getAll(name).join(",")]));
 };

@@ -1,38 +1,41 @@
 import type { IncomingMessage } from "node:http";
 import type { Invoke } from "../functions/invocation.ts";
-import { limitedBody } from "./limited-body.ts";
-import { json, type Reply } from "./reply.ts";
+import { readLimitedBody } from "./limited-body.ts";
+import { jsonReply, type Reply } from "./reply.ts";
 
 const pattern = /^\/2015-03-31\/functions\/([^/]+)\/invocations\/?$/;
-const largestPayload = 6 * 1024 * 1024;
+const maxPayloadBytes = 6 * 1024 * 1024;
 
-/** What the Invoke path calls: for an answer, or without waiting for one. */
-export type InvokeParts = {
+/** The invokers behind the Invoke API: `invoke` waits for the result, `invokeAsync` does not. */
+export type InvokeApiDeps = {
   readonly invoke: Invoke;
-  readonly later: (name: string, payload: string) => void;
+  readonly invokeAsync: (name: string, payload: string) => void;
 };
 
-/** Lambda's Invoke, for scripts and for a Step Functions from outside. */
-export const invokePath = ({ invoke, later }: InvokeParts) => {
+/**
+ * Creates the handler for Lambda's Invoke API, used by scripts and by an external Step Functions
+ * service.
+ */
+export const createInvokeApi = ({ invoke, invokeAsync }: InvokeApiDeps) => {
   return async (request: IncomingMessage, path: string): Promise<Reply | undefined> => {
     const [, address] = pattern.exec(path) ?? [];
     if (address === undefined) return undefined;
-    if (request.method !== "POST") return refusal(405, "MethodNotAllowedException", "POST only");
-    const body = await limitedBody(request, largestPayload);
-    if (!body) return refusal(413, "RequestTooLargeException", `over ${largestPayload} bytes`);
+    if (request.method !== "POST") return errorReply(405, "MethodNotAllowedException", "POST only");
+    const body = await readLimitedBody(request, maxPayloadBytes);
+    if (!body) return errorReply(413, "RequestTooLargeException", `over ${maxPayloadBytes} bytes`);
     const payload = body.toString();
     if (!isJson(payload)) {
-      return refusal(
+      return errorReply(
         400,
         "InvalidRequestContentException",
         "Could not parse request body into json",
       );
     }
-    const name = nameIn(address);
+    const name = parseFunctionName(address);
     const type = request.headers["x-amz-invocation-type"] ?? "RequestResponse";
     if (type === "DryRun") return { status: 204, headers: {}, body: "" };
     if (type === "Event") {
-      later(name, payload);
+      invokeAsync(name, payload);
       return { status: 202, headers: {}, body: "" };
     }
     return replyTo(name, await invoke(name, payload));
@@ -49,25 +52,25 @@ const replyTo = (name: string, invocation: Awaited<ReturnType<Invoke>>): Reply =
       return { status: 200, headers: { ...headers, "x-amz-function-error": "Unhandled" }, body };
     }
     case "throttled":
-      return refusal(429, "TooManyRequestsException", "Rate Exceeded.");
+      return errorReply(429, "TooManyRequestsException", "Rate Exceeded.");
     case "unknown":
-      return refusal(404, "ResourceNotFoundException", `Function not found: ${name}`);
+      return errorReply(404, "ResourceNotFoundException", `Function not found: ${name}`);
   }
 };
 
-const refusal = (status: number, type: string, message: string): Reply => {
-  const answer = json(status, { Type: "User", Message: message, message });
-  return { ...answer, headers: { ...answer.headers, "x-amzn-errortype": type } };
+const errorReply = (status: number, type: string, message: string): Reply => {
+  const reply = jsonReply(status, { Type: "User", Message: message, message });
+  return { ...reply, headers: { ...reply.headers, "x-amzn-errortype": type } };
 };
 
-/** A function may be called by name, by ARN or by part of one, with or without a version. */
-const nameIn = (address: string) => {
-  const plain = address.includes("%") ? decoded(address) : address;
+/** A function may be addressed by name, ARN or partial ARN, with or without a version. */
+const parseFunctionName = (address: string) => {
+  const plain = address.includes("%") ? decodeLeniently(address) : address;
   const [, name = plain] = /(?:^|:)function:([^:]+)/.exec(plain) ?? [];
   return name.split(":")[0] ?? name;
 };
 
-const decoded = (text: string) => {
+const decodeLeniently = (text: string) => {
   try {
     return decodeURIComponent(text);
   } catch {

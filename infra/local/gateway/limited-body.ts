@@ -1,18 +1,18 @@
 import type { IncomingMessage } from "node:http";
 
-/** Bytes that a form or a JSON request may not reach; files go to the store, never through here. */
-export const largestBody = 1_000_000;
+/** Form and JSON bodies must be smaller than this. Dossier files go straight to S3. */
+export const maxBodyBytes = 1_000_000;
 
-/** What a Lambda takes with its body as base64; only a form with a file may be that large. */
-export const largestFileForm = 4_500_000;
+/** The limit for a form with a file: what fits in a Lambda payload once base64-encoded. */
+export const maxFileFormBytes = 4_500_000;
 
-/** What is read and thrown away so that the sender gets to hear the answer, before hanging up. */
-const largestWaste = 32_000_000;
+/** An oversized body is drained up to this size, so that the client receives the error response. */
+const maxDrainBytes = 32_000_000;
 
-/** Reads a request's body; `undefined` when it reaches the limit. */
-export const limitedBody = async (
+/** Reads a request body. Returns `undefined` if it reaches `limit` bytes. */
+export const readLimitedBody = async (
   request: IncomingMessage,
-  limit = largestBody,
+  limit = maxBodyBytes,
 ): Promise<Buffer | undefined> => {
   const parts: Buffer[] = [];
   let length = 0;
@@ -21,7 +21,7 @@ export const limitedBody = async (
     length += part.length;
     if (length < limit) parts.push(part);
     else parts.length = 0;
-    if (length > largestWaste) break;
+    if (length > maxDrainBytes) break;
   }
   return length < limit ? Buffer.concat(parts) : undefined;
 };

@@ -1,15 +1,15 @@
-import { markup, plainPage, plainPageHeaders } from "../emulators/plain-page.ts";
-import type { Running } from "../states/states-service.ts";
-import { json, type Reply } from "./reply.ts";
+import { markup, renderPlainPage, plainPageHeaders } from "../emulators/plain-page.ts";
+import type { ExecutionInfo } from "../states/states-service.ts";
+import { jsonReply, type Reply } from "./reply.ts";
 
-/** The executions as a page for a browser, as JSON for everyone else. */
-export const localExecutions = (executions: readonly Running[], accept = ""): Reply => {
-  if (!accept.includes("text/html")) return json(200, executions);
+/** Renders the list of workflow executions: HTML for browsers, JSON for other clients. */
+export const renderExecutions = (executions: readonly ExecutionInfo[], accept = ""): Reply => {
+  if (!accept.includes("text/html")) return jsonReply(200, executions);
   const rows = executions.map(
     ({ machine, name, status, currentState }) =>
-      markup`<li class="row"><b>${name}</b><small>${machine} · ${words[status] ?? status} · ${currentState}</small></li>`,
+      markup`<li class="row"><b>${name}</b><small>${machine} · ${statusLabels[status] ?? status} · ${currentState}</small></li>`,
   );
-  const body = plainPage({
+  const body = renderPlainPage({
     title: "Quy trình",
     body: markup`
 <p><a href="/_local">← Máy chạy thử</a></p>
@@ -20,7 +20,7 @@ export const localExecutions = (executions: readonly Running[], accept = ""): Re
   return { status: 200, headers: plainPageHeaders, body };
 };
 
-const words: Readonly<Record<string, string>> = {
+const statusLabels: Readonly<Record<string, string>> = {
   RUNNING: "Đang chạy",
   SUCCEEDED: "Đã xong",
   FAILED: "Hỏng",

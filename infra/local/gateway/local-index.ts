@@ -1,12 +1,12 @@
 import type { VirtualClock } from "../clock.ts";
-import { markup, plainPage, plainPageHeaders } from "../emulators/plain-page.ts";
+import { markup, renderPlainPage, plainPageHeaders } from "../emulators/plain-page.ts";
 import type { Reply } from "./reply.ts";
 
 const steps = [
-  { advance: "PT1H", words: "1 giờ" },
-  { advance: "P1D", words: "1 ngày" },
-  { advance: "P3D", words: "3 ngày" },
-  { advance: "P30D", words: "30 ngày" },
+  { advance: "PT1H", label: "1 giờ" },
+  { advance: "P1D", label: "1 ngày" },
+  { advance: "P3D", label: "3 ngày" },
+  { advance: "P30D", label: "30 ngày" },
 ];
 
 const vietnamTime = new Intl.DateTimeFormat("vi-VN", {
@@ -15,14 +15,17 @@ const vietnamTime = new Intl.DateTimeFormat("vi-VN", {
   timeZone: "Asia/Ho_Chi_Minh",
 });
 
-/** The first page of the embedded host itself: mailbox, clock, executions. */
-export const localIndex = (clock: VirtualClock): Reply => {
+/**
+ * Renders the `/_local` page, with the clock controls and links to the mailbox, sign-in and
+ * executions.
+ */
+export const renderLocalIndex = (clock: VirtualClock): Reply => {
   const now = new Date(clock.now());
   const buttons = steps.map(
-    ({ advance, words }) =>
-      markup`<p><button class="button" name="advance" value="${advance}">Cho đồng hồ chạy thêm ${words}</button></p>`,
+    ({ advance, label }) =>
+      markup`<p><button class="button" name="advance" value="${advance}">Cho đồng hồ chạy thêm ${label}</button></p>`,
   );
-  const body = plainPage({
+  const body = renderPlainPage({
     title: "Máy chạy thử",
     body: markup`
 <h1>Máy chạy thử</h1>

@@ -1,23 +1,23 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import * as z from "zod";
-import { wayInKey, type WayIn } from "../../../schemas/web-session.ts";
+import { oneTimeCredentialKey, type OneTimeCredential } from "../../../schemas/web-session.ts";
 import type { Access } from "../access.ts";
-import { awsCall } from "../aws-call.ts";
+import { createAwsCaller } from "../aws-call.ts";
 import type { VirtualClock } from "../clock.ts";
-import { peoplePage, type Person } from "../demo/people-page.ts";
+import { renderPeoplePage, type SignInUser } from "../demo/people-page.ts";
 import { plainPageHeaders } from "../emulators/plain-page.ts";
-import { product } from "../product.ts";
+import { localConfig } from "../product.ts";
 import type { Endpoints } from "../settings.ts";
-import { cookieJar } from "./cookie-jar.ts";
-import { limitedBody } from "./limited-body.ts";
-import { json, seeOther, type Reply } from "./reply.ts";
+import { createCookieJar } from "./cookie-jar.ts";
+import { readLimitedBody } from "./limited-body.ts";
+import { jsonReply, seeOther, type Reply } from "./reply.ts";
 
-const Wanted = z.object({ email: z.email().toLowerCase() });
+const SignInInput = z.object({ email: z.email().toLowerCase() });
 
-/** Where somebody is signed in, and who there is to choose from. */
-export type SignInParts = {
-  readonly people: readonly Person[];
+/** The dependencies of the local sign-in page, including the users that it offers. */
+export type LocalSignInDeps = {
+  readonly people: readonly SignInUser[];
   readonly access: Access;
   readonly clock: VirtualClock;
   readonly endpoints: Endpoints;
@@ -25,70 +25,78 @@ export type SignInParts = {
 };
 
 /**
- * Signs a registered person in without a mail: puts a way in where the product keeps those that it mails,
- * and goes in by it. A form leads to the first page, a program gets the cookie.
+ * Creates the handler that signs in a registered user without an email: it stores a sign-in code as
+ * the product would, then redeems it. A form is redirected to the home page; a JSON client gets the
+ * cookie.
  */
-export const localSignIn =
-  ({ access, clock, endpoints, publicUrl, people }: SignInParts) =>
+export const createSignInHandler =
+  ({ access, clock, endpoints, publicUrl, people }: LocalSignInDeps) =>
   async (request: IncomingMessage): Promise<Reply> => {
-    const text = (await limitedBody(request))?.toString() ?? "";
-    // By its look and not by its type: curl calls everything a form.
+    const text = (await readLimitedBody(request))?.toString() ?? "";
+    // Detect a form by content, because curl sends a form content type by default.
     const isForm = /^\s*email=/.test(text);
-    const fields = isForm ? Object.fromEntries(new URLSearchParams(text)) : read(text);
-    const wanted = Wanted.safeParse(fields);
-    const refuse = (status: number, detail: string) =>
+    const fields = isForm ? Object.fromEntries(new URLSearchParams(text)) : parseJson(text);
+    const input = SignInInput.safeParse(fields);
+    const reject = (status: number, detail: string) =>
       isForm
-        ? showPeople({ people }, status, new URLSearchParams(text).get("email") ?? "")
-        : json(status, { title: "Nobody was signed in", status, detail });
-    if (!wanted.success) return refuse(400, 'say {"email":"ten@example.vn"}');
+        ? signInPageReply({ people }, status, new URLSearchParams(text).get("email") ?? "")
+        : jsonReply(status, { title: "Sign-in failed", status, detail });
+    if (!input.success) return reject(400, 'say {"email":"ten@example.vn"}');
 
     const code = randomBytes(32).toString("base64url");
     const expires = new Date(clock.now() + 60_000).toISOString();
-    await keepWay({ access, endpoints }, code, { ...wanted.data, returnTo: "/", expires });
+    await storeSignInCode({ access, endpoints }, code, { ...input.data, returnTo: "/", expires });
     const { headers, status } = await fetch(`${publicUrl}/sign-in/code`, {
       method: "POST",
       redirect: "manual",
       body: new URLSearchParams({ code }),
     });
-    if (status !== 303) return refuse(404, "the product knows nobody with this address");
+    if (status !== 303) return reject(404, "no registered user has this address");
     const cookies = headers.getSetCookie();
-    const jar = cookieJar();
-    jar.keep({ headers });
-    return { ...(isForm ? seeOther("/") : json(200, jar.header())), cookies };
+    const jar = createCookieJar();
+    jar.store({ headers });
+    return { ...(isForm ? seeOther("/") : jsonReply(200, jar.header())), cookies };
   };
 
-/** Keeps a way in as the product does, with its stamp. */
-const keepWay = async (
-  { access, endpoints: { dynamodb, kms } }: Pick<SignInParts, "access" | "endpoints">,
+/** Stores a signed sign-in code record in the product's format. */
+const storeSignInCode = async (
+  { access, endpoints: { dynamodb, kms } }: Pick<LocalSignInDeps, "access" | "endpoints">,
   code: string,
-  { email, expires, returnTo }: Required<Pick<WayIn, "email" | "expires" | "returnTo">>,
+  { email, expires, returnTo }: Required<Pick<OneTimeCredential, "email" | "expires" | "returnTo">>,
 ): Promise<void> => {
   const hash = createHash("sha256").update(code).digest("hex");
-  // What is stamped has its names in this order.
-  const stamped = JSON.stringify({ email, expires, hash, returnTo });
-  const keys = awsCall({ url: kms, name: "kms", target: "TrentService" }, access);
-  const { Signature: stamp } = await keys("Sign", {
-    KeyId: product.keys.access,
+  // The signed JSON must have its keys in this order.
+  const signedJson = JSON.stringify({ email, expires, hash, returnTo });
+  const callKms = createAwsCaller({ url: kms, name: "kms", target: "TrentService" }, access);
+  const { Signature: stamp } = await callKms("Sign", {
+    KeyId: localConfig.keys.access,
     SigningAlgorithm: "ECDSA_SHA_256",
     MessageType: "RAW",
-    Message: createHash("sha256").update(stamped).digest("base64"),
+    Message: createHash("sha256").update(signedJson).digest("base64"),
   });
-  const item = { ...wayInKey(hash), email, expires, returnTo, stamp: String(stamp) };
-  const table = awsCall({ url: dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, access);
-  await table("PutItem", {
-    TableName: product.tables.work,
+  const item = { ...oneTimeCredentialKey(hash), email, expires, returnTo, stamp: String(stamp) };
+  const callDynamodb = createAwsCaller(
+    { url: dynamodb, name: "dynamodb", target: "DynamoDB_20120810" },
+    access,
+  );
+  await callDynamodb("PutItem", {
+    TableName: localConfig.tables.work,
     Item: Object.fromEntries(Object.entries(item).map(([name, value]) => [name, { S: value }])),
   });
 };
 
-/** The page on which one chooses whom to be. */
-export const showPeople = (
-  { people }: Pick<SignInParts, "people">,
+/** Returns the local sign-in page, on which the user picks whom to sign in as. */
+export const signInPageReply = (
+  { people }: Pick<LocalSignInDeps, "people">,
   status = 200,
-  refused?: string,
-): Reply => ({ status, headers: plainPageHeaders, body: peoplePage({ people, refused }) });
+  unknownEmail?: string,
+): Reply => ({
+  status,
+  headers: plainPageHeaders,
+  body: renderPeoplePage({ people, unknownEmail }),
+});
 
-const read = (text: string): unknown => {
+const parseJson = (text: string): unknown => {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,40 +1,45 @@
 import { createServer, type RequestListener, type Server } from "node:http";
-import { codeOf } from "../reason-of.ts";
+import { errorCodeOf } from "../reason-of.ts";
 
-/** Servers on this machine's own addresses, one port. */
-type Loopback = { readonly port: number; readonly close: () => Promise<void> };
+type LoopbackServers = { readonly port: number; readonly close: () => Promise<void> };
 
 /**
- * Listens on both loopback addresses, since `localhost` may mean either, and on no other. Port 0
- * takes any that is free.
+ * Listens on the IPv4 and IPv6 loopback addresses only, since `localhost` may resolve to either.
+ * Port 0 picks a free port.
  */
-export const loopback = async (listener: RequestListener, port: number): Promise<Loopback> => {
-  const four = serverOf(listener);
-  const taken = await listen(four, port, "127.0.0.1");
-  const six = serverOf(listener);
+export const listenOnLoopback = async (
+  listener: RequestListener,
+  port: number,
+): Promise<LoopbackServers> => {
+  const ipv4Server = createHttpServer(listener);
+  const boundPort = await listen(ipv4Server, port, "127.0.0.1");
+  const ipv6Server = createHttpServer(listener);
   try {
-    await listen(six, taken, "::1");
+    await listen(ipv6Server, boundPort, "::1");
   } catch (error) {
-    const absent = ["EADDRNOTAVAIL", "EAFNOSUPPORT", "EINVAL"].includes(codeOf(error) ?? "");
-    if (!absent) {
-      await stop(four);
+    const isIpv6Unavailable = ["EADDRNOTAVAIL", "EAFNOSUPPORT", "EINVAL"].includes(
+      errorCodeOf(error) ?? "",
+    );
+    if (!isIpv6Unavailable) {
+      await stop(ipv4Server);
       throw error;
     }
   }
   return {
-    port: taken,
+    port: boundPort,
     close: async () => {
-      await Promise.all([stop(four), stop(six)]);
+      await Promise.all([stop(ipv4Server), stop(ipv6Server)]);
     },
   };
 };
 
-const serverOf = (listener: RequestListener) => {
+const createHttpServer = (listener: RequestListener) => {
   const server = createServer(listener);
-  // A client that sends nothing, or a byte a minute, holds nothing up but itself.
+  // Time out clients that send nothing or very slowly.
   server.headersTimeout = 15_000;
   server.requestTimeout = 60_000;
-  // Longer than a client is likely to stay idle: one that sends as we close loses its request.
+  // Longer than a client is likely to stay idle: a request sent while the connection closes is
+  // lost.
   server.keepAliveTimeout = 120_000;
   return server;
 };

@@ -1,63 +1,67 @@
 import type { IncomingMessage } from "node:http";
 import type { Mailbox } from "../emulators/mail/mailbox.ts";
-import type { Running } from "../states/states-service.ts";
-import { invokePath, type InvokeParts } from "./invoke-path.ts";
-import { localClock } from "./local-clock.ts";
-import { localExecutions } from "./local-executions.ts";
-import { localIndex } from "./local-index.ts";
-import { localMail } from "./local-mail.ts";
-import { localSignIn, showPeople, type SignInParts } from "./local-sign-in.ts";
-import { problem } from "./problem.ts";
-import { json, type Reply } from "./reply.ts";
+import type { ExecutionInfo } from "../states/states-service.ts";
+import { createInvokeApi, type InvokeApiDeps } from "./invoke-path.ts";
+import { createClockHandler } from "./local-clock.ts";
+import { renderExecutions } from "./local-executions.ts";
+import { renderLocalIndex } from "./local-index.ts";
+import { createMailHandler } from "./local-mail.ts";
+import { createSignInHandler, signInPageReply, type LocalSignInDeps } from "./local-sign-in.ts";
+import { problemReply } from "./problem.ts";
+import { jsonReply, type Reply } from "./reply.ts";
 
-/** What the paths of the embedded host itself show. */
-type OwnParts = InvokeParts &
-  SignInParts & {
+type HostPathDeps = InvokeApiDeps &
+  LocalSignInDeps & {
     readonly mailbox: Mailbox | undefined;
-    readonly executions: () => readonly Running[];
+    readonly executions: () => readonly ExecutionInfo[];
   };
 
-/** Where one chooses whom to sign in as. */
+/** The path of the local sign-in page, which needs no emailed code. */
 export const signInPath = "/_local/sign-in";
 
-type Show = (request: IncomingMessage) => Reply | Promise<Reply>;
+type PathHandler = (request: IncomingMessage) => Reply | Promise<Reply>;
 
-/** Answers the paths that exist on this machine only, to callers on this machine only. */
-export const ownPaths = (parts: OwnParts) => {
-  const { clock, endpoints, mailbox, executions } = parts;
-  const invoke = invokePath(parts);
-  const pages: Readonly<Record<string, Readonly<Record<string, Show>>>> = {
-    "/_local": { GET: () => localIndex(clock) },
-    "/_local/clock": { GET: localClock(clock), POST: localClock(clock) },
-    "/_local/executions": { GET: ({ headers }) => localExecutions(executions(), headers.accept) },
-    [signInPath]: { GET: () => showPeople(parts), POST: localSignIn(parts) },
-    "/_local/mail": { GET: localMail(mailbox) },
-    "/_local/endpoints": { GET: () => json(200, endpoints) },
+/**
+ * Creates the handler for the embedded host's own paths, `/_local/*` and Lambda's Invoke API. Only
+ * local, same-origin requests are allowed.
+ */
+export const createHostPathHandler = (deps: HostPathDeps) => {
+  const { clock, endpoints, mailbox, executions } = deps;
+  const invoke = createInvokeApi(deps);
+  const pages: Readonly<Record<string, Readonly<Record<string, PathHandler>>>> = {
+    "/_local": { GET: () => renderLocalIndex(clock) },
+    "/_local/clock": { GET: createClockHandler(clock), POST: createClockHandler(clock) },
+    "/_local/executions": { GET: ({ headers }) => renderExecutions(executions(), headers.accept) },
+    [signInPath]: { GET: () => signInPageReply(deps), POST: createSignInHandler(deps) },
+    "/_local/mail": { GET: createMailHandler(mailbox) },
+    "/_local/endpoints": { GET: () => jsonReply(200, endpoints) },
   };
 
   return async (request: IncomingMessage, path: string): Promise<Reply | undefined> => {
     const { accept } = request.headers;
     const isLocal = path === "/_local" || path.startsWith("/_local/");
     if (!isLocal && !path.startsWith("/2015-03-31/")) return undefined;
-    if (!fromHere(request)) return problem(403, accept);
-    if (!isLocal) return (await invoke(request, path)) ?? problem(404, accept);
+    if (!isLocalSameOrigin(request)) return problemReply(403, accept);
+    if (!isLocal) return (await invoke(request, path)) ?? problemReply(404, accept);
 
     const page = pages[path.replace(/^(\/_local\/mail)\/.*$|\/$/, "$1")];
-    if (!page) return problem(404, accept);
-    const show = page[request.method === "HEAD" ? "GET" : (request.method ?? "")];
-    return show ? show(request) : problem(405, accept, { allow: Object.keys(page).join(", ") });
+    if (!page) return problemReply(404, accept);
+    const handle = page[request.method === "HEAD" ? "GET" : (request.method ?? "")];
+    return handle
+      ? handle(request)
+      : problemReply(405, accept, { allow: Object.keys(page).join(", ") });
   };
 };
 
-const local = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
+const localHostPattern = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
 /**
- * Whether a request was meant for this machine by someone on it. A page elsewhere can make a browser
- * send requests here, or give its own name this address; neither may read the mailbox or sign in.
+ * Guards against CSRF and DNS rebinding: another site must not be able to read the mailbox or sign
+ * in through the user's browser.
  */
-const fromHere = ({ headers }: IncomingMessage): boolean => {
+const isLocalSameOrigin = ({ headers }: IncomingMessage): boolean => {
   const { host = "", origin } = headers;
   const site = headers["sec-fetch-site"];
-  if (!local.test(host) || site === "cross-site") return false;
+  if (!localHostPattern.test(host) || site === "cross-site") return false;
   return origin === undefined || origin === `http://${host}`;
 };

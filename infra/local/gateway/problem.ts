@@ -1,5 +1,5 @@
 import { prefersJson } from "../../../schemas/prefers-json.ts";
-import { markup, plainPage, plainPageHeaders } from "../emulators/plain-page.ts";
+import { markup, renderPlainPage, plainPageHeaders } from "../emulators/plain-page.ts";
 import type { Reply } from "./reply.ts";
 
 const problems = {
@@ -15,11 +15,11 @@ const problems = {
   503: ["Hệ thống đang bận", "Chưa có gì được ghi. Hãy thử lại sau ít phút."],
 } as const;
 
-/** A status that the gateway answers by itself. */
+/** A status that the gateway returns without a function's response. */
 type ProblemStatus = keyof typeof problems;
 
-/** An error that no function answered: a page for people, problem details for programs. */
-export const problem = (
+/** Builds a gateway error reply: an HTML page for browsers, or problem details for JSON clients. */
+export const problemReply = (
   status: ProblemStatus,
   accept: string | undefined,
   headers: Readonly<Record<string, string>> = {},
@@ -36,7 +36,7 @@ export const problem = (
       body: JSON.stringify({ type: "about:blank", title, status, detail }),
     };
   }
-  const body = plainPage({
+  const body = renderPlainPage({
     title,
     body: markup`<h1>${title}</h1>\n<p>${detail}</p>\n<p><a href="/">Về trang đầu</a></p>`,
   });

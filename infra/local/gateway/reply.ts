@@ -1,4 +1,4 @@
-/** An answer of the gateway before it is written. */
+/** An HTTP response of the local gateway, before it is sent. */
 export type Reply = {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
@@ -6,14 +6,14 @@ export type Reply = {
   readonly body: string | Buffer;
 };
 
-/** An answer as JSON. */
-export const json = (status: number, value: unknown): Reply => ({
+/** Builds an uncacheable JSON reply. */
+export const jsonReply = (status: number, value: unknown): Reply => ({
   status,
   headers: { "content-type": "application/json; charset=utf-8", "cache-control": "no-store" },
   body: JSON.stringify(value),
 });
 
-/** Sends a browser on to another address with a GET. */
+/** Builds a 303 redirect. */
 export const seeOther = (location: string): Reply => ({
   status: 303,
   headers: { location, "cache-control": "no-store" },

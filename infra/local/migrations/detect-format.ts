@@ -3,12 +3,12 @@ import { join } from "node:path";
 import * as z from "zod";
 import { formatMarkerKey, registryLayoutKey } from "../../../schemas/data-format.ts";
 import type { Access } from "../access.ts";
-import { awsCall } from "../aws-call.ts";
+import { createAwsCaller } from "../aws-call.ts";
 import { startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
-import { stampFiles } from "../emulators/kms/key-ring.ts";
-import { product } from "../product.ts";
+import { ellipticKeyFiles } from "../emulators/kms/key-ring.ts";
+import { localConfig } from "../product.ts";
 import { endpointVariables } from "../settings.ts";
-import { tables } from "../tables.ts";
+import { tableDefinitions } from "../tables.ts";
 
 /**
  * The format of a used folder that has no marker. Format 1 had no signing keys, but neither has a later folder
@@ -17,17 +17,17 @@ import { tables } from "../tables.ts";
 export const detectFormat = async (
   folder: string,
   access: Access,
-  outside: Readonly<Record<string, string | undefined>>,
+  env: Readonly<Record<string, string | undefined>>,
 ): Promise<1 | 2> => {
-  if (stampFiles.some((file) => existsSync(join(folder, "kms", file)))) return 2;
-  const url = outside[endpointVariables.dynamodb] ?? "";
+  if (ellipticKeyFiles.some((file) => existsSync(join(folder, "kms", file)))) return 2;
+  const url = env[endpointVariables.dynamodb] ?? "";
   if (url !== "") return formatOfTable(url, access);
   // Starting the database would create an empty one and hide the loss.
   if (!existsSync(join(folder, "dynamodb/tables.sqlite"))) return 2;
   const database = await startDynamodb({
     folder: join(folder, "dynamodb"),
     access,
-    tables,
+    tables: tableDefinitions,
   });
   try {
     return await formatOfTable(database.url, access);
@@ -43,12 +43,12 @@ const ScanPage = z.object({
 });
 
 const formatOfTable = async (url: string, access: Access): Promise<1 | 2> => {
-  const call = awsCall({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
+  const call = createAwsCaller({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   let scanned = 0;
   let startKey: unknown;
   do {
     const response = await call("Scan", {
-      TableName: product.tables.work,
+      TableName: localConfig.tables.work,
       ConsistentRead: true,
       Select: "COUNT",
       FilterExpression: "attribute_exists(stamp) OR PK IN (:layout, :marker)",

@@ -1,14 +1,18 @@
 import { join } from "node:path";
-import { currentFormat, FormatMarker, newerFormatMessage } from "../../../schemas/data-format.ts";
+import {
+  currentDataFormat,
+  FormatMarker,
+  newerFormatMessage,
+} from "../../../schemas/data-format.ts";
 import { productVersion } from "../../product-version.ts";
-import { readKept, writeKept } from "../kept-file.ts";
+import { readTextFile, writeFileAtomically } from "../kept-file.ts";
 import { StartFailure } from "../reason-of.ts";
 
 const markerPath = (folder: string) => join(folder, "format.json");
 
 /** The format marker of a data folder or backup; formats 1 and 2 have none. Refuses a newer format. */
 export const readFolderMarker = (folder: string): FormatMarker | undefined => {
-  const text = readKept(markerPath(folder));
+  const text = readTextFile(markerPath(folder));
   if (text === undefined) return undefined;
   const marker = parseMarker(text);
   if (!marker) {
@@ -16,7 +20,7 @@ export const readFolderMarker = (folder: string): FormatMarker | undefined => {
       `${markerPath(folder)} is corrupt: put it back from a backup, because it states the format of the data`,
     );
   }
-  if (marker.format > currentFormat) throw new StartFailure(newerFormatMessage(folder, marker));
+  if (marker.format > currentDataFormat) throw new StartFailure(newerFormatMessage(folder, marker));
   return marker;
 };
 
@@ -28,6 +32,7 @@ const parseMarker = (text: string): FormatMarker | undefined => {
   }
 };
 
+/** Records a data folder's format and completed migrations in its `format.json`. */
 export const writeFolderMarker = (
   folder: string,
   { format, completed }: Pick<FormatMarker, "completed" | "format">,
@@ -38,5 +43,5 @@ export const writeFolderMarker = (
     completed,
   };
   const text = `${JSON.stringify(marker)}\n`;
-  if (readKept(markerPath(folder)) !== text) writeKept(markerPath(folder), text);
+  if (readTextFile(markerPath(folder)) !== text) writeFileAtomically(markerPath(folder), text);
 };

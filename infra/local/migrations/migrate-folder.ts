@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import {
-  currentFormat,
+  currentDataFormat,
   type FormatMarker,
   type MigrateDataInput,
   MigrateDataOutput,
@@ -9,9 +9,9 @@ import {
 import { productVersion } from "../../product-version.ts";
 import type { Access } from "../access.ts";
 import { createMissingKeys } from "../emulators/kms/key-ring.ts";
-import { reasonOf, StartFailure } from "../reason-of.ts";
+import { describeError, StartFailure } from "../reason-of.ts";
 import { endpointVariables } from "../settings.ts";
-import { mustBeWhole, wasUsed } from "../used-folder.ts";
+import { assertFolderComplete, wasFolderUsed } from "../used-folder.ts";
 import { detectFormat } from "./detect-format.ts";
 import { readFolderMarker, writeFolderMarker } from "./folder-marker.ts";
 
@@ -24,19 +24,19 @@ type FolderState = Pick<FormatMarker, "completed" | "format">;
 export const prepareFolder = async (
   folder: string,
   access: Access,
-  outside: Readonly<Record<string, string | undefined>>,
+  env: Readonly<Record<string, string | undefined>>,
 ): Promise<FolderState> => {
   const state: FolderState = readFolderMarker(folder) ?? {
-    format: wasUsed(folder) ? await detectFormat(folder, access, outside) : currentFormat,
+    format: wasFolderUsed(folder) ? await detectFormat(folder, access, env) : currentDataFormat,
     completed: [],
   };
   const keyMigration = pendingMigrations(state).find(({ scope }) => scope === "keys");
-  mustBeWhole(folder, outside, { hasSigningKeys: keyMigration === undefined });
+  assertFolderComplete(folder, env, { hasSigningKeys: keyMigration === undefined });
   if (!keyMigration) return state;
 
   // Stored first: with only some of the new keys, an unmarked folder would look as if it had lost the others.
   writeFolderMarker(folder, state);
-  if ((outside[endpointVariables.kms] ?? "") === "") await createMissingKeys(join(folder, "kms"));
+  if ((env[endpointVariables.kms] ?? "") === "") await createMissingKeys(join(folder, "kms"));
   const migrated: FolderState = {
     format: state.format,
     completed: [...state.completed, keyMigration.name],
@@ -57,7 +57,7 @@ export const migrateTable = async (
   };
   const output = await invoke("MigrateData", input).catch((error: unknown) => {
     throw new StartFailure(
-      `the migration of ${folder} stopped (${reasonOf(error)}): start again to resume it`,
+      `the migration of ${folder} stopped (${describeError(error)}): start again to resume it`,
       { cause: error },
     );
   });

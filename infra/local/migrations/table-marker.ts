@@ -1,12 +1,12 @@
 import * as z from "zod";
 import {
-  currentFormat,
+  currentDataFormat,
   formatMarkerKey,
   newerFormatMessage,
 } from "../../../schemas/data-format.ts";
 import type { Access } from "../access.ts";
-import { awsCall } from "../aws-call.ts";
-import { product } from "../product.ts";
+import { createAwsCaller } from "../aws-call.ts";
+import { localConfig } from "../product.ts";
 import { StartFailure } from "../reason-of.ts";
 
 const MarkerItem = z.object({
@@ -19,9 +19,9 @@ const MarkerItem = z.object({
  * data folder.
  */
 export const readTableFormat = async (url: string, access: Access): Promise<number | undefined> => {
-  const call = awsCall({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
+  const call = createAwsCaller({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   const { Item } = await call("GetItem", {
-    TableName: product.tables.work,
+    TableName: localConfig.tables.work,
     ConsistentRead: true,
     Key: {
       PK: { S: formatMarkerKey.PK },
@@ -30,9 +30,9 @@ export const readTableFormat = async (url: string, access: Access): Promise<numb
   });
   if (Item === undefined) return undefined;
   const { format, writtenBy } = MarkerItem.parse(Item);
-  if (format.N <= currentFormat) return format.N;
+  if (format.N <= currentDataFormat) return format.N;
   throw new StartFailure(
-    newerFormatMessage(`the table ${product.tables.work}`, {
+    newerFormatMessage(`the table ${localConfig.tables.work}`, {
       format: format.N,
       writtenBy: writtenBy.S,
     }),

@@ -1,59 +1,69 @@
-import { type AwardCode, awardOf } from "../../../schemas/catalogue/awards.ts";
-import type { GrantedFigures } from "../../../schemas/catalogue/granted-figures.ts";
+import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
+import type { PublishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
 
-/** One award as it was granted beside what the source says. */
-export type Compared = {
+/** One award's counts in the simulated season beside the published figures. */
+export type AwardComparison = {
   readonly award: AwardFigure["award"];
   readonly source: Totals;
   readonly granted: Totals;
-  /** Granted and not in the source, or, below nought, the other way about. */
+  /** Granted minus source. */
   readonly difference: Totals;
 };
 
-/** Compares award by award; one that only one side knows stands against nought. */
-export const compare = (
+/**
+ * Compares the granted counts with the source, per award. An award missing on one side counts as
+ * zero.
+ */
+export const compareAwards = (
   source: readonly AwardFigure[],
   granted: readonly AwardFigure[],
-): Compared[] => {
+): AwardComparison[] => {
   const awards = [...new Set([...source, ...granted].map(({ award }) => award))];
   return awards.map((award) => {
-    const of = (rows: readonly AwardFigure[]) =>
-      totalsOf(rows.filter((row) => row.award === award));
-    const [wanted, given] = [of(source), of(granted)];
-    return { award, source: wanted, granted: given, difference: minus(given, wanted) };
+    const totalsIn = (rows: readonly AwardFigure[]) =>
+      sumTotals(rows.filter((row) => row.award === award));
+    const [expected, actual] = [totalsIn(source), totalsIn(granted)];
+    return { award, source: expected, granted: actual, difference: subtract(actual, expected) };
   });
 };
 
 /** Whether every award was granted exactly as often as in the source. */
-export const isExact = (rows: readonly Compared[]): boolean =>
+export const matchesSource = (rows: readonly AwardComparison[]): boolean =>
   rows.every(({ difference }) => difference.collectives === 0 && difference.individuals === 0);
 
-const minus = (one: Totals, two: Totals): Totals => ({
-  collectives: one.collectives - two.collectives,
-  individuals: one.individuals - two.individuals,
+const subtract = (a: Totals, b: Totals): Totals => ({
+  collectives: a.collectives - b.collectives,
+  individuals: a.individuals - b.individuals,
 });
 
-/** The comparison as lines of text, with the sums in the last. */
-export const awardTable = (rows: readonly Compared[]): string => {
-  const sum = (side: "source" | "granted" | "difference") => totalsOf(rows.map((row) => row[side]));
+/** Formats the comparison as a text table with a totals row. */
+export const formatAwardTable = (rows: readonly AwardComparison[]): string => {
+  const sum = (side: "source" | "granted" | "difference") =>
+    sumTotals(rows.map((row) => row[side]));
   const all = { source: sum("source"), granted: sum("granted"), difference: sum("difference") };
   const lines = [
     ["award", "", "source", "", "", "granted", "", "difference"],
     ["", "", "collect.", "individ.", "", "collect.", "individ.", ""],
-    ...rows.map((row) => cells(row.award, awardOf(row.award).name.vi, row)),
-    cells("all", `${allOf(all.source)} in the source, ${allOf(all.granted)} granted`, all),
+    ...rows.map((row) => cells(row.award, getAward(row.award).name.vi, row)),
+    cells(
+      "all",
+      `${countAwardees(all.source)} in the source, ${countAwardees(all.granted)} granted`,
+      all,
+    ),
   ];
-  const widths = (lines[0] ?? []).map((_, at) =>
-    Math.max(...lines.map((line) => (line[at] ?? "").length)),
+  const widths = (lines[0] ?? []).map((_, column) =>
+    Math.max(...lines.map((line) => (line[column] ?? "").length)),
   );
-  const drawn = lines.map((line) => line.map((cell, at) => padded(cell, at, widths)).join("  "));
+  const formatted = lines.map((line) =>
+    line.map((cell, column) => padCell(cell, column, widths)).join("  "),
+  );
   const rule = widths.map((width) => "─".repeat(width)).join("──");
-  return [...drawn.slice(0, 2), rule, ...drawn.slice(2, -1), rule, ...drawn.slice(-1)]
+  return [...formatted.slice(0, 2), rule, ...formatted.slice(2, -1), rule, ...formatted.slice(-1)]
     .map((line) => line.trimEnd())
     .join("\n");
 };
 
-type Sides = Pick<Compared, "source" | "granted" | "difference">;
+type Sides = Pick<AwardComparison, "source" | "granted" | "difference">;
 
 const cells = (award: string, name: string, { source, granted, difference }: Sides): string[] => [
   award,
@@ -63,33 +73,32 @@ const cells = (award: string, name: string, { source, granted, difference }: Sid
   "",
   String(granted.collectives),
   String(granted.individuals),
-  inWords(difference),
+  formatDifference(difference),
 ];
 
-const inWords = ({ collectives, individuals }: Totals): string =>
+const formatDifference = ({ collectives, individuals }: Totals): string =>
   collectives === 0 && individuals === 0
     ? "none"
-    : `${signed(collectives)} / ${signed(individuals)}`;
+    : `${withSign(collectives)} / ${withSign(individuals)}`;
 
-const signed = (value: number): string => (value > 0 ? `+${value}` : String(value));
+const withSign = (value: number): string => (value > 0 ? `+${value}` : String(value));
 
-const padded = (cell: string, at: number, widths: readonly number[]): string => {
-  const width = widths[at] ?? 0;
-  return at < 2 || at === widths.length - 1 ? cell.padEnd(width) : cell.padStart(width);
+const padCell = (cell: string, column: number, widths: readonly number[]): string => {
+  const width = widths[column] ?? 0;
+  return column < 2 || column === widths.length - 1 ? cell.padEnd(width) : cell.padStart(width);
 };
 
-/** How many of one award went to collectives and to individuals. */
+/** The number of collectives and individuals that received one award. */
 export type AwardFigure = {
   readonly award: AwardCode;
   readonly collectives: number;
   readonly individuals: number;
 };
 
-/** A sum over awards. */
 type Totals = { readonly collectives: number; readonly individuals: number };
 
-/** What rows come to. */
-export const totalsOf = (rows: readonly Totals[]): Totals =>
+/** Sums the collectives and individuals of several rows. */
+export const sumTotals = (rows: readonly Totals[]): Totals =>
   rows.reduce<Totals>(
     (sum, row) => ({
       collectives: sum.collectives + row.collectives,
@@ -98,12 +107,18 @@ export const totalsOf = (rows: readonly Totals[]): Totals =>
     { collectives: 0, individuals: 0 },
   );
 
-/** How many awards that is. */
-export const allOf = ({ collectives, individuals }: Totals): number => collectives + individuals;
+/** Returns the number of collectives plus individuals. */
+export const countAwardees = ({ collectives, individuals }: Totals): number =>
+  collectives + individuals;
 
-/** Why the rows of a source are not what it says that they come to; nothing when they are. */
-export const slipsIn = ({ granted, totals }: Pick<GrantedFigures, "granted" | "totals">) => {
-  const sum = totalsOf(granted);
+/**
+ * Returns a message for each of the source's stated totals that differs from the sum of its rows.
+ */
+export const findTotalMismatches = ({
+  granted,
+  totals,
+}: Pick<PublishedAwardCounts, "granted" | "totals">) => {
+  const sum = sumTotals(granted);
   return (["collectives", "individuals"] as const).flatMap((kind) =>
     sum[kind] === totals[kind]
       ? []
@@ -111,12 +126,12 @@ export const slipsIn = ({ granted, totals }: Pick<GrantedFigures, "granted" | "t
   );
 };
 
-/** The figures so many times; of a fraction, at least one of everything that was granted at all. */
-export const scaled = (rows: readonly AwardFigure[], times: number): AwardFigure[] => {
-  const often = (count: number) => (count === 0 ? 0 : Math.max(1, Math.round(count * times)));
+/** Multiplies the counts by `scale`, rounding. A non-zero count stays at least one. */
+export const scaleFigures = (rows: readonly AwardFigure[], scale: number): AwardFigure[] => {
+  const scaleCount = (count: number) => (count === 0 ? 0 : Math.max(1, Math.round(count * scale)));
   return rows.map(({ award, collectives, individuals }) => ({
     award,
-    collectives: often(collectives),
-    individuals: often(individuals),
+    collectives: scaleCount(collectives),
+    individuals: scaleCount(individuals),
   }));
 };

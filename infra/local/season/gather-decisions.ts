@@ -1,53 +1,57 @@
 import * as z from "zod";
 import { awards, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { VerifyRecordOutput } from "../../../schemas/verification.ts";
-import { signedIn, until } from "../demo/visitor.ts";
-import { askHost } from "../quiet-host.ts";
+import { signedInBrowser, pollUntil } from "../demo/visitor.ts";
+import { verifyOnRunningHost } from "../quiet-host.ts";
 import type { AwardFigure } from "./award-table.ts";
-import { nationalCast } from "./clusters.ts";
-import { rounds, type Planned } from "./plan-season.ts";
+import { nationalUsers } from "./clusters.ts";
+import { seasonRounds, type PlannedNomination } from "./plan-season.ts";
 
-/** An issued decision as anybody may look it up, with its file and what its proof said. */
+/** A published decision, with its PDF and its verification result. */
 type FoundDecision = {
   readonly path: string;
   readonly number: string;
   readonly award: AwardCode;
   readonly names: readonly string[];
   readonly pdf: Uint8Array;
-  /** What does not fit in its records; nothing when it is proved. */
+  /** The differences that verification found; empty if it passed. */
   readonly faults: readonly string[];
 };
 
-const Published = z.object({
+const PublishedDecision = z.object({
   number: z.string(),
   subject: z.string(),
   state: z.string(),
   awardees: z.array(z.object({ name: z.string() })),
 });
 
-/** Looks up every decision of the season by the desk's lists, and proves each from what is stored. */
-export const gatherDecisions = async (home: string, expected: number): Promise<FoundDecision[]> => {
-  const desk = await signedIn(home, nationalCast.desk);
-  const pathsOf = async () => {
+/** Waits until `expected` decisions are published, then downloads and verifies each. */
+export const gatherDecisions = async (
+  baseUrl: string,
+  expected: number,
+): Promise<FoundDecision[]> => {
+  const desk = await signedInBrowser(baseUrl, nationalUsers.desk);
+  const listDecisionPaths = async () => {
     const pages: string[] = [];
-    for (const { id } of rounds) {
+    for (const { id } of seasonRounds) {
       let next: string | undefined = `/decisions?season=${id}`;
       while (next !== undefined) {
         const { links } = await desk.open(next);
-        pages.push(...links.map(({ href }) => new URL(href).pathname).filter(isDecision));
-        next = links.map(({ href }) => href).find(isEarlier);
+        pages.push(...links.map(({ href }) => new URL(href).pathname).filter(isDecisionPath));
+        next = links.map(({ href }) => href).find(isEarlierPageLink);
       }
     }
     return [...new Set(pages)];
   };
-  const pages = await until(`${expected} issued decisions`, async () => {
-    const paths = await pathsOf();
+  const pages = await pollUntil(`${expected} issued decisions`, async () => {
+    const paths = await listDecisionPaths();
     const issued: Issued[] = [];
     for (const path of paths) {
       const { links } = await desk.open(path);
-      const verify = links.map(({ href }) => new URL(href).pathname).find(isVerify);
-      const shown = verify === undefined ? undefined : await published(home, verify);
-      if (shown?.state === "published") issued.push(shown);
+      const verify = links.map(({ href }) => new URL(href).pathname).find(isVerifyPath);
+      const decision =
+        verify === undefined ? undefined : await fetchPublishedDecision(baseUrl, verify);
+      if (decision?.state === "published") issued.push(decision);
     }
     return issued.length >= expected ? issued : undefined;
   });
@@ -56,66 +60,74 @@ export const gatherDecisions = async (home: string, expected: number): Promise<F
     found.push({
       path,
       number,
-      award: awardIn(subject),
+      award: findAwardInSubject(subject),
       names: awardees.map(({ name }) => name),
       pdf: await desk.download(`${path}/decision.pdf`),
-      faults: await faultsOf(home, path.replace("/verify/", "")),
+      faults: await verifyDecision(baseUrl, path.replace("/verify/", "")),
     });
   }
   return found;
 };
 
-const isDecision = (path: string) => /^\/decisions\/d-\w+$/.test(path);
-// The link to the other language names the same part of the list again.
-const isEarlier = (href: string) => /[?&]earlier=.*#signed$/.test(href);
-const isVerify = (path: string) => /^\/verify\/\d+\/\d{4}$/.test(path);
+const isDecisionPath = (path: string) => /^\/decisions\/d-\w+$/.test(path);
+// The language switch links to the same page of the list, and must not be followed.
+const isEarlierPageLink = (href: string) => /[?&]earlier=.*#signed$/.test(href);
+const isVerifyPath = (path: string) => /^\/verify\/\d+\/\d{4}$/.test(path);
 
-const published = async (home: string, path: string) => {
-  const response = await fetch(home + path, { headers: { accept: "application/json" } });
-  return { path, ...Published.parse(await response.json()) };
+const fetchPublishedDecision = async (baseUrl: string, path: string) => {
+  const response = await fetch(baseUrl + path, { headers: { accept: "application/json" } });
+  return { path, ...PublishedDecision.parse(await response.json()) };
 };
 
-type Issued = Awaited<ReturnType<typeof published>>;
+type Issued = Awaited<ReturnType<typeof fetchPublishedDecision>>;
 
-/** The award that a decision says it is about: the longest name, since some hold another. */
-const awardIn = (subject: string): AwardCode => {
-  const said = subject.toLowerCase();
+/**
+ * Finds the award that a decision's subject names. The longest name wins, because some contain
+ * others.
+ */
+const findAwardInSubject = (subject: string): AwardCode => {
+  const lowerCased = subject.toLowerCase();
   const [code] = Object.entries(awards)
-    .filter(([, { name }]) => said.includes(name.vi.toLowerCase()))
-    .sort(([, one], [, two]) => two.name.vi.length - one.name.vi.length)
-    .map(([one]) => one);
-  if (code === undefined || !isAwardCode(code)) throw new Error(`which award: ${subject}`);
+    .filter(([, { name }]) => lowerCased.includes(name.vi.toLowerCase()))
+    .sort(([, first], [, second]) => second.name.vi.length - first.name.vi.length)
+    .map(([first]) => first);
+  if (code === undefined || !isAwardCode(code))
+    throw new Error(`The decision's subject names no known award: ${subject}`);
   return code;
 };
 
-const faultsOf = async (home: string, asked: string): Promise<string[]> => {
-  const output = VerifyRecordOutput.parse(await askHost(home, { asked }));
+const verifyDecision = async (baseUrl: string, decisionNumber: string): Promise<string[]> => {
+  const output = VerifyRecordOutput.parse(
+    await verifyOnRunningHost(baseUrl, { asked: decisionNumber }),
+  );
   if (output.outcome !== "fits" && output.outcome !== "differs") return [output.outcome];
   return output.checks.flatMap(({ differences }) => differences);
 };
 
-/** What was granted to whom, as far as it was planned; and what was not, by name. */
+/** Counts the awardees that match a planned nomination, per award, and lists those that do not. */
 export const countGranted = (
   decisions: readonly Pick<FoundDecision, "award" | "names">[],
-  nominations: readonly Planned[],
-): { readonly figures: AwardFigure[]; readonly strangers: string[] } => {
+  nominations: readonly PlannedNomination[],
+): { readonly figures: AwardFigure[]; readonly unexpected: string[] } => {
   const keyOf = (award: string, name: string) => `${award} ${name}`;
-  const left = new Map(nominations.map((one) => [keyOf(one.award, one.name), one]));
-  const strangers: string[] = [];
-  const found: Planned[] = [];
+  const unmatched = new Map(
+    nominations.map((nomination) => [keyOf(nomination.award, nomination.name), nomination]),
+  );
+  const unexpected: string[] = [];
+  const found: PlannedNomination[] = [];
   for (const { award, names } of decisions) {
     for (const name of names) {
-      const one = left.get(keyOf(award, name));
-      // Each is granted once: a second line with the name is one too many.
-      if (one && left.delete(keyOf(award, name))) found.push(one);
-      else strangers.push(`${name}, ${award}`);
+      const nomination = unmatched.get(keyOf(award, name));
+      // Each nomination is granted once, so a repeated name is unexpected.
+      if (nomination && unmatched.delete(keyOf(award, name))) found.push(nomination);
+      else unexpected.push(`${name}, ${award}`);
     }
   }
   const codes = [...new Set(found.map(({ award }) => award))];
   const figures = codes.map((award) => {
-    const own = found.filter((one) => one.award === award);
-    const individuals = own.filter(({ person }) => person !== undefined).length;
-    return { award, collectives: own.length - individuals, individuals };
+    const ofAward = found.filter((nomination) => nomination.award === award);
+    const individuals = ofAward.filter(({ person }) => person !== undefined).length;
+    return { award, collectives: ofAward.length - individuals, individuals };
   });
-  return { figures, strangers };
+  return { figures, unexpected };
 };

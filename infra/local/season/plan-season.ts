@@ -1,25 +1,25 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { nominationId } from "../demo/nominate.ts";
+import { demoNominationId } from "../demo/nominate.ts";
 import type { AwardFigure } from "./award-table.ts";
 import {
-  allianceHouse,
-  cooperative,
-  type Division,
-  type House,
+  allianceAsNominator,
+  sampleCooperative,
+  type EmulationGroups,
+  type Nominator,
   inventedName,
-  unit,
+  sampleUnit,
 } from "./clusters.ts";
 
-/** A round of nominations of the half year, as the registry will hold it. */
-export type Round = {
+/** A nomination round of the simulated half-year, stored in the registry as a season. */
+export type SeasonRound = {
   readonly id: string;
   readonly name: string;
   readonly kind: "annual" | "thematic";
   readonly awards: readonly AwardCode[];
 };
 
-/** The four rounds that the source counts, one to each of its lines. */
-export const rounds: readonly Round[] = [
+/** The four rounds of the first half of 2021, one for each line of the published figures. */
+export const seasonRounds: readonly SeasonRound[] = [
   {
     id: "danh-hieu-2020",
     name: "Danh hiệu thi đua năm 2020 của Khối thi đua Cơ quan Liên minh HTX Việt Nam",
@@ -46,110 +46,121 @@ export const rounds: readonly Round[] = [
   },
 ];
 
-/** Somebody who will be nominated, by the officer of a house. */
-export type Planned = {
+/** A nomination that the simulated season will submit. */
+export type PlannedNomination = {
   readonly id: string;
   readonly roundId: string;
   readonly award: AwardCode;
-  readonly house: House;
-  /** Absent when the house itself is nominated. */
+  readonly nominator: Nominator;
+  /** Absent when the organisation itself is nominated. */
   readonly person?: { readonly name: string; readonly position: string };
   readonly name: string;
 };
 
-/** Who takes part, and who is nominated for what. */
+/** The organisations and nominations of a simulated season. */
 export type SeasonPlan = {
-  readonly houses: readonly House[];
-  readonly nominations: readonly Planned[];
-  /** Most flags that one cluster puts forward. */
+  readonly nominators: readonly Nominator[];
+  readonly nominations: readonly PlannedNomination[];
+  /** The most flags that any one cluster nominates for. */
   readonly flagsPerCluster: number;
 };
 
-const ofUnits: readonly AwardCode[] = rounds[0]?.awards ?? [];
+const unitAwards: readonly AwardCode[] = seasonRounds[0]?.awards ?? [];
 
-/** Plans as many nominations as were granted; the same figures give the same plan. */
-export const planSeason = (figures: readonly AwardFigure[], division: Division): SeasonPlan => {
-  const alliances = division.clusters.flatMap(({ members }) => members);
-  const units: House[] = [];
-  const cooperatives: House[] = [];
-  const newUnit = () => kept(units, unit(units.length + 1));
+/** Plans one nomination for each award in the figures. Deterministic. */
+export const planSeason = (
+  figures: readonly AwardFigure[],
+  groups: EmulationGroups,
+): SeasonPlan => {
+  const alliances = groups.clusters.flatMap(({ members }) => members);
+  const units: Nominator[] = [];
+  const cooperatives: Nominator[] = [];
+  const newUnit = () => append(units, sampleUnit(units.length + 1));
   const newCooperative = (province?: string) => {
-    const place = province ?? alliances[cooperatives.length % alliances.length]?.province ?? "";
-    return kept(cooperatives, cooperative(cooperatives.length + 1, place));
+    const homeProvince =
+      province ?? alliances[cooperatives.length % alliances.length]?.province ?? "";
+    return append(cooperatives, sampleCooperative(cooperatives.length + 1, homeProvince));
   };
 
-  const flags = flagHouses(countOf(figures, "FLAG_VCA").collectives, division, {
+  const flags = chooseFlagNominees(countOf(figures, "FLAG_VCA").collectives, groups, {
     newUnit,
     newCooperative,
   });
-  const collectives = figures.flatMap(({ award, collectives: count }): Chosen[] =>
+  const collectives = figures.flatMap(({ award, collectives: count }): NomineeChoice[] =>
     award === "FLAG_VCA"
-      ? flags.houses.map((house) => ({ award, house }))
-      : times(count, () => ({
+      ? flags.nominators.map((nominator) => ({ award, nominator }))
+      : repeat(count, () => ({
           award,
-          house: ofUnits.includes(award) ? newUnit() : newCooperative(),
+          nominator: unitAwards.includes(award) ? newUnit() : newCooperative(),
         })),
   );
   if (units.length === 0) newUnit();
   if (cooperatives.length === 0) newCooperative();
 
   let person = 0;
-  const individuals = figures.flatMap(({ award, individuals: count }): Chosen[] =>
-    times(count, (at) => {
-      const houses = ofUnits.includes(award) ? units : cooperatives;
-      const house = houses[at % houses.length] ?? newUnit();
+  const individuals = figures.flatMap(({ award, individuals: count }): NomineeChoice[] =>
+    repeat(count, (index) => {
+      const nominators = unitAwards.includes(award) ? units : cooperatives;
+      const nominator = nominators[index % nominators.length] ?? newUnit();
       const position = positions[person % positions.length] ?? "";
-      return { award, house, person: { name: inventedName((person += 1)), position } };
+      return { award, nominator, person: { name: inventedName((person += 1)), position } };
     }),
   );
-  const nominations = [...collectives, ...individuals].map(planned);
-  const houses = [...new Set(nominations.map(({ house }) => house))];
-  return { houses, nominations, flagsPerCluster: flags.most };
+  const nominations = [...collectives, ...individuals].map(toPlannedNomination);
+  const nominators = [...new Set(nominations.map(({ nominator }) => nominator))];
+  return { nominators, nominations, flagsPerCluster: flags.maxPerCluster };
 };
 
 const positions = ["Giám đốc", "Phó Giám đốc", "Kế toán trưởng", "Chuyên viên", "Thành viên"];
 
-type Chosen = Pick<Planned, "award" | "house" | "person">;
+type NomineeChoice = Pick<PlannedNomination, "award" | "nominator" | "person">;
 
-const planned = (one: Chosen): Planned => {
-  const roundId = rounds.find(({ awards }) => awards.includes(one.award))?.id ?? "";
-  const name = one.person?.name ?? one.house.name;
-  return { ...one, roundId, name, id: nominationId(roundId, one.award, name) };
+const toPlannedNomination = (choice: NomineeChoice): PlannedNomination => {
+  const roundId = seasonRounds.find(({ awards }) => awards.includes(choice.award))?.id ?? "";
+  const name = choice.person?.name ?? choice.nominator.name;
+  return { ...choice, roundId, name, id: demoNominationId(roundId, choice.award, name) };
 };
 
-type Founding = {
-  readonly newUnit: () => House;
-  readonly newCooperative: (province: string) => House;
+type NominatorFactory = {
+  readonly newUnit: () => Nominator;
+  readonly newCooperative: (province: string) => Nominator;
 };
 
-/** Flags go evenly to blocks and clusters; a cluster puts its own alliance forward before others. */
-const flagHouses = (count: number, { clusters, blocks }: Division, found: Founding) => {
+/**
+ * Spreads the flags evenly over blocks and clusters. A cluster's first flag goes to its leading
+ * alliance.
+ */
+const chooseFlagNominees = (
+  count: number,
+  { clusters, blocks }: EmulationGroups,
+  factory: NominatorFactory,
+) => {
   const bodies = blocks + clusters.length;
   const shareOf = (body: number) =>
     Math.floor((count * (body + 1)) / bodies) - Math.floor((count * body) / bodies);
   const ofBlocks = Array.from({ length: blocks }, (_, body) =>
-    times(shareOf(body), () => found.newUnit()),
+    repeat(shareOf(body), () => factory.newUnit()),
   );
-  const ofClusters = clusters.map(({ members }, at) =>
-    times(shareOf(blocks + at), (place) => {
-      const member = members[place % members.length] ?? members[0];
+  const ofClusters = clusters.map(({ members }, index) =>
+    repeat(shareOf(blocks + index), (position) => {
+      const member = members[position % members.length] ?? members[0];
       if (!member) throw new Error("a cluster without members");
-      return place === 0 ? allianceHouse(member) : found.newCooperative(member.province);
+      return position === 0 ? allianceAsNominator(member) : factory.newCooperative(member.province);
     }),
   );
   return {
-    houses: [...ofBlocks, ...ofClusters].flat(),
-    most: Math.max(1, ...ofClusters.map((houses) => houses.length)),
+    nominators: [...ofBlocks, ...ofClusters].flat(),
+    maxPerCluster: Math.max(1, ...ofClusters.map((nominators) => nominators.length)),
   };
 };
 
 const countOf = (figures: readonly AwardFigure[], award: AwardCode) =>
   figures.find((figure) => figure.award === award) ?? { collectives: 0, individuals: 0 };
 
-const times = <Thing>(count: number, make: (at: number) => Thing): Thing[] =>
-  Array.from({ length: count }, (_, at) => make(at));
+const repeat = <T>(count: number, make: (index: number) => T): T[] =>
+  Array.from({ length: count }, (_, index) => make(index));
 
-const kept = (houses: House[], house: House): House => {
-  houses.push(house);
-  return house;
+const append = (nominators: Nominator[], nominator: Nominator): Nominator => {
+  nominators.push(nominator);
+  return nominator;
 };

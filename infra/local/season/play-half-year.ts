@@ -1,93 +1,111 @@
 import { join } from "node:path";
-import { awardOf, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { linksMailedTo } from "../demo/mailbox.ts";
-import { draft, filesChecked, submit, type Proposal, uploadFiles } from "../demo/nominate.ts";
-import { type DossierFile, readPapers } from "../demo/papers.ts";
-import type { Play } from "../demo/play.ts";
+import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { waitForEmailedLinks } from "../demo/mailbox.ts";
+import {
+  draftNomination,
+  waitForFileChecks,
+  submitNomination,
+  type NominationInput,
+  uploadFiles,
+} from "../demo/nominate.ts";
+import { type DossierFile, readSampleDocuments } from "../demo/papers.ts";
+import type { ScenarioContext } from "../demo/play.ts";
 import { reviewAll } from "../demo/reviews.ts";
 import { signByLink } from "../demo/sign.ts";
 import { castByLink, openSession } from "../demo/vote.ts";
-import { castOf, type Division, nationalCast } from "./clusters.ts";
-import { rounds, type Planned, type Round, type SeasonPlan } from "./plan-season.ts";
+import { allianceUsers, type EmulationGroups, nationalUsers } from "./clusters.ts";
+import {
+  seasonRounds,
+  type PlannedNomination,
+  type SeasonRound,
+  type SeasonPlan,
+} from "./plan-season.ts";
 
-/** What a played half year had, besides what its host counted. */
-type Played = { readonly ballots: number; readonly decisions: number };
+type HalfYearCounts = { readonly ballots: number; readonly decisions: number };
 
-/** People who are at work at the same moment. */
-const lanes = 6;
+/** The number of simulated users who work at the same time. */
+const concurrency = 6;
 
-/** Nominees whom the desk puts before the council in one session, and so many of them it is offered at once. */
-const mostOnOneList = 60;
-const mostOffered = 500;
+/**
+ * The most nominees that the desk puts before the council in one session, and the most that the
+ * page offers at once.
+ */
+const maxNomineesPerSession = 60;
+const maxOfferedNominees = 500;
 
 const clusterRound = "cum-khoi-2020";
 const clusterTitle = (name: string) => `Hội nghị bình xét, suy tôn năm 2020 – ${name}`;
 
 /**
- * The half year as people would go through it, all four rounds at the same time: dossiers are written
- * and sent in, appraised by the provinces, flags are voted by the clusters, all is appraised by the
- * desk, voted by the council, and signed. It takes three days of the clock, so that sweeps and
- * deadlines run through it too.
+ * Simulates all four rounds of the half-year together through the pages: submission, provincial
+ * review, cluster votes on flags, desk appraisal, council votes and signing. It spans three virtual
+ * days, so sweeps and deadlines also run.
  */
 export const playHalfYear = async (
-  { home, scene }: Play,
+  { baseUrl, scene }: ScenarioContext,
   plan: SeasonPlan,
-  { clusters }: Division,
-): Promise<Played> => {
+  { clusters }: EmulationGroups,
+): Promise<HalfYearCounts> => {
   const { nominations } = plan;
   let ballots = 0;
   const vote = (members: readonly string[], sessions: number) =>
-    inLanes(lanes, members, async (member) => {
-      for (const link of await linksMailedTo(home, member, "ballot", sessions))
-        if (await castByLink(home, link, () => "agree")) ballots += 1;
+    forEachConcurrently(concurrency, members, async (member) => {
+      for (const link of await waitForEmailedLinks(baseUrl, member, "ballot", sessions))
+        if (await castByLink(baseUrl, link, () => "agree")) ballots += 1;
     });
 
-  // One act after the other: few functions are at work at a time, and the host keeps few in memory.
+  // Run the steps in phases, so that few functions are active and loaded at a time.
   await scene("2021-04-05T08:30", `${nominations.length} dossiers are written`, () =>
-    inLanes(lanes, nominations, (planned) => draft(home, proposalOf(planned))),
+    forEachConcurrently(concurrency, nominations, (planned) =>
+      draftNomination(baseUrl, toNominationInput(planned)),
+    ),
   );
   await scene("2021-04-05T10:00", "their papers are sent", async () => {
-    const sending = (planned: Planned) => {
-      const { officer, files } = proposalOf(planned);
-      return [home, planned.id, officer, files] as const;
+    const uploadArgs = (planned: PlannedNomination) => {
+      const { officer, files } = toNominationInput(planned);
+      return [baseUrl, planned.id, officer, files] as const;
     };
-    await inLanes(lanes, nominations, (planned) => uploadFiles(...sending(planned)));
-    // Looked at one after the other, and later: whoever looks again and again keeps the checks waiting.
-    for (const planned of nominations) await filesChecked(...sending(planned));
+    await forEachConcurrently(concurrency, nominations, (planned) =>
+      uploadFiles(...uploadArgs(planned)),
+    );
+    // Poll afterwards and one at a time: concurrent polling would slow the checks down.
+    for (const planned of nominations) await waitForFileChecks(...uploadArgs(planned));
   });
   await scene("2021-04-05T11:00", "they are sent in", () =>
-    inLanes(lanes, nominations, ({ id, house }) => submit(home, id, house.officer)),
+    forEachConcurrently(concurrency, nominations, ({ id, nominator }) =>
+      submitNomination(baseUrl, id, nominator.officer),
+    ),
   );
 
   const alliances = clusters.flatMap(({ members }) => members);
   const appraised = alliances
     .map(({ province }) => ({
-      address: castOf({ province }).reviewer,
+      address: allianceUsers({ province }).reviewer,
       waiting: nominations.filter(
-        ({ house }) => house.kind === "cooperative" && house.province === province,
+        ({ nominator }) => nominator.kind === "cooperative" && nominator.province === province,
       ).length,
     }))
     .filter(({ waiting }) => waiting > 0);
   await scene("2021-04-05T14:00", `${appraised.length} provinces appraise`, async () => {
-    await inLanes(lanes, appraised, ({ address, waiting }) =>
-      reviewAll(home, address, waiting, { answer: "approve" }),
+    await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
+      reviewAll(baseUrl, address, waiting, { answer: "approve" }),
     );
   });
 
   const votes = clusters.flatMap((cluster) => {
     const provinces = new Set(cluster.members.map(({ province }) => province));
     const flags = nominations.filter(
-      ({ award, house }) =>
-        award === "FLAG_VCA" && house.kind !== "unit" && provinces.has(house.province),
+      ({ award, nominator }) =>
+        award === "FLAG_VCA" && nominator.kind !== "unit" && provinces.has(nominator.province),
     );
     return flags.length === 0 ? [] : [{ cluster, flags }];
   });
   await scene("2021-04-05T16:00", `${votes.length} clusters open their votes`, async () => {
-    await inLanes(lanes, votes, async ({ cluster, flags }) => {
+    await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
       const [leader] = cluster.members;
       if (!leader) return;
-      await openSession(home, {
-        opener: castOf(leader).voter,
+      await openSession(baseUrl, {
+        opener: allianceUsers(leader).voter,
         season: clusterRound,
         body: "cluster",
         title: clusterTitle(cluster.name),
@@ -100,12 +118,12 @@ export const playHalfYear = async (
   });
   await scene("2021-04-06T08:00", "the clusters vote", async () => {
     for (const { cluster, flags } of votes) {
-      // Whose own province has all the flags on the list may not vote, and is not asked.
+      // A member whose province has every nominee on the list may not vote and gets no ballot.
       const voting = cluster.members.filter(({ province }) =>
-        flags.some(({ house }) => house.province !== province),
+        flags.some(({ nominator }) => nominator.province !== province),
       );
       await vote(
-        voting.map((member) => castOf(member).voter),
+        voting.map((member) => allianceUsers(member).voter),
         1,
       );
     }
@@ -113,96 +131,111 @@ export const playHalfYear = async (
 
   await scene("2021-04-06T10:00", "the desk appraises them all", async () => {
     const answer = { answer: "approve", score: "92" } as const;
-    await reviewAll(home, nationalCast.desk, nominations.length, answer);
+    await reviewAll(baseUrl, nationalUsers.desk, nominations.length, answer);
   });
 
-  const lists = rounds.flatMap((round) => listsOf(round, nominations));
+  const lists = seasonRounds.flatMap((round) => splitIntoCouncilLists(round, nominations));
   let decisions = 0;
   await scene("2021-04-06T14:00", `the desk opens ${lists.length} sessions`, async () => {
-    const left = new Set(nominations);
+    const remaining = new Set(nominations);
     for (const { round, title, size } of lists) {
-      const own = [...left].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
-      let chosen: readonly Planned[] = [];
-      await openSession(home, {
-        opener: nationalCast.desk,
+      const roundNominations = [...remaining]
+        .filter(({ roundId }) => roundId === round.id)
+        .sort(byAward(round));
+      let chosen: readonly PlannedNomination[] = [];
+      await openSession(baseUrl, {
+        opener: nationalUsers.desk,
         season: round.id,
         body: "council",
         title,
         candidates: [],
         choose: (offered) => {
-          const there = new Set(offered);
-          const here = own.filter(({ id }) => there.has(id));
-          chosen = here.slice(0, size);
-          const all = here.length >= Math.min(own.length, mostOffered);
-          return all ? chosen.map(({ id }) => id) : undefined;
+          const offeredIds = new Set(offered);
+          const available = roundNominations.filter(({ id }) => offeredIds.has(id));
+          chosen = available.slice(0, size);
+          const isComplete =
+            available.length >= Math.min(roundNominations.length, maxOfferedNominees);
+          return isComplete ? chosen.map(({ id }) => id) : undefined;
         },
         date: "2021-04-12",
         time: "17:00",
         note: "",
       });
-      for (const one of chosen) left.delete(one);
+      for (const nomination of chosen) remaining.delete(nomination);
       decisions += new Set(chosen.map(({ award }) => award)).size;
     }
   });
   await scene("2021-04-06T16:00", "the council votes", () =>
-    vote(nationalCast.council, lists.length),
+    vote(nationalUsers.council, lists.length),
   );
   await scene("2021-04-07T08:30", `the chairman signs ${decisions} decisions`, async () => {
-    const links = await linksMailedTo(home, nationalCast.chairman, "sign", decisions);
-    // One person, one after the other: each reads a whole drawn decision.
-    for (const link of links) await signByLink(home, link);
+    const links = await waitForEmailedLinks(baseUrl, nationalUsers.chairman, "sign", decisions);
+    // Sequential, like one chairman: each page loads a whole rendered decision.
+    for (const link of links) await signByLink(baseUrl, link);
   });
-  // A service that was too busy to close a nomination is asked again after minutes of this clock.
+  // A workflow that was throttled while closing a nomination retries after some virtual minutes.
   await scene("2021-04-07T10:00", "the last workflows end", () => Promise.resolve());
   return { ballots, decisions };
 };
 
-const proposalOf = ({ roundId, award, house, person, name }: Planned): Proposal => ({
+const toNominationInput = ({
+  roundId,
+  award,
+  nominator,
+  person,
   name,
-  officer: house.officer,
+}: PlannedNomination): NominationInput => ({
+  name,
+  officer: nominator.officer,
   season: roundId,
   award,
-  files: papersFor(award),
+  files: requiredSampleDocuments(award),
   ...(person && { person }),
   achievements: `- ${name} hoàn thành xuất sắc nhiệm vụ năm 2020 (dữ liệu mẫu).`,
   earlierAwards: "",
 });
 
-/** A list of the council, none longer than is voted on at one sitting; each award on it leads to a decision. */
-type CouncilList = { readonly round: Round; readonly title: string; readonly size: number };
+/** The nominees of one council session. Each award on the list leads to a decision. */
+type CouncilList = { readonly round: SeasonRound; readonly title: string; readonly size: number };
 
-const listsOf = (round: Round, nominations: readonly Planned[]): CouncilList[] => {
+const splitIntoCouncilLists = (
+  round: SeasonRound,
+  nominations: readonly PlannedNomination[],
+): CouncilList[] => {
   const nominees = nominations.filter(({ roundId }) => roundId === round.id).length;
-  const parts = Math.ceil(nominees / mostOnOneList);
-  return Array.from({ length: parts }, (_, at) => ({
+  const parts = Math.ceil(nominees / maxNomineesPerSession);
+  return Array.from({ length: parts }, (_, index) => ({
     round,
     size: Math.ceil(nominees / parts),
-    title: `Phiên họp Hội đồng: ${round.name} (danh sách ${at + 1})`,
+    title: `Phiên họp Hội đồng: ${round.name} (danh sách ${index + 1})`,
   }));
 };
 
 const byAward =
-  ({ awards }: Round) =>
-  (one: Planned, two: Planned): number =>
-    awards.indexOf(one.award) - awards.indexOf(two.award);
+  ({ awards }: SeasonRound) =>
+  (a: PlannedNomination, b: PlannedNomination): number =>
+    awards.indexOf(a.award) - awards.indexOf(b.award);
 
-/** Does something for each of many things in their order, so many at once and never more. */
-const inLanes = async <Thing>(
-  lanes: number,
-  things: readonly Thing[],
-  act: (thing: Thing) => Promise<unknown>,
+/** Runs `action` on each item in order, with at most `concurrency` in progress. */
+const forEachConcurrently = async <T>(
+  concurrency: number,
+  items: readonly T[],
+  action: (item: T) => Promise<unknown>,
 ): Promise<void> => {
-  const left = things.values();
-  const lane = async () => {
-    for (const thing of left) await act(thing);
+  const remaining = items.values();
+  const worker = async () => {
+    for (const item of remaining) await action(item);
   };
-  await Promise.all(Array.from({ length: lanes }, lane));
+  await Promise.all(Array.from({ length: concurrency }, worker));
 };
 
-/** The papers that an award asks for, and no more; everybody in a season sends the same. */
-export const papersFor = (award: AwardCode): DossierFile[] => {
-  const required: readonly string[] = awardOf(award).required;
-  return readPapers(join(import.meta.dirname, "data/papers")).filter(({ slot }) =>
+/**
+ * Returns the sample documents that an award requires. All nominations of a simulated season use
+ * the same ones.
+ */
+export const requiredSampleDocuments = (award: AwardCode): DossierFile[] => {
+  const required: readonly string[] = getAward(award).required;
+  return readSampleDocuments(join(import.meta.dirname, "data/papers")).filter(({ slot }) =>
     required.includes(slot),
   );
 };

@@ -1,39 +1,43 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { stage, type PlayedScene } from "../demo/play.ts";
-import { signedIn } from "../demo/visitor.ts";
-import { type AwardFigure, compare, type Compared, isExact } from "./award-table.ts";
-import { divisionOf2021, nationalCast } from "./clusters.ts";
+import { createScenarioContext, type CompletedScene } from "../demo/play.ts";
+import { signedInBrowser } from "../demo/visitor.ts";
+import {
+  type AwardFigure,
+  compareAwards,
+  type AwardComparison,
+  matchesSource,
+} from "./award-table.ts";
+import { loadGroupsOf2021, nationalUsers } from "./clusters.ts";
 import { countGranted, gatherDecisions } from "./gather-decisions.ts";
 import { planSeason } from "./plan-season.ts";
 import { playHalfYear } from "./play-half-year.ts";
-import { loadSeason } from "./season-registry.ts";
+import { loadSeasonRegistry } from "./season-registry.ts";
 import { startSeasonHost } from "./start-season-host.ts";
 
-/** What is to be granted, and where it is played. */
-type SeasonRun = {
+type SeasonRunOptions = {
   readonly figures: readonly AwardFigure[];
   readonly dataDir: string;
   readonly out: string;
-  /** Hears where the host answers. */
-  readonly ready: (url: string) => void;
-  /** Hears of each scene as it ends. */
-  readonly tell: (scene: PlayedScene) => void;
-  /** The play is left as soon as this is aborted. */
-  readonly left: AbortSignal;
+  /** Called with the host's URL once it is ready. */
+  readonly onReady: (url: string) => void;
+  /** Called after each scene. */
+  readonly onScene: (scene: CompletedScene) => void;
+  /** Aborts the run. */
+  readonly signal: AbortSignal;
 };
 
-/** What a season came to. */
-export type SeasonAccount = {
+/** The result of a simulated season: the award comparison, problems found, counters and timings. */
+export type SeasonResult = {
   readonly exact: boolean;
-  readonly awards: readonly Compared[];
-  /** Whatever is not as it should be, each in a sentence. */
+  readonly awards: readonly AwardComparison[];
+  /** One sentence per problem found. */
   readonly faults: readonly string[];
   readonly counted: Readonly<Record<CountName, number>>;
-  readonly scenes: readonly PlayedScene[];
+  readonly scenes: readonly CompletedScene[];
 };
 
-/** What is counted, in the order in which it is told. */
+/** The counters of a simulated season, in the order in which they are printed. */
 export const countNames = [
   "nominations",
   "decisions",
@@ -48,59 +52,65 @@ export const countNames = [
 export type CountName = (typeof countNames)[number];
 
 const year = 2021;
-const begins = `${year}-04-05`;
+const startDate = `${year}-04-05`;
 
-/** Plays a season on a host of its own, and looks up afterwards what was granted. */
-export const runSeason = async (run: SeasonRun): Promise<SeasonAccount> => {
-  const division = divisionOf2021(begins);
-  const plan = planSeason(run.figures, division);
+/**
+ * Simulates a season on a separate host process, then collects the decisions and compares them with
+ * the expected figures.
+ */
+export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> => {
+  const groups = loadGroupsOf2021(startDate);
+  const plan = planSeason(run.figures, groups);
 
-  const begun = performance.now();
+  const startedAt = performance.now();
   await using host = await startSeasonHost({
     dataDir: run.dataDir,
-    clockStart: `${begins}T08:00:00+07:00`,
+    clockStart: `${startDate}T08:00:00+07:00`,
   });
-  run.ready(host.url);
-  const scenes: PlayedScene[] = [];
-  const prompter = {
-    played: () => false,
-    note: (scene: PlayedScene) => {
+  run.onReady(host.url);
+  const scenes: CompletedScene[] = [];
+  const progress = {
+    isCompleted: () => false,
+    markCompleted: (scene: CompletedScene) => {
       scenes.push(scene);
-      run.tell(scene);
+      run.onScene(scene);
     },
   };
   const play = async () => {
-    await loadSeason(host.url, plan, division);
-    const played = await playHalfYear(stage(host.url, prompter), plan, division);
-    // Counted before the decisions are looked up, which is no part of a season.
+    await loadSeasonRegistry(host.url, plan, groups);
+    const played = await playHalfYear(createScenarioContext(host.url, progress), plan, groups);
+    // Count before collecting the decisions, whose requests are not part of the season.
     const count = await host.count();
     const decisions = await gatherDecisions(host.url, played.decisions);
-    const desk = await signedIn(host.url, nationalCast.desk);
+    const desk = await signedInBrowser(host.url, nationalUsers.desk);
     const report = await desk.download(`/reports/results/report.docx?year=${year}&part=H1`);
     return { played, decisions, report, count };
   };
   const { played, decisions, report, count } = await Promise.race([
     play(),
-    host.fallen,
-    aborted(run.left),
+    host.failure,
+    rejectOnAbort(run.signal),
   ]);
 
   rmSync(run.out, { recursive: true, force: true });
   mkdirSync(run.out, { recursive: true });
-  for (const { number, pdf } of decisions) writeFileSync(join(run.out, nameOf(number)), pdf);
+  for (const { number, pdf } of decisions)
+    writeFileSync(join(run.out, decisionFileName(number)), pdf);
   writeFileSync(join(run.out, "bao-cao-6-thang.docx"), report);
-  const { figures: granted, strangers } = countGranted(decisions, plan.nominations);
-  const awards = compare(run.figures, granted);
+  const { figures: granted, unexpected } = countGranted(decisions, plan.nominations);
+  const awards = compareAwards(run.figures, granted);
   const faults = [
-    ...strangers.map((name) => `${name}: granted and not nominated`),
-    ...decisions.flatMap(({ number, faults: found }) => found.map((one) => `${number}: ${one}`)),
-    ...(count.failed > 0 ? [`${count.failed} executions did not end as they should`] : []),
+    ...unexpected.map((name) => `${name}: granted and not nominated`),
+    ...decisions.flatMap(({ number, faults: found }) =>
+      found.map((fault) => `${number}: ${fault}`),
+    ),
+    ...(count.failed > 0 ? [`${count.failed} executions did not succeed`] : []),
   ];
   return {
     awards,
     faults,
     scenes,
-    exact: isExact(awards) && faults.length === 0,
+    exact: matchesSource(awards) && faults.length === 0,
     counted: {
       nominations: plan.nominations.length,
       decisions: decisions.length,
@@ -109,19 +119,19 @@ export const runSeason = async (run: SeasonRun): Promise<SeasonAccount> => {
       executions: count.executions,
       stateTransitions: count.stateTransitions,
       tableRequests: count.tableRequests,
-      seconds: Math.round((performance.now() - begun) / 100) / 10,
+      seconds: Math.round((performance.now() - startedAt) / 100) / 10,
       peakMegabytes: Math.round(host.peakMegabytes()),
     },
   };
 };
 
-const nameOf = (number: string) => `quyet-dinh-${number.replaceAll("/", "-")}.pdf`;
+const decisionFileName = (number: string) => `quyet-dinh-${number.replaceAll("/", "-")}.pdf`;
 
-const aborted = (signal: AbortSignal) =>
+const rejectOnAbort = (signal: AbortSignal) =>
   new Promise<never>((_, reject) => {
-    const leave = () => {
-      reject(new Error("the season was left"));
+    const onAbort = () => {
+      reject(new Error("the season was interrupted"));
     };
-    if (signal.aborted) leave();
-    signal.addEventListener("abort", leave, { once: true });
+    if (signal.aborted) onAbort();
+    signal.addEventListener("abort", onAbort, { once: true });
   });

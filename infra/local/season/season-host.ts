@@ -1,35 +1,35 @@
 import * as z from "zod";
-import { awsCall } from "../aws-call.ts";
-import { loadBase } from "../demo/start-demo.ts";
-import { guardProcess } from "../functions/guard-process.ts";
+import { createAwsCaller } from "../aws-call.ts";
+import { loadBaseRegistry } from "../demo/start-demo.ts";
+import { routeUncaughtErrors } from "../functions/guard-process.ts";
 import { type Host, startHost } from "../host.ts";
 import { machineArn } from "../product.ts";
-import { reasonOf } from "../reason-of.ts";
-import { Asking, type HostCount, type Telling } from "./start-season-host.ts";
+import { describeError } from "../reason-of.ts";
+import { HostRequest, type HostCount, type HostMessage } from "./start-season-host.ts";
 
 /**
- * A program of its own, so that the product has a processor and a memory to itself: runs the host of
- * a season, and ends with whoever started it, however that ended.
+ * Runs a season's host in its own process, so that its CPU and memory are separate from the
+ * simulated users'. It exits when its parent does, for any reason.
  */
 const [dataDir = "", clockStart = ""] = process.argv.slice(2);
 
-const tell = (telling: Telling) => process.send?.(telling);
+const sendToParent = (message: HostMessage) => process.send?.(message);
 
 let starting: Promise<Host> | undefined;
-const end = () => {
+const shutDown = () => {
   const stop = () => process.exit();
   void Promise.resolve(starting)
     .then((host) => host?.close())
     .then(stop, stop);
 };
-const fell = (error: unknown) => {
-  tell({ tell: "fell", why: reasonOf(error) });
+const onFatalError = (error: unknown) => {
+  sendToParent({ tell: "fell", why: describeError(error) });
   process.exitCode = 1;
-  end();
+  shutDown();
 };
-process.on("disconnect", end);
-process.on("SIGTERM", end);
-guardProcess(fell);
+process.on("disconnect", shutDown);
+process.on("SIGTERM", shutDown);
+routeUncaughtErrors(onFatalError);
 
 const count = async (host: Host): Promise<HostCount> => {
   await host.settled();
@@ -48,18 +48,18 @@ try {
     dataDir,
     port: 0,
     clockStart: Date.parse(clockStart),
-    fell,
-    outside: {},
+    onFatalError,
+    env: {},
   });
   const host = await starting;
-  await loadBase(host);
-  process.on("message", (asked) => {
-    if (!Asking.safeParse(asked).success) return;
-    count(host).then((counted) => tell({ tell: "counted", count: counted }), fell);
+  await loadBaseRegistry(host);
+  process.on("message", (request) => {
+    if (!HostRequest.safeParse(request).success) return;
+    count(host).then((counted) => sendToParent({ tell: "counted", count: counted }), onFatalError);
   });
-  tell({ tell: "ready", url: host.url });
+  sendToParent({ tell: "ready", url: host.url });
 } catch (error) {
-  fell(error);
+  onFatalError(error);
 }
 
 const History = z.object({
@@ -67,13 +67,13 @@ const History = z.object({
   nextToken: z.string().optional(),
 });
 
-/** State transitions of all executions of a host, read from the history of each. */
+/** Counts the state transitions of all executions, from their histories. */
 const countTransitions = async (host: Host): Promise<number> => {
   const service = { url: host.endpoints.states, name: "states", target: "AWSStepFunctions" };
-  const call = awsCall(service, host.access);
+  const call = createAwsCaller(service, host.access);
   let entered = 0;
   for (const { machine, name } of host.executions()) {
-    const executionArn = `${executionsOf(machine)}:${name}`;
+    const executionArn = `${executionArnPrefix(machine)}:${name}`;
     let nextToken: string | undefined;
     do {
       const input = {
@@ -89,5 +89,5 @@ const countTransitions = async (host: Host): Promise<number> => {
   return entered;
 };
 
-const executionsOf = (machine: string) =>
+const executionArnPrefix = (machine: string) =>
   machineArn("any").replace(/:stateMachine:.*$/, `:execution:${machine}`);

@@ -1,46 +1,49 @@
 import { StartFailure } from "../reason-of.ts";
 import {
-  allianceHouse,
-  castOf,
-  type Division,
-  type House,
+  allianceAsNominator,
+  allianceUsers,
+  type EmulationGroups,
+  type Nominator,
   inventedName,
-  nationalCast,
-  slugOf,
+  nationalUsers,
+  slugify,
 } from "./clusters.ts";
-import { rounds, type SeasonPlan } from "./plan-season.ts";
+import { seasonRounds, type SeasonPlan } from "./plan-season.ts";
 
 const national = "lien-minh-htx-viet-nam";
 const from = "2021-01-01";
 
-/** Rounds of the half year: written in April, the last decision in May. */
+/** The submission period of every round. */
 const opens = "2021-04-01";
 const closes = "2021-04-29";
 
-/** Names of officials stand apart from those of nominees. */
+/** Officials' name numbers start here, so that they differ from the nominees'. */
 const firstOfficial = 5000;
 
 type Seat = { readonly email: string; readonly role: string; readonly organisationId: string };
 
-/** The registry of a season: who there is and who may do what, as `LoadRegistry` takes it. */
-export const seasonRegistry = (plan: SeasonPlan, { clusters }: Division) => {
+/**
+ * Builds the `LoadRegistry` input of a simulated season: organisations, people, roles, clusters,
+ * rounds and past awards.
+ */
+export const buildSeasonRegistry = (plan: SeasonPlan, { clusters }: EmulationGroups) => {
   const alliances = clusters.flatMap(({ members }) => members);
-  const invented = plan.houses.filter(({ kind }) => kind !== "provincial-alliance");
+  const invented = plan.nominators.filter(({ kind }) => kind !== "provincial-alliance");
   const seats: Seat[] = [
-    ...[...alliances.map(allianceHouse), ...invented].map(officerOf),
+    ...[...alliances.map(allianceAsNominator), ...invented].map(officerOf),
     ...alliances.flatMap(({ id, province }) => [
-      { email: castOf({ province }).reviewer, role: "reviewer", organisationId: id },
-      { email: castOf({ province }).voter, role: "cluster-voter", organisationId: id },
+      { email: allianceUsers({ province }).reviewer, role: "reviewer", organisationId: id },
+      { email: allianceUsers({ province }).voter, role: "cluster-voter", organisationId: id },
     ]),
-    { email: nationalCast.desk, role: "desk", organisationId: national },
-    { email: nationalCast.chairman, role: "chairman", organisationId: national },
-    ...nationalCast.council.map((email, at) => ({
+    { email: nationalUsers.desk, role: "desk", organisationId: national },
+    { email: nationalUsers.chairman, role: "chairman", organisationId: national },
+    ...nationalUsers.council.map((email, index) => ({
       email,
-      role: at === 0 ? "council-chair" : "council-member",
+      role: index === 0 ? "council-chair" : "council-member",
       organisationId: national,
     })),
   ];
-  const personIdOf = ({ email }: Seat) => `p-${slugOf(email.replace(".example", ""))}`;
+  const personIdOf = ({ email }: Seat) => `p-${slugify(email.replace(".example", ""))}`;
   return {
     organisations: invented.map(({ id, kind, name, province }) => ({
       id,
@@ -50,9 +53,9 @@ export const seasonRegistry = (plan: SeasonPlan, { clusters }: Division) => {
       from: "2013-07-01",
       sample: true,
     })),
-    people: seats.map((seat, at) => ({
+    people: seats.map((seat, index) => ({
       id: personIdOf(seat),
-      name: inventedName(firstOfficial + at),
+      name: inventedName(firstOfficial + index),
       email: seat.email,
     })),
     roles: seats.map((seat) => ({
@@ -66,9 +69,9 @@ export const seasonRegistry = (plan: SeasonPlan, { clusters }: Division) => {
       name,
       year: 2021,
       leader: members[0]?.id,
-      members: members.map((one) => one.id),
+      members: members.map((member) => member.id),
     })),
-    seasons: rounds.map(({ id, name, kind, awards }) => ({
+    seasons: seasonRounds.map(({ id, name, kind, awards }) => ({
       id,
       name,
       kind,
@@ -79,36 +82,38 @@ export const seasonRegistry = (plan: SeasonPlan, { clusters }: Division) => {
       closes,
       flagsPerCluster: plan.flagsPerCluster,
     })),
-    pastAwards: plan.nominations.flatMap(yearsBefore),
+    pastAwards: plan.nominations.flatMap(requiredPastAwards),
   };
 };
 
-const officerOf = ({ id, officer }: House): Seat => ({
+const officerOf = ({ id, officer }: Nominator): Seat => ({
   email: officer,
   role: "officer",
   organisationId: id,
 });
 
-/** A fighter of the sector was one at the grassroots in each of the three years before. */
-const yearsBefore = ({ award, house, name }: SeasonPlan["nominations"][number]) =>
+/** FIGHTER_SECTOR requires FIGHTER_BASE in each of the three preceding years. */
+const requiredPastAwards = ({ award, nominator, name }: SeasonPlan["nominations"][number]) =>
   award === "FIGHTER_SECTOR"
     ? [2017, 2018, 2019].map((year) => ({
-        organisationId: house.id,
+        organisationId: nominator.id,
         award: "FIGHTER_BASE",
         nominee: name,
         year,
       }))
     : [];
 
-/** Loads the people and rounds of a season as whoever runs the system would: by the data file's function. */
-export const loadSeason = async (
-  home: string,
+/**
+ * Loads a simulated season's people and rounds by invoking `LoadRegistry`, as an operator would.
+ */
+export const loadSeasonRegistry = async (
+  baseUrl: string,
   plan: SeasonPlan,
-  division: Division,
+  groups: EmulationGroups,
 ): Promise<void> => {
-  const response = await fetch(`${home}/2015-03-31/functions/LoadRegistry/invocations`, {
+  const response = await fetch(`${baseUrl}/2015-03-31/functions/LoadRegistry/invocations`, {
     method: "POST",
-    body: JSON.stringify(seasonRegistry(plan, division)),
+    body: JSON.stringify(buildSeasonRegistry(plan, groups)),
   });
   const text = await response.text();
   if (!response.ok || response.headers.has("x-amz-function-error")) {

@@ -5,23 +5,25 @@ import * as z from "zod";
 import { scriptPath } from "../../installation.ts";
 import { StartFailure } from "../reason-of.ts";
 
-/** A host in a process of its own, on which a season is played. */
+/** A handle on the child process that hosts a simulated season. */
 type SeasonHost = AsyncDisposable & {
   readonly url: string;
   readonly count: () => Promise<HostCount>;
-  /** The most memory that host and database ever held, each at its own height. */
+  /** The sum of the peak resident memory of the host and of the database. */
   readonly peakMegabytes: () => number;
-  /** Rejects when the host ends by itself. */
-  readonly fallen: Promise<never>;
+  /** Rejects when the host fails or exits. */
+  readonly failure: Promise<never>;
 };
 
-/** Where and when a host of a season begins. */
 type SeasonHostOptions = { readonly dataDir: string; readonly clockStart: string };
 
-/** What the host is held to; the young generation is larger than `npm start`'s, for speed. */
-const memory = ["--max-old-space-size=512", "--max-semi-space-size=16"];
+/** The host's heap limits. The young generation is larger than with `npm start`, for speed. */
+const heapOptions = ["--max-old-space-size=512", "--max-semi-space-size=16"];
 
-/** Starts the host and waits until it is ready; disposing of it stops all that it started. */
+/**
+ * Starts a season's host in a child process and waits until it is ready. Disposing the result stops
+ * it.
+ */
 export const startSeasonHost = async ({
   dataDir,
   clockStart,
@@ -29,18 +31,18 @@ export const startSeasonHost = async ({
   const child = fork(
     scriptPath("infra/local/season/season-host"),
     [dataDir, clockStart],
-    // In a group of its own: Ctrl-C reaches the player, who stops the host when the play is left.
-    { execArgv: memory, detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] },
+    // Its own process group: Ctrl-C reaches only the parent, which then stops the host.
+    { execArgv: heapOptions, detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] },
   );
   const exited = once(child, "exit");
-  const fallen = Promise.withResolvers<never>();
-  fallen.promise.catch(() => undefined);
+  const failure = Promise.withResolvers<never>();
+  failure.promise.catch(() => undefined);
   child.on("message", (message) => {
-    const told = Telling.parse(message);
-    if (told.tell === "fell") fallen.reject(new StartFailure(told.why));
+    const parsed = HostMessage.parse(message);
+    if (parsed.tell === "fell") failure.reject(new StartFailure(parsed.why));
   });
   child.on("exit", () => {
-    fallen.reject(new StartFailure("the host of the season ended"));
+    failure.reject(new StartFailure("the host of the season ended"));
   });
   const stop = async () => {
     if (child.connected) child.disconnect();
@@ -48,16 +50,16 @@ export const startSeasonHost = async ({
   };
 
   try {
-    const ready = await Promise.race([heard(child, "ready"), fallen.promise]);
+    const ready = await Promise.race([waitForMessage(child, "ready"), failure.promise]);
     return {
       url: ready.url,
       count: async () => {
-        const counted = heard(child, "counted");
+        const counted = waitForMessage(child, "counted");
         child.send({ ask: "count" });
-        return (await Promise.race([counted, fallen.promise])).count;
+        return (await Promise.race([counted, failure.promise])).count;
       },
       peakMegabytes: () => peakMegabytes(child.pid ?? 0),
-      fallen: fallen.promise,
+      failure: failure.promise,
       [Symbol.asyncDispose]: stop,
     };
   } catch (error) {
@@ -66,48 +68,48 @@ export const startSeasonHost = async ({
   }
 };
 
-const heard = <Kind extends Telling["tell"]>(child: ChildProcess, kind: Kind) =>
-  new Promise<Extract<Telling, { tell: Kind }>>((resolve) => {
+const waitForMessage = <Kind extends HostMessage["tell"]>(child: ChildProcess, kind: Kind) =>
+  new Promise<Extract<HostMessage, { tell: Kind }>>((resolve) => {
     const listen = (message: unknown) => {
-      const told = Telling.parse(message);
-      if (!isOf(told, kind)) return;
+      const parsed = HostMessage.parse(message);
+      if (!isMessageOfKind(parsed, kind)) return;
       child.off("message", listen);
-      resolve(told);
+      resolve(parsed);
     };
     child.on("message", listen);
   });
 
-const isOf = <Kind extends Telling["tell"]>(
-  told: Telling,
+const isMessageOfKind = <Kind extends HostMessage["tell"]>(
+  parsed: HostMessage,
   kind: Kind,
-): told is Extract<Telling, { tell: Kind }> => told.tell === kind;
+): parsed is Extract<HostMessage, { tell: Kind }> => parsed.tell === kind;
 
-/** What the host of a season is asked by whoever plays it. */
-export const Asking = z.object({ ask: z.literal("count") });
+/** The IPC request from the season runner to its host process. */
+export const HostRequest = z.object({ ask: z.literal("count") });
 
-/** What went through a host while a season was played. */
+/** The totals that a host process reports after a simulated season. */
 export const HostCount = z.object({
   mails: z.int(),
   stateTransitions: z.int(),
   tableRequests: z.int(),
   executions: z.int(),
-  /** Executions that ended otherwise than they should. */
+  /** Executions that did not succeed. */
   failed: z.int(),
 });
 export type HostCount = z.infer<typeof HostCount>;
 
-/** What the host of a season tells: that it is ready, what it counted, or why it cannot go on. */
-export const Telling = z.discriminatedUnion("tell", [
+/** An IPC message from a season's host process: ready, its counts, or a fatal error. */
+export const HostMessage = z.discriminatedUnion("tell", [
   z.object({ tell: z.literal("ready"), url: z.string() }),
   z.object({ tell: z.literal("counted"), count: HostCount }),
   z.object({ tell: z.literal("fell"), why: z.string() }),
 ]);
-export type Telling = z.infer<typeof Telling>;
+export type HostMessage = z.infer<typeof HostMessage>;
 
-/** The greatest resident memory of a process and those that it started, each at its own height. */
+/** Sums the peak resident memory of a process and its children. The peaks need not coincide. */
 const peakMegabytes = (pid: number): number => {
   const family = [pid, ...childrenOf(pid)];
-  return family.reduce((sum, one) => sum + kilobytesOf(one), 0) / 1024;
+  return family.reduce((sum, id) => sum + peakKilobytes(id), 0) / 1024;
 };
 
 const childrenOf = (parent: number): number[] =>
@@ -115,16 +117,16 @@ const childrenOf = (parent: number): number[] =>
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
     .filter((pid) => {
-      // The command in brackets may hold anything; the state and the parent stand behind it.
-      const [, , ppid] = /\) (\S) (\d+)/.exec(read(`/proc/${pid}/stat`)) ?? [];
+      // The command in parentheses may contain anything; the state and the parent id follow it.
+      const [, , ppid] = /\) (\S) (\d+)/.exec(readProcFile(`/proc/${pid}/stat`)) ?? [];
       return Number(ppid) === parent;
     });
 
-const kilobytesOf = (pid: number): number =>
-  Number(/^VmHWM:\s+(\d+) kB/m.exec(read(`/proc/${pid}/status`))?.[1] ?? 0);
+const peakKilobytes = (pid: number): number =>
+  Number(/^VmHWM:\s+(\d+) kB/m.exec(readProcFile(`/proc/${pid}/status`))?.[1] ?? 0);
 
-/** Processes end at any time. */
-const read = (path: string): string => {
+/** The process may have exited. */
+const readProcFile = (path: string): string => {
   try {
     return readFileSync(path, "utf8");
   } catch {

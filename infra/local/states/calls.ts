@@ -1,46 +1,56 @@
 import type { Execution } from "./execution.ts";
-import type { Invocation, Invoke } from "./invoke.ts";
+import type { TaskResult, InvokeTask } from "./invoke.ts";
 
-type Returned = (id: number, call: number, answer: Invocation) => void;
+type OnTaskResult = (id: number, call: number, result: TaskResult) => void;
 
-/** The functions that are running right now. */
-type Calls = {
-  /** Calls the function that an execution stands at, unless that very call is under way. */
-  readonly make: (execution: Execution) => void;
-  /** Nobody waits any longer for the function that an execution stands at. */
-  readonly giveUp: (execution: Execution) => void;
-  readonly giveUpAll: () => void;
+/** The task function calls in flight. */
+type TaskCalls = {
+  /** Invokes the function of an execution's current task, unless that call is already in flight. */
+  readonly start: (execution: Execution) => void;
+  /** Stops waiting for the function of an execution's current task. */
+  readonly abandon: (execution: Execution) => void;
+  readonly abandonAll: () => void;
 };
 
-/** Starts with no call under way; `returned` hears of every answer, given up or not. */
-export const calls = (invoke: Invoke, busy: Activity, returned: Returned): Calls => {
-  const underWay = new Map<string, () => void>();
+/**
+ * Creates the tracker of task function calls. `onResult` receives every result, even of an
+ * abandoned call.
+ */
+export const createTaskCalls = (
+  invoke: InvokeTask,
+  busy: ActivityTracker,
+  onResult: OnTaskResult,
+): TaskCalls => {
+  const inFlight = new Map<string, () => void>();
 
   return {
-    make: (execution) => {
+    start: (execution) => {
       const { id, position } = execution;
       const { step } = position;
       const key = keyOf(execution);
-      if (step.at !== "calling" || underWay.has(key)) return;
+      if (step.at !== "calling" || inFlight.has(key)) return;
       const end = busy.begin();
-      underWay.set(key, end);
-      answered(invoke, step.functionName, step.payload)
-        .then((answer) => {
-          returned(id, step.call, answer);
+      inFlight.set(key, end);
+      invokeSafely(invoke, step.functionName, step.payload)
+        .then((result) => {
+          onResult(id, step.call, result);
         })
         .catch((error: unknown) => {
-          console.error(`the answer to execution ${execution.arn} is lost`, error);
+          console.error(
+            `the task result for execution ${execution.arn} could not be processed`,
+            error,
+          );
         })
         .finally(() => {
-          underWay.delete(key);
+          inFlight.delete(key);
           end();
         });
     },
-    giveUp: (execution) => {
-      underWay.get(keyOf(execution))?.();
+    abandon: (execution) => {
+      inFlight.get(keyOf(execution))?.();
     },
-    giveUpAll: () => {
-      for (const end of underWay.values()) end();
+    abandonAll: () => {
+      for (const end of inFlight.values()) end();
     },
   };
 };
@@ -48,7 +58,11 @@ export const calls = (invoke: Invoke, busy: Activity, returned: Returned): Calls
 const keyOf = ({ id, position: { step } }: Execution) =>
   step.at === "calling" ? `${id}:${step.call}` : "";
 
-const answered = async (invoke: Invoke, name: string, payload: unknown): Promise<Invocation> => {
+const invokeSafely = async (
+  invoke: InvokeTask,
+  name: string,
+  payload: unknown,
+): Promise<TaskResult> => {
   try {
     return await invoke(name, payload);
   } catch (thrown) {
@@ -57,49 +71,49 @@ const answered = async (invoke: Invoke, name: string, payload: unknown): Promise
   }
 };
 
-/** Keeps track of what the engine is doing, so that a test or a clock can wait until it rests. */
-type Activity = {
-  /** Notes that something began; call the answer, once or more, when it is over. */
+/** Tracks the engine's work in progress, so that a test or the clock can wait until it is idle. */
+type ActivityTracker = {
+  /** Records the start of some work. Returns an idempotent function that ends it. */
   readonly begin: () => () => void;
-  /** A mark to wait from: what began before it is not waited for. */
+  /** Returns a mark for `idleSince`. Work that started earlier is not waited for. */
   readonly mark: () => number;
-  /** Settles when nothing that began since the mark (0: ever) is still going on. */
-  readonly restSince: (mark: number) => Promise<void>;
+  /** Resolves when all work started since the mark has ended. Mark 0 covers everything. */
+  readonly idleSince: (mark: number) => Promise<void>;
 };
 
-type Waiting = { readonly mark: number; left: number; readonly settle: () => void };
+type Waiter = { readonly mark: number; remaining: number; readonly settle: () => void };
 
-/** Starts with nothing going on. */
-export const activity = (): Activity => {
-  const going = new Set<number>();
-  const waiting = new Set<Waiting>();
+/** Creates a tracker of the workflow engine's work in progress. */
+export const createActivityTracker = (): ActivityTracker => {
+  const active = new Set<number>();
+  const waiters = new Set<Waiter>();
   let last = 0;
 
-  const ended = (number: number) => {
-    if (!going.delete(number)) return;
-    for (const one of waiting) {
-      if (number > one.mark) one.left--;
-      if (one.left > 0) continue;
-      waiting.delete(one);
-      one.settle();
+  const finish = (number: number) => {
+    if (!active.delete(number)) return;
+    for (const waiter of waiters) {
+      if (number > waiter.mark) waiter.remaining--;
+      if (waiter.remaining > 0) continue;
+      waiters.delete(waiter);
+      waiter.settle();
     }
   };
 
   return {
     begin: () => {
       const number = ++last;
-      going.add(number);
-      for (const one of waiting) one.left++;
+      active.add(number);
+      for (const waiter of waiters) waiter.remaining++;
       return () => {
-        ended(number);
+        finish(number);
       };
     },
     mark: () => last,
-    restSince: (mark) =>
+    idleSince: (mark) =>
       new Promise((settle) => {
-        const left = [...going].filter((number) => number > mark).length;
-        if (left === 0) settle();
-        else waiting.add({ mark, left, settle });
+        const remaining = [...active].filter((number) => number > mark).length;
+        if (remaining === 0) settle();
+        else waiters.add({ mark, remaining, settle });
       }),
   };
 };

@@ -1,7 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
-import { dueAt, earlier, type Execution, type Position } from "./execution.ts";
-import { type Ending, happened, type Move } from "./move.ts";
-import { type ExecutionStore, type HistoryStore, together } from "./stores.ts";
+import { dueAt, earlierOf, type Execution, type ExecutionPosition } from "./execution.ts";
+import { type ExecutionEnding, historyEvents, type Transition } from "./move.ts";
+import { type ExecutionStore, type HistoryStore, inTransaction } from "./stores.ts";
 
 type Stores = {
   readonly database: DatabaseSync;
@@ -9,26 +9,38 @@ type Stores = {
   readonly history: HistoryStore;
 };
 
-/** Writes a move down. Nothing comes back when the execution has meanwhile gone another way. */
-export type Checkpoint = (execution: Execution, move: Move, now: number) => Execution | undefined;
+/**
+ * Persists a transition and returns the updated execution, or undefined if another transition was
+ * saved first.
+ */
+export type Checkpoint = (
+  execution: Execution,
+  transition: Transition,
+  now: number,
+) => Execution | undefined;
 
-// Step Functions ends an execution whose history grows longer than this.
-const longestHistory = 25_000;
+// Step Functions fails an execution whose history exceeds this.
+const maxHistoryEvents = 25_000;
 
-/** Makes each move durable in one transaction: position, history and a token if there is one. */
-export const checkpoints =
+/**
+ * Creates the function that saves a transition in one transaction: the position, the history events
+ * and any task token.
+ */
+export const createCheckpointWriter =
   ({ database, executions, history }: Stores): Checkpoint =>
-  (execution, asked, now) => {
-    const move = bounded(execution, asked);
+  (execution, requested, now) => {
+    const transition = enforceHistoryLimit(execution, requested);
     const saved: Execution = {
       ...execution,
-      ...("ending" in move ? closed(move.ending, now) : open(move.position, execution)),
+      ...("ending" in transition
+        ? endedFields(transition.ending, now)
+        : runningFields(transition.position, execution)),
       moves: execution.moves + 1,
-      events: execution.events + move.events.length,
+      events: execution.events + transition.events.length,
     };
-    return together(database, () => {
+    return inTransaction(database, () => {
       if (!executions.save(saved)) return undefined;
-      history.append(saved.id, execution.events, now, move.events);
+      history.append(saved.id, execution.events, now, transition.events);
       const { step } = saved.position;
       if (step.at === "calling" && step.token !== undefined && step.call === saved.moves) {
         executions.addToken(step.token, saved.id);
@@ -37,13 +49,13 @@ export const checkpoints =
     });
   };
 
-const open = (position: Position, { deadline }: Execution) => ({
+const runningFields = (position: ExecutionPosition, { deadline }: Execution) => ({
   position,
   state: position.state,
-  due: earlier(deadline, dueAt(position.step)),
+  due: earlierOf(deadline, dueAt(position.step)),
 });
 
-const closed = (ending: Ending, now: number) => ({
+const endedFields = (ending: ExecutionEnding, now: number) => ({
   status: ending.status,
   stopped: now,
   due: undefined,
@@ -52,11 +64,12 @@ const closed = (ending: Ending, now: number) => ({
     : { error: ending.failure.error, cause: ending.failure.cause }),
 });
 
-const bounded = (execution: Execution, move: Move): Move => {
-  if ("ending" in move || execution.events + move.events.length < longestHistory) return move;
+const enforceHistoryLimit = (execution: Execution, transition: Transition): Transition => {
+  if ("ending" in transition || execution.events + transition.events.length < maxHistoryEvents)
+    return transition;
   const failure = {
     error: "States.Runtime",
-    cause: `The execution reached the maximum number of history events (${longestHistory}).`,
+    cause: `The execution reached the maximum number of history events (${maxHistoryEvents}).`,
   };
-  return { ending: { status: "FAILED", failure }, events: [happened.failed(failure)] };
+  return { ending: { status: "FAILED", failure }, events: [historyEvents.failed(failure)] };
 };

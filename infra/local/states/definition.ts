@@ -1,6 +1,6 @@
 import * as z from "zod";
 
-const reserved = [
+const reservedErrorNames = [
   "States.ALL",
   "States.Timeout",
   "States.HeartbeatTimeout",
@@ -10,11 +10,11 @@ const reserved = [
   "States.Runtime",
   "States.QueryEvaluationError",
 ];
-// A misspelt name of Step Functions' own would never match anything.
+// A misspelt `States.*` name would never match, so it is rejected.
 const errorName = z
   .string()
   .min(1)
-  .refine((name) => !name.startsWith("States.") || reserved.includes(name), {
+  .refine((name) => !name.startsWith("States.") || reservedErrorNames.includes(name), {
     error: "not an error that a task can end in",
   });
 const errorNames = z
@@ -36,13 +36,14 @@ const expression = z.string().regex(/^\{%[\s\S]*%\}$/u, "must be a {% %} express
 const seconds = z.int().min(1).max(99_999_999);
 const stateName = z.string().min(1).max(80);
 
-/** What may be computed where a state is left. */
-const exit = {
+/** The fields evaluated when a state exits. */
+const exitFields = {
   Assign: variables.optional(),
   Output: z.unknown().optional(),
   Comment: z.string().optional(),
 };
 
+/** One entry of a Task's `Retry` list, with its defaults applied. */
 const Retrier = z
   .strictObject({
     ErrorEquals: errorNames,
@@ -53,60 +54,66 @@ const Retrier = z
     JitterStrategy: z.enum(["FULL", "NONE"]).default("NONE"),
     Comment: z.string().optional(),
   })
-  .refine((one) => one.MaxDelaySeconds === undefined || one.MaxDelaySeconds > one.IntervalSeconds, {
-    error: "MaxDelaySeconds must be greater than IntervalSeconds",
-  });
+  .refine(
+    (retrier) =>
+      retrier.MaxDelaySeconds === undefined || retrier.MaxDelaySeconds > retrier.IntervalSeconds,
+    {
+      error: "MaxDelaySeconds must be greater than IntervalSeconds",
+    },
+  );
 export type Retrier = z.infer<typeof Retrier>;
 
-const Catcher = z.strictObject({ ErrorEquals: errorNames, Next: stateName, ...exit });
+const Catcher = z.strictObject({ ErrorEquals: errorNames, Next: stateName, ...exitFields });
 
-const allComesLast = (entries: readonly { ErrorEquals: readonly string[] }[]) =>
+const isStatesAllLast = (entries: readonly { ErrorEquals: readonly string[] }[]) =>
   entries.slice(0, -1).every(({ ErrorEquals }) => !ErrorEquals.includes("States.ALL"));
 const lastOnly = { error: "States.ALL may only be in the last entry" };
 
-/** The fields of a Task that say what its failures come to. */
+/** A Task's error handling fields. */
 const errorHandling = {
-  Retry: z.array(Retrier).refine(allComesLast, lastOnly).default([]),
-  Catch: z.array(Catcher).refine(allComesLast, lastOnly).default([]),
+  Retry: z.array(Retrier).refine(isStatesAllLast, lastOnly).default([]),
+  Catch: z.array(Catcher).refine(isStatesAllLast, lastOnly).default([]),
 };
 
 const Rule = z.strictObject({
   Condition: z.union([z.boolean(), expression]),
   Next: stateName,
-  ...exit,
+  ...exitFields,
 });
 
-const everyState = { QueryLanguage: z.literal("JSONata").optional() };
-const going = {
-  ...everyState,
-  ...exit,
+const commonFields = { QueryLanguage: z.literal("JSONata").optional() };
+const transitionFields = {
+  ...commonFields,
+  ...exitFields,
   Next: stateName.optional(),
   End: z.literal(true).optional(),
 };
-const oneWayOut = (state: { Next?: unknown; End?: unknown }) =>
+const hasNextOrEnd = (state: { Next?: unknown; End?: unknown }) =>
   (state.Next === undefined) !== (state.End === undefined);
 const exactlyOne = { error: "must have exactly one of Next and End" };
 
-const Pass = z.strictObject({ Type: z.literal("Pass"), ...going }).refine(oneWayOut, exactlyOne);
+const Pass = z
+  .strictObject({ Type: z.literal("Pass"), ...transitionFields })
+  .refine(hasNextOrEnd, exactlyOne);
 
 const Wait = z
   .strictObject({
     Type: z.literal("Wait"),
-    ...going,
+    ...transitionFields,
     Seconds: z.union([z.int().min(0).max(99_999_999), expression]).optional(),
     Timestamp: z.union([z.iso.datetime({ offset: true }), expression]).optional(),
   })
-  .refine(oneWayOut, exactlyOne)
+  .refine(hasNextOrEnd, exactlyOne)
   .refine(({ Seconds, Timestamp }) => (Seconds === undefined) !== (Timestamp === undefined), {
     error: "must have exactly one of Seconds and Timestamp",
   });
 
-const invoke = "arn:aws:states:::lambda:invoke";
+const invokeResource = "arn:aws:states:::lambda:invoke";
 const Task = z
   .strictObject({
     Type: z.literal("Task"),
-    ...going,
-    Resource: z.enum([invoke, `${invoke}.waitForTaskToken`]),
+    ...transitionFields,
+    Resource: z.enum([invokeResource, `${invokeResource}.waitForTaskToken`]),
     Arguments: z.strictObject({
       FunctionName: z.string().min(1),
       Payload: z.unknown().optional(),
@@ -115,44 +122,48 @@ const Task = z
     HeartbeatSeconds: z.union([seconds, expression]).optional(),
     ...errorHandling,
   })
-  .refine(oneWayOut, exactlyOne)
+  .refine(hasNextOrEnd, exactlyOne)
   .refine(
-    ({ Resource, HeartbeatSeconds }) => HeartbeatSeconds === undefined || Resource !== invoke,
+    ({ Resource, HeartbeatSeconds }) =>
+      HeartbeatSeconds === undefined || Resource !== invokeResource,
     { error: "HeartbeatSeconds needs a task token: nothing else can send a heartbeat" },
   )
   .refine(
-    ({ TimeoutSeconds: limit, HeartbeatSeconds: beat }) =>
-      typeof limit !== "number" || typeof beat !== "number" || beat < limit,
+    ({ TimeoutSeconds: limit, HeartbeatSeconds: heartbeat }) =>
+      typeof limit !== "number" || typeof heartbeat !== "number" || heartbeat < limit,
     { error: "HeartbeatSeconds must be smaller than TimeoutSeconds" },
   );
 
 const Choice = z.strictObject({
   Type: z.literal("Choice"),
-  ...everyState,
-  ...exit,
+  ...commonFields,
+  ...exitFields,
   Choices: z.array(Rule).min(1),
   Default: stateName.optional(),
 });
 
 const Succeed = z.strictObject({
   Type: z.literal("Succeed"),
-  ...everyState,
+  ...commonFields,
   Output: z.unknown().optional(),
   Comment: z.string().optional(),
 });
 
 const Fail = z.strictObject({
   Type: z.literal("Fail"),
-  ...everyState,
+  ...commonFields,
   Error: z.string().optional(),
   Cause: z.string().optional(),
   Comment: z.string().optional(),
 });
 
+/** One state of a definition, before its expressions are compiled. */
 const State = z.discriminatedUnion("Type", [Pass, Wait, Task, Choice, Succeed, Fail]);
 export type State = z.infer<typeof State>;
 
-/** The part of the States Language that this engine carries out; every other field is refused. */
+/**
+ * The subset of the Amazon States Language that the emulator supports. Any other field is rejected.
+ */
 export const Definition = z.strictObject({
   Comment: z.string().optional(),
   Version: z.literal("1.0").optional(),

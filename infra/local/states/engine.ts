@@ -1,49 +1,55 @@
 import { randomBytes } from "node:crypto";
 import type { VirtualClock } from "../clock.ts";
-import { activity, calls } from "./calls.ts";
+import { createActivityTracker, createTaskCalls } from "./calls.ts";
 import type { Checkpoint } from "./checkpoints.ts";
 import type { Execution } from "./execution.ts";
-import type { Invocation, Invoke } from "./invoke.ts";
-import type { Machine } from "./machine.ts";
-import type { Circumstances, Move } from "./move.ts";
-import { nextMove } from "./next-move.ts";
-import { afterCall, whenDue } from "./outside-moves.ts";
+import type { TaskResult, InvokeTask } from "./invoke.ts";
+import type { CompiledMachine } from "./machine.ts";
+import type { TransitionContext, Transition } from "./move.ts";
+import { nextTransition } from "./next-move.ts";
+import { transitionAfterCall, transitionWhenDue } from "./outside-moves.ts";
 import { fromJson } from "./payload.ts";
 import type { ExecutionStore } from "./stores.ts";
 
-type Parts = {
+type EngineDeps = {
   readonly executions: ExecutionStore;
   readonly checkpoint: Checkpoint;
-  readonly machineOf: (revision: number) => Machine;
+  readonly machineOf: (revision: number) => CompiledMachine;
   readonly clock: VirtualClock;
-  readonly invoke: Invoke;
+  readonly invoke: InvokeTask;
 };
 
-/** Carries executions on: by their own rules, and when a call, a person or the clock moves them. */
+/**
+ * Advances state machine executions, on their own and in response to task results, API calls and
+ * timers.
+ */
 export type Engine = {
-  /** Takes up an execution that is written down, from wherever it stands. */
-  readonly take: (execution: Execution) => void;
-  /** Writes down a move that came from outside, and goes on from there; false when too late. */
-  readonly push: (execution: Execution, move: Move) => boolean;
-  /** Settles when everything rests that can rest without time passing. */
+  /** Continues a stored execution from its current position. */
+  readonly resume: (execution: Execution) => void;
+  /**
+   * Saves an externally triggered transition and continues. Returns false if another transition was
+   * saved first.
+   */
+  readonly applyTransition: (execution: Execution, transition: Transition) => boolean;
+  /** Resolves when no execution can advance without time passing or outside input. */
   readonly settled: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
 
-/** Starts the engine: every execution that was running is taken up again. */
-export const startEngine = (parts: Parts): Engine => {
-  const { executions, checkpoint, machineOf, clock, invoke } = parts;
-  const busy = activity();
-  const functions = calls(invoke, busy, (id, call, answer) => {
-    returned(id, call, answer);
+/** Starts the workflow engine and resumes every running execution. */
+export const startEngine = (deps: EngineDeps): Engine => {
+  const { executions, checkpoint, machineOf, clock, invoke } = deps;
+  const busy = createActivityTracker();
+  const taskCalls = createTaskCalls(invoke, busy, (id, call, result) => {
+    onTaskResult(id, call, result);
   });
-  const bell = alarm(clock, executions.nextDue, () => ring());
+  const dueTimer = createDueTimer(clock, executions.nextDue, () => processDue());
   let closing = false;
 
-  const write = (execution: Execution, move: Move): Execution | undefined => {
+  const write = (execution: Execution, transition: Transition): Execution | undefined => {
     if (closing) return undefined;
-    const saved = checkpoint(execution, move, clock.now());
-    if (saved) bell.notAfter(saved.due);
+    const saved = checkpoint(execution, transition, clock.now());
+    if (saved) dueTimer.notAfter(saved.due);
     return saved;
   };
 
@@ -51,74 +57,75 @@ export const startEngine = (parts: Parts): Engine => {
     let execution = start;
     for (let moves = 1; execution.status === "RUNNING"; moves++) {
       const machine = machineOf(execution.revision);
-      const about = circumstancesOf(execution, clock.now());
-      const move = await nextMove({ machine, position: execution.position, about });
-      if (!move) break;
-      const saved = write(execution, move);
+      const context = buildContext(execution, clock.now());
+      const transition = await nextTransition({ machine, position: execution.position, context });
+      if (!transition) break;
+      const saved = write(execution, transition);
       if (!saved) return;
       execution = saved;
-      // A long chain of states must not keep requests waiting.
+      // Yield, so that a long chain of states does not block requests.
       if (moves % 50 === 0) await new Promise(setImmediate);
     }
-    if (!closing && execution.status === "RUNNING") functions.make(execution);
+    if (!closing && execution.status === "RUNNING") taskCalls.start(execution);
   };
 
-  const take = (execution: Execution) => {
+  const resume = (execution: Execution) => {
     const end = busy.begin();
     drive(execution)
       .catch((error: unknown) => {
-        console.error(`execution ${execution.arn} cannot go on`, error);
+        console.error(`execution ${execution.arn} cannot continue`, error);
       })
       .finally(end);
   };
 
-  const push = (execution: Execution, move: Move): boolean => {
-    const saved = write(execution, move);
+  const applyTransition = (execution: Execution, transition: Transition): boolean => {
+    const saved = write(execution, transition);
     if (!saved) return false;
-    if (saved.status === "RUNNING") take(saved);
-    else functions.giveUp(execution);
+    if (saved.status === "RUNNING") resume(saved);
+    else taskCalls.abandon(execution);
     return true;
   };
 
-  const returned = (id: number, call: number, answer: Invocation) => {
+  const onTaskResult = (id: number, call: number, result: TaskResult) => {
     if (closing) return;
     const execution = executions.get(id);
     const { step } = execution.position;
     if (execution.status !== "RUNNING" || step.at !== "calling" || step.call !== call) return;
-    push(execution, afterCall(execution.position, step, answer));
+    applyTransition(execution, transitionAfterCall(execution.position, step, result));
   };
 
-  const ring = async () => {
+  const processDue = async () => {
     const mark = busy.mark();
     const now = clock.now();
     for (const execution of executions.due(now)) {
-      functions.giveUp(execution);
-      push(execution, whenDue(execution, now));
+      taskCalls.abandon(execution);
+      applyTransition(execution, transitionWhenDue(execution, now));
     }
-    bell.set();
-    await busy.restSince(mark);
+    dueTimer.set();
+    await busy.idleSince(mark);
   };
 
   const now = clock.now();
-  // What is overdue is left to the alarm: a function must not be called after its time.
-  for (const one of executions.running()) if ((one.due ?? Infinity) > now) take(one);
-  bell.set();
+  // Overdue executions are left to the timer: a function must not be invoked after its deadline.
+  for (const execution of executions.running())
+    if ((execution.due ?? Infinity) > now) resume(execution);
+  dueTimer.set();
 
   return {
-    take,
-    push,
-    settled: () => busy.restSince(0),
+    resume,
+    applyTransition,
+    settled: () => busy.idleSince(0),
     close: async () => {
       closing = true;
-      bell.stop();
-      functions.giveUpAll();
-      await busy.restSince(0);
+      dueTimer.stop();
+      taskCalls.abandonAll();
+      await busy.idleSince(0);
     },
   };
 };
 
-/** What the rules of the next move of an execution may know. */
-const circumstancesOf = (execution: Execution, now: number): Circumstances => ({
+/** Builds the context for computing an execution's next transition. */
+const buildContext = (execution: Execution, now: number): TransitionContext => ({
   now,
   call: execution.moves + 1,
   newToken: () => randomBytes(48).toString("base64url"),
@@ -126,7 +133,7 @@ const circumstancesOf = (execution: Execution, now: number): Circumstances => ({
   execution: {
     arn: execution.arn,
     name: execution.name,
-    // Most states never look at it.
+    // Parsed lazily, since most states never read it.
     get input() {
       return fromJson(execution.input);
     },
@@ -136,30 +143,30 @@ const circumstancesOf = (execution: Execution, now: number): Circumstances => ({
   },
 });
 
-/** One timer of the clock, kept at the earliest moment at which any execution has something due. */
-type Alarm = {
-  /** Looks up the earliest moment anew. */
+/** A single clock timer, set to the earliest due time of any execution. */
+type DueTimer = {
+  /** Looks up the earliest due time again. */
   readonly set: () => void;
-  /** Tells of a moment that may be earlier than the one it is set to. */
+  /** Brings the timer forward to `due`, if that is earlier. */
   readonly notAfter: (due: number | undefined) => void;
   readonly stop: () => void;
 };
 
-/** The moments are kept with the executions, so that they need no care when the process ends. */
-const alarm = (
+/** Due times are stored with the executions, so the timer has no state of its own to persist. */
+const createDueTimer = (
   clock: VirtualClock,
   nextDue: () => number | undefined,
-  ring: () => Promise<void>,
-): Alarm => {
+  processDue: () => Promise<void>,
+): DueTimer => {
   let due = Infinity;
   let cancel: () => void = () => undefined;
 
-  const setTo = (moment: number) => {
+  const setTo = (time: number) => {
     cancel();
-    due = moment;
-    cancel = clock.at(moment, () => {
+    due = time;
+    cancel = clock.at(time, () => {
       due = Infinity;
-      return ring();
+      return processDue();
     });
   };
 
@@ -168,8 +175,8 @@ const alarm = (
       const next = nextDue();
       if (next !== undefined && next < due) setTo(next);
     },
-    notAfter: (moment) => {
-      if (moment !== undefined && moment < due) setTo(moment);
+    notAfter: (time) => {
+      if (time !== undefined && time < due) setTo(time);
     },
     stop: () => {
       cancel();

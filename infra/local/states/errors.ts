@@ -1,10 +1,13 @@
-/** Why a state failed, as Retry and Catch see it; a task may fail without a name or a cause. */
-export type Failure = { readonly error?: string | undefined; readonly cause?: string | undefined };
+/** A state's failure, as Retry and Catch see it. A task may fail without an error name or cause. */
+export type StateFailure = {
+  readonly error?: string | undefined;
+  readonly cause?: string | undefined;
+};
 
-/** Thrown while a state is carried out; `failure.error` is what `ErrorEquals` is compared with. */
+/** Thrown while a state runs. `failure.error` is matched against `ErrorEquals`. */
 export class StateError extends Error {
   override readonly name = "StateError";
-  readonly failure: Failure;
+  readonly failure: StateFailure;
 
   constructor(error: string, cause: string) {
     super(`${error}: ${cause}`);
@@ -13,25 +16,28 @@ export class StateError extends Error {
 }
 
 /**
- * Step Functions reports a missed heartbeat as States.Timeout but lets both names catch it; this
- * cause tells the two apart.
+ * Step Functions reports a missed heartbeat as States.Timeout, but States.HeartbeatTimeout also
+ * catches it. This cause identifies it.
  */
-export const missedHeartbeat = "The task did not send a heartbeat in time.";
+export const missedHeartbeatCause = "The task did not send a heartbeat in time.";
 
-const terminal = ["States.DataLimitExceeded", "States.Runtime"];
+const terminalErrors = ["States.DataLimitExceeded", "States.Runtime"];
 
-/** Whether one of the names in `ErrorEquals` takes in a failure. */
-export const matchesError = (names: readonly string[], { error = "", cause }: Failure): boolean =>
+/** Whether any name in an `ErrorEquals` list matches a failure. */
+export const matchesError = (
+  names: readonly string[],
+  { error = "", cause }: StateFailure,
+): boolean =>
   names.some((name) => {
     switch (name) {
       case error:
         return true;
       case "States.ALL":
-        return !terminal.includes(error);
+        return !terminalErrors.includes(error);
       case "States.TaskFailed":
-        return error !== "States.Timeout" && !terminal.includes(error);
+        return error !== "States.Timeout" && !terminalErrors.includes(error);
       case "States.HeartbeatTimeout":
-        return error === "States.Timeout" && cause === missedHeartbeat;
+        return error === "States.Timeout" && cause === missedHeartbeatCause;
       default:
         return false;
     }

@@ -1,23 +1,23 @@
 import * as z from "zod";
 import type { VirtualClock } from "../clock.ts";
 import type { Engine } from "./engine.ts";
-import { type Execution, type Listed, Status } from "./execution.ts";
-import { foundMachine } from "./machine-operations.ts";
+import { type Execution, type ExecutionSummary, ExecutionStatus } from "./execution.ts";
+import { requireMachine } from "./machine-operations.ts";
 import {
   ApiError,
   checkExecutionArn,
-  operation,
-  pageOf,
+  defineOperation,
+  paginate,
   pageSize,
-  paging,
-  seconds,
-  startOf,
+  pagingFields,
+  toEpochSeconds,
+  decodeCursor,
 } from "./operation.ts";
-import { stopped } from "./outside-moves.ts";
+import { stopTransition } from "./outside-moves.ts";
 import { fromJson } from "./payload.ts";
-import type { ExecutionStore, HistoryStore, KeptEvent, MachineStore } from "./stores.ts";
+import type { ExecutionStore, HistoryStore, StoredEvent, MachineStore } from "./stores.ts";
 
-type Parts = {
+type Deps = {
   readonly machines: MachineStore;
   readonly executions: ExecutionStore;
   readonly history: HistoryStore;
@@ -27,10 +27,10 @@ type Parts = {
 
 const executionArn = z.string().min(1).max(256);
 
-/** What can be asked about executions, and stopping one. */
-export const executionOperations = (parts: Parts) => ({
-  DescribeExecution: operation(z.object({ executionArn }), (request) => {
-    const execution = foundExecution(parts.executions, request.executionArn);
+/** Implements DescribeExecution, ListExecutions, GetExecutionHistory and StopExecution. */
+export const executionOperations = (deps: Deps) => ({
+  DescribeExecution: defineOperation(z.object({ executionArn }), (request) => {
+    const execution = requireExecution(deps.executions, request.executionArn);
     const { input, output, error, cause } = execution;
     return {
       ...summary(execution),
@@ -42,90 +42,89 @@ export const executionOperations = (parts: Parts) => ({
     };
   }),
 
-  ListExecutions: operation(
+  ListExecutions: defineOperation(
     z.object({
       stateMachineArn: z.string().min(1).max(256),
-      statusFilter: Status.optional(),
-      ...paging,
+      statusFilter: ExecutionStatus.optional(),
+      ...pagingFields,
     }),
     (request) => {
-      const { arn } = foundMachine(parts.machines, request.stateMachineArn);
+      const { arn } = requireMachine(deps.machines, request.stateMachineArn);
       const size = pageSize(request);
-      const before = startOf(request, z.int(), Number.MAX_SAFE_INTEGER);
+      const before = decodeCursor(request, z.int(), Number.MAX_SAFE_INTEGER);
       const status = request.statusFilter;
-      const rows = parts.executions.page({ machine: arn, status, before, size: size + 1 });
-      const { shown, next } = pageOf(rows, size, ({ id }) => id);
-      return { executions: shown.map(summary), ...next };
+      const rows = deps.executions.page({ machine: arn, status, before, size: size + 1 });
+      const { items, next } = paginate(rows, size, ({ id }) => id);
+      return { executions: items.map(summary), ...next };
     },
   ),
 
-  /** Forwards or backwards, with or without what was passed on. */
-  GetExecutionHistory: operation(
+  GetExecutionHistory: defineOperation(
     z.object({
       executionArn,
       reverseOrder: z.boolean().default(false),
       includeExecutionData: z.boolean().default(true),
-      ...paging,
+      ...pagingFields,
     }),
     (request) => {
-      const { id, events } = foundExecution(parts.executions, request.executionArn);
+      const { id, events } = requireExecution(deps.executions, request.executionArn);
       const { reverseOrder: backwards, includeExecutionData } = request;
       const size = pageSize(request);
-      const from = startOf(request, z.int(), backwards ? events : 1);
-      const rows = parts.history.page({ execution: id, from, size: size + 1, backwards });
-      const { shown, next } = pageOf(rows, size, (last) => last.id + (backwards ? -1 : 1));
-      return { events: shown.map((event) => told(event, includeExecutionData)), ...next };
+      const from = decodeCursor(request, z.int(), backwards ? events : 1);
+      const rows = deps.history.page({ execution: id, from, size: size + 1, backwards });
+      const { items, next } = paginate(rows, size, (last) => last.id + (backwards ? -1 : 1));
+      return { events: items.map((event) => toApiEvent(event, includeExecutionData)), ...next };
     },
   ),
 
-  StopExecution: operation(
+  StopExecution: defineOperation(
     z.object({
       executionArn,
       error: z.string().max(256).optional(),
       cause: z.string().max(32_768).optional(),
     }),
     ({ executionArn: arn, error, cause }) => {
-      const execution = foundExecution(parts.executions, arn);
-      const at = execution.stopped ?? parts.clock.now();
+      const execution = requireExecution(deps.executions, arn);
+      const at = execution.stopped ?? deps.clock.now();
       if (execution.status === "RUNNING") {
-        parts.engine.push(execution, stopped("ABORTED", { error, cause }));
+        deps.engine.applyTransition(execution, stopTransition("ABORTED", { error, cause }));
       }
-      return { stopDate: seconds(at) };
+      return { stopDate: toEpochSeconds(at) };
     },
   ),
 });
 
-const summary = (execution: Listed) => ({
+const summary = (execution: ExecutionSummary) => ({
   executionArn: execution.arn,
   stateMachineArn: execution.machine,
   name: execution.name,
   status: execution.status,
-  startDate: seconds(execution.started),
-  ...(execution.stopped !== undefined && { stopDate: seconds(execution.stopped) }),
+  startDate: toEpochSeconds(execution.started),
+  ...(execution.stopped !== undefined && { stopDate: toEpochSeconds(execution.stopped) }),
 });
 
-/** The execution at an address, or the refusal that Step Functions gives. */
-const foundExecution = (executions: ExecutionStore, arn: string): Execution => {
+/** Returns the execution with this ARN, or throws ExecutionDoesNotExist. */
+const requireExecution = (executions: ExecutionStore, arn: string): Execution => {
   const execution = executions.find(checkExecutionArn(arn));
   if (execution) return execution;
   throw new ApiError("ExecutionDoesNotExist", `Execution Does Not Exist: '${arn}'`);
 };
 
 const Details = z.record(z.string(), z.record(z.string(), z.unknown()));
-const data = ["input", "output", "parameters", "cause"];
+const dataFields = ["input", "output", "parameters", "cause"];
 
-const told = ({ id, type, at, details }: KeptEvent, withData: boolean) => ({
+const toApiEvent = ({ id, type, at, details }: StoredEvent, withData: boolean) => ({
   id,
   type,
   previousEventId: id - 1,
-  timestamp: seconds(at),
-  ...(details !== null && (withData ? Details.parse(fromJson(details)) : bare(details))),
+  timestamp: toEpochSeconds(at),
+  ...(details !== null && (withData ? Details.parse(fromJson(details)) : withoutData(details))),
 });
 
-const bare = (details: string) =>
+const withoutData = (details: string) =>
   Object.fromEntries(
     Object.entries(Details.parse(fromJson(details))).map(([key, value]) => [
       key,
-      Object.fromEntries(Object.entries(value).filter(([name]) => !data.includes(name))),
+      Object.fromEntries(Object.entries(value).filter(([name]) => !dataFields.includes(name))),
     ]),
   );

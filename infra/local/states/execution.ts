@@ -1,53 +1,53 @@
 import * as z from "zod";
 
-const optional = z.union([z.string(), z.null()]).transform((text) => text ?? undefined);
-const moment = z.union([z.number(), z.null()]).transform((at) => at ?? undefined);
+const nullableText = z.union([z.string(), z.null()]).transform((text) => text ?? undefined);
+const nullableTime = z.union([z.number(), z.null()]).transform((at) => at ?? undefined);
 
-/** The states that an execution can be in as a whole. */
-export const Status = z.enum(["RUNNING", "SUCCEEDED", "FAILED", "TIMED_OUT", "ABORTED"]);
-export type Status = z.infer<typeof Status>;
+/** The status of a state machine execution. */
+export const ExecutionStatus = z.enum(["RUNNING", "SUCCEEDED", "FAILED", "TIMED_OUT", "ABORTED"]);
+export type ExecutionStatus = z.infer<typeof ExecutionStatus>;
 
-/** What a list of executions shows; `state` is the state it is in, or ended in. */
-export const Listed = z.object({
+/** An execution's list entry. `state` is its current or final state. */
+export const ExecutionSummary = z.object({
   id: z.number(),
   arn: z.string(),
   machine: z.string(),
   name: z.string(),
-  status: Status,
+  status: ExecutionStatus,
   state: z.string(),
   started: z.number(),
-  stopped: moment,
+  stopped: nullableTime,
 });
-export type Listed = z.infer<typeof Listed>;
+export type ExecutionSummary = z.infer<typeof ExecutionSummary>;
 
-/** An execution as kept; `moves` counts its checkpoints, `events` the lines of its history. */
-export const Execution = Listed.extend({
+/** A stored execution. `moves` counts its saved transitions and `events` its history events. */
+export const Execution = ExecutionSummary.extend({
   revision: z.number(),
   role: z.string(),
   input: z.string(),
-  output: optional,
-  error: optional,
-  cause: optional,
-  deadline: moment,
-  due: moment,
+  output: nullableText,
+  error: nullableText,
+  cause: nullableText,
+  deadline: nullableTime,
+  due: nullableTime,
   moves: z.number(),
   events: z.number(),
-  position: z.string().transform((text) => Position.parse(JSON.parse(text))),
+  position: z.string().transform((text) => ExecutionPosition.parse(JSON.parse(text))),
 });
 export type Execution = z.infer<typeof Execution>;
 
 const Failure = z.object({ error: z.string().optional(), cause: z.string().optional() });
 const Limits = {
-  /** When TimeoutSeconds of this attempt runs out. */
+  /** When this attempt's TimeoutSeconds expires. */
   deadline: z.number().optional(),
   heartbeat: z.object({ seconds: z.number(), due: z.number() }).optional(),
 };
 
 /**
- * Where an execution stands within its state. At `entering`, `succeeded` and `failed` the engine
- * goes on by itself; at the others it rests until a call returns, a token is answered or time is up.
+ * An execution's phase within its current state. At `entering`, `succeeded` and `failed` the engine
+ * continues by itself; at the others it waits for a function, a task token or a timer.
  */
-export const Step = z.discriminatedUnion("at", [
+export const StateStep = z.discriminatedUnion("at", [
   z.object({ at: z.literal("entering") }),
   z.object({
     at: z.literal("calling"),
@@ -63,29 +63,29 @@ export const Step = z.discriminatedUnion("at", [
   z.object({ at: z.literal("succeeded"), result: z.unknown() }),
   z.object({ at: z.literal("failed"), failure: Failure }),
 ]);
-export type Step = z.infer<typeof Step>;
+export type StateStep = z.infer<typeof StateStep>;
 
-/** All that has to be kept to go on with an execution after the process was killed. */
-export const Position = z.object({
+/** Everything needed to resume an execution after a crash. */
+export const ExecutionPosition = z.object({
   state: z.string(),
   input: z.unknown(),
   variables: z.record(z.string(), z.unknown()),
   enteredAt: z.number(),
-  /** How often each retrier of the state was used, in their order. */
+  /** The number of retries used by each of the state's retriers. */
   retries: z.array(z.number()),
-  step: Step,
+  step: StateStep,
 });
-export type Position = z.infer<typeof Position>;
+export type ExecutionPosition = z.infer<typeof ExecutionPosition>;
 
-/** The moment at which something has to happen though nobody does anything. */
-export const dueAt = (step: Step): number | undefined => {
+/** Returns when a step's wait, retry delay or timeout expires, in epoch milliseconds. */
+export const dueAt = (step: StateStep): number | undefined => {
   switch (step.at) {
     case "retrying":
     case "sleeping":
       return step.until;
     case "calling":
     case "waiting":
-      return earlier(step.deadline, step.heartbeat?.due);
+      return earlierOf(step.deadline, step.heartbeat?.due);
     case "entering":
     case "succeeded":
     case "failed":
@@ -93,6 +93,6 @@ export const dueAt = (step: Step): number | undefined => {
   }
 };
 
-/** The earlier of two moments that may not be set. */
-export const earlier = (one: number | undefined, two: number | undefined): number | undefined =>
-  one === undefined || two === undefined ? (one ?? two) : Math.min(one, two);
+/** Returns the earlier of two optional times. */
+export const earlierOf = (a: number | undefined, b: number | undefined): number | undefined =>
+  a === undefined || b === undefined ? (a ?? b) : Math.min(a, b);

@@ -4,17 +4,17 @@ import * as z from "zod";
 import { StateError } from "./errors.ts";
 import { fromJson } from "./payload.ts";
 
-/** What an expression sees: `$states` and the variables, by name. */
-export type Scope = Readonly<Record<string, unknown>>;
+/** The variables visible to a JSONata expression, including `$states`. */
+export type ExpressionScope = Readonly<Record<string, unknown>>;
 
-/** An expression ready to run, or a constant; throws StateError when it gives no JSON. */
-export type Query = (scope: Scope) => Promise<unknown>;
+/** A compiled JSONata expression or a constant. Throws `StateError` if it does not yield JSON. */
+export type CompiledExpression = (scope: ExpressionScope) => Promise<unknown>;
 
-/** Turns the text between `{%` and `%}` into a query, or throws when it does not parse. */
-export type Compile = (code: string, field: string) => Query;
+/** Compiles the text between `{%` and `%}`. Throws on a syntax error. */
+export type CompileExpression = (code: string, field: string) => CompiledExpression;
 
-/** Compiles expressions whose `$now` and `$millis` read the given clock, each text only once. */
-export const expressions = (now: () => number): Compile => {
+/** Creates a caching JSONata compiler whose `$now` and `$millis` read the given clock. */
+export const createExpressionCompiler = (now: () => number): CompileExpression => {
   const compiled = new Map<string, jsonata.Expression>();
 
   const compile = (code: string) => {
@@ -22,20 +22,22 @@ export const expressions = (now: () => number): Compile => {
     if (known) return known;
     const fresh = jsonata(code);
     for (const [name, run] of Object.entries(awsFunctions)) fresh.registerFunction(name, run);
-    fresh.registerFunction("now", (picture?: string, zone?: string) => nowAs(now(), picture, zone));
+    fresh.registerFunction("now", (picture?: string, zone?: string) =>
+      formatTime(now(), picture, zone),
+    );
     fresh.registerFunction("millis", () => now());
     compiled.set(code, fresh);
     return fresh;
   };
 
   return (code, field) => {
-    const ready = compile(code);
+    const expression = compile(code);
     return async (scope) => {
-      const place = `The JSONata expression '${code.trim()}' specified for the field '${field}'`;
-      const result = await evaluated(ready, scope, place);
-      const text = asJson(result, place);
+      const location = `The JSONata expression '${code.trim()}' specified for the field '${field}'`;
+      const result = await evaluate(expression, scope, location);
+      const text = asJson(result, location);
       if (text === undefined) {
-        throw new StateError(queryError, `${place} returned nothing (undefined).`);
+        throw new StateError(queryError, `${location} returned nothing (undefined).`);
       }
       return fromJson(text);
     };
@@ -43,28 +45,32 @@ export const expressions = (now: () => number): Compile => {
 };
 
 const queryError = "States.QueryEvaluationError";
-const clockText = jsonata("$fromMillis($at, $picture, $zone)");
+const formatMillis = jsonata("$fromMillis($at, $picture, $zone)");
 
-const nowAs = async (at: number, picture?: string, zone?: string): Promise<unknown> =>
+const formatTime = async (at: number, picture?: string, zone?: string): Promise<unknown> =>
   picture === undefined
     ? new Date(at).toISOString()
-    : clockText.evaluate(undefined, { at, picture, zone });
+    : formatMillis.evaluate(undefined, { at, picture, zone });
 
-const evaluated = async (ready: jsonata.Expression, scope: Scope, place: string) => {
+const evaluate = async (
+  expression: jsonata.Expression,
+  scope: ExpressionScope,
+  location: string,
+) => {
   try {
-    const result: unknown = await ready.evaluate(undefined, { ...scope });
+    const result: unknown = await expression.evaluate(undefined, { ...scope });
     return result;
   } catch (thrown) {
     throw new StateError(
       queryError,
-      `${place} threw an error during evaluation: ${wordsOf(thrown)}`,
+      `${location} threw an error during evaluation: ${messageOf(thrown)}`,
     );
   }
 };
 
-const asJson = (result: unknown, place: string): string | undefined =>
+const asJson = (result: unknown, location: string): string | undefined =>
   JSON.stringify(result, (_key, value: unknown) => {
-    if (isFunction(value)) throw new StateError(queryError, `${place} returned a function.`);
+    if (isFunction(value)) throw new StateError(queryError, `${location} returned a function.`);
     return value;
   });
 
@@ -74,8 +80,8 @@ const isFunction = (value: unknown) =>
     value !== null &&
     ("_jsonata_lambda" in value || "_jsonata_function" in value));
 
-/** What was thrown, in words: JSONata throws plain objects with a message, not errors. */
-export const wordsOf = (thrown: unknown): string =>
+/** Returns the message of a thrown value. JSONata throws plain objects, not errors. */
+export const messageOf = (thrown: unknown): string =>
   typeof thrown === "object" && thrown !== null && "message" in thrown
     ? String(thrown.message)
     : String(thrown);
@@ -89,10 +95,10 @@ const algorithms = {
 };
 const Algorithm = z.enum(["MD5", "SHA-1", "SHA-256", "SHA-384", "SHA-512"]);
 const Size = z.int().positive();
-const mostItems = 1000;
+const maxRangeItems = 1000;
 
-/** The functions that Step Functions adds to JSONata, by name; `$eval` is the one it takes away. */
-const awsFunctions: Readonly<Record<string, (...given: unknown[]) => unknown>> = {
+/** The functions that Step Functions adds to JSONata, and `$eval`, which it disables. */
+const awsFunctions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   uuid: () => randomUUID(),
   parse: (text) => fromJson(z.string().parse(text)),
   hash: (text, algorithm) => {
@@ -110,7 +116,8 @@ const awsFunctions: Readonly<Record<string, (...given: unknown[]) => unknown>> =
     const [from, to, by] = z.tuple([z.number(), z.number(), z.number()]).parse([first, last, step]);
     if (by === 0) throw new RangeError("the step of $range must not be 0");
     const count = Math.max(0, Math.floor((to - from) / by) + 1);
-    if (count > mostItems) throw new RangeError(`$range gives at most ${mostItems} numbers`);
+    if (count > maxRangeItems)
+      throw new RangeError(`$range gives at most ${maxRangeItems} numbers`);
     return Array.from({ length: count }, (_, index) => from + index * by);
   },
   random: (seed) => (seed === undefined ? Math.random() : seededRandom(z.number().parse(seed))),
@@ -119,7 +126,7 @@ const awsFunctions: Readonly<Record<string, (...given: unknown[]) => unknown>> =
   },
 };
 
-/** A number in [0, 1) that depends on the seed alone (mulberry32). */
+/** Returns a number in [0, 1) determined by the seed (mulberry32). */
 const seededRandom = (seed: number): number => {
   const start = (Math.trunc(seed) + 0x6d2b79f5) | 0;
   const mixed = Math.imul(start ^ (start >>> 15), start | 1);

@@ -1,16 +1,16 @@
 import * as z from "zod";
 
-/** What a function answered. With an error, `payload` is what Lambda sent along, if anything. */
-export type Invocation = {
+/** The result of a task's function. With an error, `payload` is Lambda's error body, if any. */
+export type TaskResult = {
   readonly payload: unknown;
   readonly error?: { readonly errorType: string; readonly errorMessage: string };
 };
 
-/** Calls a function by name or ARN, as a Task does; should not reject. */
-export type Invoke = (functionName: string, payload: unknown) => Promise<Invocation>;
+/** Invokes a Task state's function by name or ARN. Should not reject. */
+export type InvokeTask = (functionName: string, payload: unknown) => Promise<TaskResult>;
 
-/** The plain name of a function given by name or ARN. */
-export const functionNameIn = (nameOrArn: string): string =>
+/** Extracts the function name from a name or an ARN. */
+export const parseFunctionName = (nameOrArn: string): string =>
   /:function:([^:]+)/u.exec(nameOrArn)?.[1] ?? nameOrArn;
 
 const FunctionError = z.looseObject({
@@ -18,11 +18,13 @@ const FunctionError = z.looseObject({
   errorMessage: z.string().default(""),
 });
 
-/** Calls functions at a service that speaks Lambda's Invoke, such as AWS_ENDPOINT_URL_LAMBDA. */
-export const invokeEndpoint =
-  (endpoint: string): Invoke =>
+/**
+ * Creates a task invoker for an endpoint with Lambda's Invoke API, such as AWS_ENDPOINT_URL_LAMBDA.
+ */
+export const createEndpointInvoker =
+  (endpoint: string): InvokeTask =>
   async (functionName, payload) => {
-    const name = encodeURIComponent(functionNameIn(functionName));
+    const name = encodeURIComponent(parseFunctionName(functionName));
     const url = new URL(`/2015-03-31/functions/${name}/invocations`, endpoint);
     try {
       const response = await fetch(url, {
@@ -30,33 +32,33 @@ export const invokeEndpoint =
         headers: { "content-type": "application/json" },
         body: JSON.stringify(payload),
       });
-      return await read(response);
+      return await readResult(response);
     } catch (thrown) {
       return serviceError("Lambda.SdkClientException", String(thrown));
     }
   };
 
-const read = async (response: Response): Promise<Invocation> => {
+const readResult = async (response: Response): Promise<TaskResult> => {
   const text = await response.text();
-  if (!response.ok) return serviceError(nameOf(response.status), text);
-  const payload = text === "" ? null : parsed(text);
+  if (!response.ok) return serviceError(errorNameFor(response.status), text);
+  const payload = text === "" ? null : parseJsonOrText(text);
   if (!response.headers.has("x-amz-function-error")) return { payload };
   const error = FunctionError.safeParse(payload);
   return { payload, error: error.data ?? FunctionError.parse({}) };
 };
 
-const nameOf = (status: number) => {
+const errorNameFor = (status: number) => {
   if (status === 404) return "Lambda.ResourceNotFoundException";
   if (status === 429) return "Lambda.TooManyRequestsException";
   return status >= 500 ? "Lambda.ServiceException" : "Lambda.AWSLambdaException";
 };
 
-const serviceError = (errorType: string, errorMessage: string): Invocation => ({
+const serviceError = (errorType: string, errorMessage: string): TaskResult => ({
   payload: null,
   error: { errorType, errorMessage },
 });
 
-const parsed = (text: string): unknown => {
+const parseJsonOrText = (text: string): unknown => {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,50 +1,56 @@
-import type { Position } from "./execution.ts";
-import type { Scope } from "./expressions.ts";
-import type { Exit, Machine, MachineState } from "./machine.ts";
-import { happened, type Move } from "./move.ts";
-import { limited } from "./payload.ts";
+import type { ExecutionPosition } from "./execution.ts";
+import type { ExpressionScope } from "./expressions.ts";
+import type { StateExit, CompiledMachine, MachineState } from "./machine.ts";
+import { historyEvents, type Transition } from "./move.ts";
+import { checkPayloadSize } from "./payload.ts";
 
-type Leaving = {
-  readonly machine: Machine;
-  readonly position: Position;
+type LeaveStateInput = {
+  readonly machine: CompiledMachine;
+  readonly position: ExecutionPosition;
   readonly state: MachineState;
-  readonly scope: Scope;
+  readonly scope: ExpressionScope;
   readonly now: number;
-  readonly exit: Exit;
+  readonly exit: StateExit;
   readonly next: string | undefined;
-  /** What goes on when there is no Output. */
-  readonly otherwise: unknown;
+  /** The output if the state has no Output field. */
+  readonly defaultOutput: unknown;
 };
 
-/** Computes Assign and Output, both from the variables as they were, and enters the next state. */
-export const leaveState = async (leaving: Leaving): Promise<Move> => {
-  const { machine, position, state, scope, now, exit, next, otherwise } = leaving;
-  const assigned = exit.assign ? limited(await exit.assign(scope), "the variables") : {};
-  const output = limited(exit.output ? await exit.output(scope) : otherwise, "the output");
-  const left = happened.exited(state.type, position.state, output);
+/**
+ * Evaluates Assign and Output, both against the old variables, then enters the next state or ends
+ * the execution.
+ */
+export const leaveState = async (input: LeaveStateInput): Promise<Transition> => {
+  const { machine, position, state, scope, now, exit, next, defaultOutput } = input;
+  const assigned = exit.assign ? checkPayloadSize(await exit.assign(scope), "the variables") : {};
+  const output = checkPayloadSize(
+    exit.output ? await exit.output(scope) : defaultOutput,
+    "the output",
+  );
+  const exitedEvent = historyEvents.exited(state.type, position.state, output);
   if (next === undefined) {
     return {
       ending: { status: "SUCCEEDED", output },
-      events: [left, happened.succeeded(output)],
+      events: [exitedEvent, historyEvents.succeeded(output)],
     };
   }
   const variables = { ...position.variables, ...(typeof assigned === "object" && assigned) };
-  const entered = enter(machine, next, output, variables, now);
-  return { position: entered.position, events: [left, ...entered.events] };
+  const entered = positionAtEntry(machine, next, output, variables, now);
+  return { position: entered.position, events: [exitedEvent, ...entered.events] };
 };
 
-/** The position at the door of a state. */
-export const enter = (
-  machine: Machine,
+/** Returns the position and history event for entering a state. */
+export const positionAtEntry = (
+  machine: CompiledMachine,
   name: string,
   input: unknown,
-  variables: Position["variables"],
+  variables: ExecutionPosition["variables"],
   now: number,
 ) => {
   const state = machine.states.get(name);
-  if (!state) throw new Error(`there is no state ${name}`);
+  if (!state) throw new Error(`The state machine has no state ${name}`);
   const retries = state.type === "Task" ? state.retry.map(() => 0) : [];
-  const position: Position = {
+  const position: ExecutionPosition = {
     state: name,
     input,
     variables,
@@ -52,5 +58,5 @@ export const enter = (
     retries,
     step: { at: "entering" },
   };
-  return { position, events: [happened.entered(state.type, name, input)] };
+  return { position, events: [historyEvents.entered(state.type, name, input)] };
 };

@@ -1,94 +1,100 @@
 import * as z from "zod";
 import type { VirtualClock } from "../clock.ts";
-import type { Machine } from "./machine.ts";
+import type { CompiledMachine } from "./machine.ts";
 import {
   ApiError,
   checkName,
   machineArnOf,
-  machineNameIn,
-  operation,
-  pageOf,
+  parseMachineName,
+  defineOperation,
+  paginate,
   pageSize,
-  paging,
-  seconds,
-  startOf,
+  pagingFields,
+  toEpochSeconds,
+  decodeCursor,
 } from "./operation.ts";
-import type { KeptMachine, MachineStore } from "./stores.ts";
+import type { StoredMachine, MachineStore } from "./stores.ts";
 
-type Parts = {
+type Deps = {
   readonly machines: MachineStore;
   readonly clock: VirtualClock;
-  readonly read: (definition: string) => Machine;
+  readonly compileDefinition: (definition: string) => CompiledMachine;
 };
 
 const stateMachineArn = z.string().min(1).max(256);
 const definition = z.string().min(1).max(1_048_576);
 const roleArn = z.string().min(1).max(256);
 
-/** CreateStateMachine and the like. A definition that the engine cannot carry out stays outside. */
-export const machineOperations = ({ machines, clock, read }: Parts) => ({
-  CreateStateMachine: operation(
+/**
+ * Implements Create, Update and DescribeStateMachine and ListStateMachines. Unsupported definitions
+ * are rejected.
+ */
+export const machineOperations = ({ machines, clock, compileDefinition }: Deps) => ({
+  CreateStateMachine: defineOperation(
     z.object({ name: z.string(), definition, roleArn, type: z.literal("STANDARD").optional() }),
     ({ name, definition: text, roleArn: role }) => {
       const arn = machineArnOf(checkName(name));
-      read(text);
-      const known = machines.find(arn);
-      if (known && (known.definition !== text || known.role !== role)) {
+      compileDefinition(text);
+      const existing = machines.find(arn);
+      if (existing && (existing.definition !== text || existing.role !== role)) {
         throw new ApiError("StateMachineAlreadyExists", `State Machine Already Exists: '${arn}'`);
       }
-      const created = known?.created ?? clock.now();
-      if (!known) machines.put({ arn, name, role, created, definition: text });
-      return { stateMachineArn: arn, creationDate: seconds(created) };
+      const created = existing?.created ?? clock.now();
+      if (!existing) machines.put({ arn, name, role, created, definition: text });
+      return { stateMachineArn: arn, creationDate: toEpochSeconds(created) };
     },
   ),
 
-  UpdateStateMachine: operation(
+  UpdateStateMachine: defineOperation(
     z.object({ stateMachineArn, definition: definition.optional(), roleArn: roleArn.optional() }),
     ({ stateMachineArn: arn, definition: text, roleArn: role }) => {
-      const known = foundMachine(machines, arn);
+      const existing = requireMachine(machines, arn);
       if (text === undefined && role === undefined) {
         throw new ApiError("MissingRequiredParameter", "Either definition or roleArn is required");
       }
-      if (text !== undefined) read(text);
+      if (text !== undefined) compileDefinition(text);
       const revision = machines.put({
-        ...known,
-        definition: text ?? known.definition,
-        role: role ?? known.role,
+        ...existing,
+        definition: text ?? existing.definition,
+        role: role ?? existing.role,
       });
-      return { updateDate: seconds(clock.now()), revisionId: String(revision) };
+      return { updateDate: toEpochSeconds(clock.now()), revisionId: String(revision) };
     },
   ),
 
-  DescribeStateMachine: operation(z.object({ stateMachineArn }), ({ stateMachineArn: arn }) => {
-    const known = foundMachine(machines, arn);
-    return {
-      ...summary(known),
-      status: "ACTIVE",
-      definition: known.definition,
-      roleArn: known.role,
-      revisionId: String(known.revision),
-    };
-  }),
+  DescribeStateMachine: defineOperation(
+    z.object({ stateMachineArn }),
+    ({ stateMachineArn: arn }) => {
+      const existing = requireMachine(machines, arn);
+      return {
+        ...summary(existing),
+        status: "ACTIVE",
+        definition: existing.definition,
+        roleArn: existing.role,
+        revisionId: String(existing.revision),
+      };
+    },
+  ),
 
-  ListStateMachines: operation(z.object(paging), (request) => {
+  ListStateMachines: defineOperation(z.object(pagingFields), (request) => {
     const size = pageSize(request);
-    const found = machines.page(startOf(request, z.string(), ""), size + 1);
-    const { shown, next } = pageOf(found, size, ({ name }) => name);
-    return { stateMachines: shown.map(summary), ...next };
+    const found = machines.page(decodeCursor(request, z.string(), ""), size + 1);
+    const { items, next } = paginate(found, size, ({ name }) => name);
+    return { stateMachines: items.map(summary), ...next };
   }),
 });
 
-/** The machine at an address, or the refusal that Step Functions gives. */
-export const foundMachine = (machines: MachineStore, arn: string): KeptMachine => {
-  machineNameIn(arn);
-  const known = machines.find(arn);
-  if (known) return known;
+/** Returns the state machine with this ARN, or throws StateMachineDoesNotExist. */
+export const requireMachine = (machines: MachineStore, arn: string): StoredMachine => {
+  parseMachineName(arn);
+  const existing = machines.find(arn);
+  if (existing) return existing;
   throw new ApiError("StateMachineDoesNotExist", `State Machine Does Not Exist: '${arn}'`);
 };
 
-const summary = ({ arn, name, created }: KeptMachine) => ({
+const summary = ({ arn, name, created }: StoredMachine) => ({
   stateMachineArn: arn,
   name,
   type: "STANDARD",
-  creationDate: seconds(created),
+  creationDate: toEpochSeconds(created),
 });

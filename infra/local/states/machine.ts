@@ -1,59 +1,69 @@
 import type { Retrier } from "./definition.ts";
-import type { Query } from "./expressions.ts";
+import type { CompiledExpression } from "./expressions.ts";
 
-/** What is computed when a state, a rule or a catcher is left: all of it from the old variables. */
-export type Exit = { readonly assign?: Query | undefined; readonly output?: Query | undefined };
+/**
+ * The Assign and Output of a state, choice rule or catcher. Both are evaluated against the old
+ * variables.
+ */
+export type StateExit = {
+  readonly assign?: CompiledExpression | undefined;
+  readonly output?: CompiledExpression | undefined;
+};
 
-/** A state that goes on to `next`, or ends the execution when there is none. */
-type Going = { readonly exit: Exit; readonly next: string | undefined };
+/** A state that continues with `next`, or ends the execution if there is none. */
+type WithNext = { readonly exit: StateExit; readonly next: string | undefined };
 
-export type TaskState = Going & {
+/** A compiled Task state. `token` is set if it waits for a task token. */
+export type TaskState = WithNext & {
   readonly type: "Task";
   readonly token: boolean;
-  readonly functionName: Query;
-  readonly payload: Query;
-  readonly timeout: Query | undefined;
-  readonly heartbeat: Query | undefined;
+  readonly functionName: CompiledExpression;
+  readonly payload: CompiledExpression;
+  readonly timeout: CompiledExpression | undefined;
+  readonly heartbeat: CompiledExpression | undefined;
   readonly retry: readonly Retrier[];
   readonly catchers: readonly {
     readonly names: readonly string[];
-    readonly exit: Exit;
+    readonly exit: StateExit;
     readonly next: string;
   }[];
 };
 
-export type WaitState = Going & { readonly type: "Wait" } & (
-    | { readonly seconds: Query }
-    | { readonly timestamp: Query }
+/** A compiled Wait state. */
+export type WaitState = WithNext & { readonly type: "Wait" } & (
+    | { readonly seconds: CompiledExpression }
+    | { readonly timestamp: CompiledExpression }
   );
 
+/** A compiled Choice state. `otherwise` is its Default. */
 export type ChoiceState = {
   readonly type: "Choice";
   readonly rules: readonly {
-    readonly condition: Query;
-    readonly exit: Exit;
+    readonly condition: CompiledExpression;
+    readonly exit: StateExit;
     readonly next: string;
   }[];
-  readonly otherwise: { readonly exit: Exit; readonly next: string } | undefined;
+  readonly otherwise: { readonly exit: StateExit; readonly next: string } | undefined;
 };
 
+/** A compiled Fail state. */
 export type FailState = {
   readonly type: "Fail";
-  readonly error: Query | undefined;
-  readonly cause: Query | undefined;
+  readonly error: CompiledExpression | undefined;
+  readonly cause: CompiledExpression | undefined;
 };
 
-/** One state, every expression in it compiled. */
+/** A state with all its expressions compiled. */
 export type MachineState =
-  | (Going & { readonly type: "Pass" })
+  | (WithNext & { readonly type: "Pass" })
   | WaitState
   | TaskState
   | ChoiceState
-  | { readonly type: "Succeed"; readonly exit: Exit }
+  | { readonly type: "Succeed"; readonly exit: StateExit }
   | FailState;
 
-/** A definition ready to be carried out. */
-export type Machine = {
+/** A compiled state machine definition. */
+export type CompiledMachine = {
   readonly startAt: string;
   readonly timeoutSeconds: number | undefined;
   readonly states: ReadonlyMap<string, MachineState>;

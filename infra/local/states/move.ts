@@ -1,20 +1,26 @@
-import type { Failure } from "./errors.ts";
-import type { Position } from "./execution.ts";
-import type { Machine } from "./machine.ts";
+import type { StateFailure } from "./errors.ts";
+import type { ExecutionPosition } from "./execution.ts";
+import type { CompiledMachine } from "./machine.ts";
 
-/** How an execution closed. */
-export type Ending =
+/** How an execution ended. */
+export type ExecutionEnding =
   | { readonly status: "SUCCEEDED"; readonly output: unknown }
-  | { readonly status: "FAILED" | "TIMED_OUT" | "ABORTED"; readonly failure: Failure };
+  | { readonly status: "FAILED" | "TIMED_OUT" | "ABORTED"; readonly failure: StateFailure };
 
-/** One step of an execution: what to write down, all at once, before anything else is done. */
-export type Move = { readonly events: readonly HistoryEvent[] } & (
-  | { readonly position: Position }
-  | { readonly ending: Ending }
+/**
+ * One step of an execution: its new position or ending, and its history events. It is saved
+ * atomically before anything else happens.
+ */
+export type Transition = { readonly events: readonly HistoryEvent[] } & (
+  | { readonly position: ExecutionPosition }
+  | { readonly ending: ExecutionEnding }
 );
 
-/** What the rules of a move may know besides the machine and the position. */
-export type Circumstances = {
+/**
+ * The inputs of a transition other than the machine and the position: time, execution details and
+ * randomness.
+ */
+export type TransitionContext = {
   readonly now: number;
   readonly execution: {
     readonly arn: string;
@@ -24,24 +30,24 @@ export type Circumstances = {
     readonly roleArn: string;
     readonly machineArn: string;
   };
-  /** The number of the next call: no other call of this execution has it. */
+  /** The id of the next task call, unique within the execution. */
   readonly call: number;
   readonly newToken: () => string;
   readonly random: () => number;
 };
 
-/** An execution at one point, as the rules of a move see it. */
-export type Here = {
-  readonly machine: Machine;
-  readonly position: Position;
-  readonly about: Circumstances;
+/** Everything needed to compute an execution's next transition. */
+export type TransitionInput = {
+  readonly machine: CompiledMachine;
+  readonly position: ExecutionPosition;
+  readonly context: TransitionContext;
 };
 
-/** One line of an execution's history, in the shape of GetExecutionHistory without id and time. */
+/** An execution history event as GetExecutionHistory returns it, without id and timestamp. */
 export type HistoryEvent = { readonly type: string; readonly details?: Details };
 type Details = { readonly key: string; readonly value: Readonly<Record<string, unknown>> };
 
-const text = (value: unknown) => JSON.stringify(value);
+const toJson = (value: unknown) => JSON.stringify(value);
 const resource = (token: boolean) => ({
   resourceType: "lambda",
   resource: token ? "invoke.waitForTaskToken" : "invoke",
@@ -55,14 +61,14 @@ const event = (
   details: { key, value },
 });
 
-/** Builders of the events that this engine records, by what happened. */
-export const happened = {
+/** Builders for the history events that the engine records. */
+export const historyEvents = {
   started: (input: unknown, roleArn: string) =>
-    event("ExecutionStarted", { input: text(input), roleArn }),
+    event("ExecutionStarted", { input: toJson(input), roleArn }),
   entered: (type: string, name: string, input: unknown) =>
-    event(`${type}StateEntered`, { name, input: text(input) }, "stateEnteredEventDetails"),
+    event(`${type}StateEntered`, { name, input: toJson(input) }, "stateEnteredEventDetails"),
   exited: (type: string, name: string, output: unknown) =>
-    event(`${type}StateExited`, { name, output: text(output) }, "stateExitedEventDetails"),
+    event(`${type}StateExited`, { name, output: toJson(output) }, "stateExitedEventDetails"),
   scheduled: (token: boolean, parameters: string, limits: Readonly<Record<string, unknown>>) =>
     event("TaskScheduled", {
       ...resource(token),
@@ -72,17 +78,17 @@ export const happened = {
     }),
   taskStarted: (token: boolean) => event("TaskStarted", resource(token)),
   submitted: (output: unknown) =>
-    event("TaskSubmitted", { ...resource(true), output: text(output) }),
+    event("TaskSubmitted", { ...resource(true), output: toJson(output) }),
   taskSucceeded: (token: boolean, output: unknown) =>
-    event("TaskSucceeded", { ...resource(token), output: text(output) }),
-  taskFailed: (token: boolean, failure: Failure) =>
+    event("TaskSucceeded", { ...resource(token), output: toJson(output) }),
+  taskFailed: (token: boolean, failure: StateFailure) =>
     event("TaskFailed", { ...resource(token), ...failure }),
-  taskTimedOut: (token: boolean, failure: Failure) =>
+  taskTimedOut: (token: boolean, failure: StateFailure) =>
     event("TaskTimedOut", { ...resource(token), ...failure }),
-  evaluationFailed: (state: string, failure: Failure) =>
+  evaluationFailed: (state: string, failure: StateFailure) =>
     event("EvaluationFailed", { ...failure, state }),
-  succeeded: (output: unknown) => event("ExecutionSucceeded", { output: text(output) }),
-  failed: (failure: Failure) => event("ExecutionFailed", failure),
-  aborted: (failure: Failure) => event("ExecutionAborted", failure),
-  timedOut: (failure: Failure) => event("ExecutionTimedOut", failure),
+  succeeded: (output: unknown) => event("ExecutionSucceeded", { output: toJson(output) }),
+  failed: (failure: StateFailure) => event("ExecutionFailed", failure),
+  aborted: (failure: StateFailure) => event("ExecutionAborted", failure),
+  timedOut: (failure: StateFailure) => event("ExecutionTimedOut", failure),
 } as const;

@@ -1,53 +1,59 @@
 import * as z from "zod";
 import type { Retrier } from "./definition.ts";
-import { type Failure, matchesError, StateError } from "./errors.ts";
-import type { Query, Scope } from "./expressions.ts";
+import { type StateFailure, matchesError, StateError } from "./errors.ts";
+import type { CompiledExpression, ExpressionScope } from "./expressions.ts";
 import { leaveState } from "./leave-state.ts";
 import type { ChoiceState, FailState, MachineState, WaitState } from "./machine.ts";
-import { happened, type Here, type Move } from "./move.ts";
-import { errorOutput, scheduleTask, scopeOf, valueOf } from "./schedule-task.ts";
+import { historyEvents, type TransitionInput, type Transition } from "./move.ts";
+import { errorOutput, scheduleTask, buildScope, evaluateField } from "./schedule-task.ts";
 
-/** What an execution does next by itself, or nothing while it rests. Changes nothing. */
-export const nextMove = async (here: Here): Promise<Move | undefined> => {
-  const { machine, position } = here;
+/**
+ * Computes an execution's next automatic transition, or undefined if it is waiting. Saves nothing.
+ */
+export const nextTransition = async (current: TransitionInput): Promise<Transition | undefined> => {
+  const { machine, position } = current;
   const state = machine.states.get(position.state);
-  if (!state) throw new Error(`there is no state ${position.state}`);
+  if (!state) throw new Error(`The state machine has no state ${position.state}`);
   try {
-    return await attempt(state, here);
+    return await computeTransition(state, current);
   } catch (thrown) {
     if (!(thrown instanceof StateError)) throw thrown;
     const { failure } = thrown;
-    const event = happened.evaluationFailed(position.state, failure);
-    // What fails while a failure is being handled is not handled again.
+    const event = historyEvents.evaluationFailed(position.state, failure);
+    // A failure during error handling is not handled again.
     if (position.step.at === "failed") {
-      const end = failed(failure);
+      const end = failExecution(failure);
       return { ...end, events: [event, ...end.events] };
     }
     return { position: { ...position, step: { at: "failed", failure } }, events: [event] };
   }
 };
 
-const attempt = async (state: MachineState, here: Here): Promise<Move | undefined> => {
-  const { machine, position, about } = here;
+const computeTransition = async (
+  state: MachineState,
+  current: TransitionInput,
+): Promise<Transition | undefined> => {
+  const { machine, position, context } = current;
   const { step } = position;
   switch (step.at) {
     case "entering":
-      return enterState(state, here);
+      return enterState(state, current);
     case "failed":
-      return failState(state, here, step.failure);
+      return failState(state, current, step.failure);
     case "succeeded": {
-      if (state.type !== "Task" && state.type !== "Wait") throw new Error("nothing to wait for");
+      if (state.type !== "Task" && state.type !== "Wait")
+        throw new Error(`A ${state.type} state cannot be at step "succeeded"`);
       const { result } = step;
       const task = state.type === "Task";
       return leaveState({
         machine,
         position,
         state,
-        scope: scopeOf(position, about, task ? { result } : {}),
-        now: about.now,
+        scope: buildScope(position, context, task ? { result } : {}),
+        now: context.now,
         exit: state.exit,
         next: state.next,
-        otherwise: task ? result : position.input,
+        defaultOutput: task ? result : position.input,
       });
     }
     case "calling":
@@ -58,97 +64,103 @@ const attempt = async (state: MachineState, here: Here): Promise<Move | undefine
   }
 };
 
-/** Decides what a failure comes to: another attempt, a catcher, or the end of the execution. */
+/** Handles a failure with a retry, a catcher, or by failing the execution. */
 const failState = async (
   state: MachineState,
-  { machine, position, about }: Here,
-  failure: Failure,
-): Promise<Move> => {
-  if (state.type !== "Task") return failed(failure);
+  { machine, position, context }: TransitionInput,
+  failure: StateFailure,
+): Promise<Transition> => {
+  if (state.type !== "Task") return failExecution(failure);
 
-  // The first retrier that matches decides; once used up, the later ones are not asked.
+  // Only the first matching retrier applies, even when its attempts are exhausted.
   const index = state.retry.findIndex(({ ErrorEquals }) => matchesError(ErrorEquals, failure));
   const retrier = state.retry[index];
   const used = position.retries[index] ?? 0;
   if (retrier && used < retrier.MaxAttempts) {
-    const until = about.now + delay(retrier, used, about.random);
+    const until = context.now + retryDelayMs(retrier, used, context.random);
     const retries = position.retries.with(index, used + 1);
     return { position: { ...position, retries, step: { at: "retrying", until } }, events: [] };
   }
 
   const catcher = state.catchers.find(({ names }) => matchesError(names, failure));
-  if (!catcher) return failed(failure);
+  if (!catcher) return failExecution(failure);
   return leaveState({
     machine,
     position,
     state,
-    scope: scopeOf(position, about, { failure }),
-    now: about.now,
+    scope: buildScope(position, context, { failure }),
+    now: context.now,
     exit: catcher.exit,
     next: catcher.next,
-    otherwise: errorOutput(failure),
+    defaultOutput: errorOutput(failure),
   });
 };
 
-/** The move that ends an execution with a failure. */
-const failed = (failure: Failure): Move => ({
+const failExecution = (failure: StateFailure): Transition => ({
   ending: { status: "FAILED", failure },
-  events: [happened.failed(failure)],
+  events: [historyEvents.failed(failure)],
 });
 
-const delay = (retrier: Retrier, used: number, random: () => number) => {
+const retryDelayMs = (retrier: Retrier, used: number, random: () => number) => {
   const grown = retrier.IntervalSeconds * retrier.BackoffRate ** used;
   const seconds = Math.min(grown, retrier.MaxDelaySeconds ?? Infinity, 99_999_999);
   return Math.round(1000 * seconds * (retrier.JitterStrategy === "FULL" ? random() : 1));
 };
 
-/** Carries out a state up to where it is left, rests or has a function to call. */
-const enterState = (state: MachineState, here: Here): Promise<Move> => {
-  const { machine, position, about } = here;
-  const scope = scopeOf(position, about);
-  const leaving = { machine, position, state, scope, now: about.now, otherwise: position.input };
+/** Runs a state until it exits, waits or has a function to call. */
+const enterState = (state: MachineState, current: TransitionInput): Promise<Transition> => {
+  const { machine, position, context } = current;
+  const scope = buildScope(position, context);
+  const leaving = {
+    machine,
+    position,
+    state,
+    scope,
+    now: context.now,
+    defaultOutput: position.input,
+  };
   switch (state.type) {
     case "Pass":
       return leaveState({ ...leaving, exit: state.exit, next: state.next });
     case "Succeed":
       return leaveState({ ...leaving, exit: state.exit, next: undefined });
     case "Fail":
-      return fail(state, scope);
+      return runFailState(state, scope);
     case "Choice":
-      return choose(state, scope).then((way) => leaveState({ ...leaving, ...way }));
+      return choose(state, scope).then((branch) => leaveState({ ...leaving, ...branch }));
     case "Wait":
-      return wakeTime(state, scope, about.now).then((until) =>
-        until <= about.now
+      return wakeTime(state, scope, context.now).then((until) =>
+        until <= context.now
           ? leaveState({ ...leaving, exit: state.exit, next: state.next })
           : { position: { ...position, step: { at: "sleeping", until } }, events: [] },
       );
     case "Task":
-      return scheduleTask(state, position, about);
+      return scheduleTask(state, position, context);
   }
 };
 
-const choose = async (state: ChoiceState, scope: Scope) => {
+const choose = async (state: ChoiceState, scope: ExpressionScope) => {
   for (const rule of state.rules) {
-    if (await valueOf(rule.condition, scope, z.boolean(), "Condition")) return rule;
+    if (await evaluateField(rule.condition, scope, z.boolean(), "Condition")) return rule;
   }
   if (state.otherwise) return state.otherwise;
   throw new StateError("States.NoChoiceMatched", "No rule matched and there is no Default.");
 };
 
-const fail = async (state: FailState, scope: Scope): Promise<Move> => {
-  const words = async (query: Query | undefined, field: string) =>
-    query && (await valueOf(query, scope, z.string(), field));
+const runFailState = async (state: FailState, scope: ExpressionScope): Promise<Transition> => {
+  const evaluateText = async (query: CompiledExpression | undefined, field: string) =>
+    query && (await evaluateField(query, scope, z.string(), field));
   const failure = {
-    error: await words(state.error, "Error"),
-    cause: await words(state.cause, "Cause"),
+    error: await evaluateText(state.error, "Error"),
+    cause: await evaluateText(state.cause, "Cause"),
   };
-  return { ending: { status: "FAILED", failure }, events: [happened.failed(failure)] };
+  return { ending: { status: "FAILED", failure }, events: [historyEvents.failed(failure)] };
 };
 
 const Seconds = z.int().min(0).max(99_999_999);
 const Timestamp = z.iso.datetime({ offset: true });
 
-const wakeTime = async (state: WaitState, scope: Scope, now: number) =>
+const wakeTime = async (state: WaitState, scope: ExpressionScope, now: number) =>
   "seconds" in state
-    ? now + 1000 * (await valueOf(state.seconds, scope, Seconds, "Seconds"))
-    : Date.parse(await valueOf(state.timestamp, scope, Timestamp, "Timestamp"));
+    ? now + 1000 * (await evaluateField(state.seconds, scope, Seconds, "Seconds"))
+    : Date.parse(await evaluateField(state.timestamp, scope, Timestamp, "Timestamp"));

@@ -1,24 +1,24 @@
 import * as z from "zod";
 
-/** One operation of the service: takes a request as it came, gives what goes back as JSON. */
-export type Operation = (request: unknown) => Readonly<Record<string, unknown>>;
+/** A Step Functions API operation: takes the unvalidated request and returns the JSON response. */
+export type StatesOperation = (request: unknown) => Readonly<Record<string, unknown>>;
 
-/** An operation whose request is checked first; members that it does not name are ignored. */
-export const operation =
+/** Defines an operation that validates its request first. Unknown fields are ignored. */
+export const defineOperation =
   <In extends z.ZodType>(
     request: In,
     run: (request: z.output<In>) => Readonly<Record<string, unknown>>,
-  ): Operation =>
-  (given) => {
-    const read = request.safeParse(given);
-    if (!read.success) throw new ApiError("ValidationException", z.prettifyError(read.error));
-    return run(read.data);
+  ): StatesOperation =>
+  (rawRequest) => {
+    const parsed = request.safeParse(rawRequest);
+    if (!parsed.success) throw new ApiError("ValidationException", z.prettifyError(parsed.error));
+    return run(parsed.data);
   };
 
-/** A moment as the protocol writes it: seconds since 1970. */
-export const seconds = (milliseconds: number): number => milliseconds / 1000;
+/** Converts epoch milliseconds to the epoch seconds that the API uses. */
+export const toEpochSeconds = (milliseconds: number): number => milliseconds / 1000;
 
-/** What the service answers instead of a result; `name` is Step Functions' name for it. */
+/** A Step Functions API error. `name` is the AWS error type. */
 export class ApiError extends Error {
   override readonly name: string;
 
@@ -28,51 +28,56 @@ export class ApiError extends Error {
   }
 }
 
-const prefix = "arn:aws:states:ap-southeast-1:000000000000";
-const machineArn = /^arn:aws:states:[^:]*:[^:]*:stateMachine:([^:]+)$/u;
-const executionArn = /^arn:aws:states:[^:]*:[^:]*:execution:([^:]+):([^:]+)$/u;
+const arnPrefix = "arn:aws:states:ap-southeast-1:000000000000";
+const machineArnPattern = /^arn:aws:states:[^:]*:[^:]*:stateMachine:([^:]+)$/u;
+const executionArnPattern = /^arn:aws:states:[^:]*:[^:]*:execution:([^:]+):([^:]+)$/u;
 const validName = /^[^\s<>{}[\]?*"#%\\^|~`$&,;:/\p{Cc}]{1,80}$/u;
 
-/** The address of a machine: fixed by its name, so that it can be known before it is created. */
-export const machineArnOf = (name: string): string => `${prefix}:stateMachine:${name}`;
+/** Returns a state machine's ARN. It depends only on the name, so it is known before creation. */
+export const machineArnOf = (name: string): string => `${arnPrefix}:stateMachine:${name}`;
 
-/** The address of an execution. */
+/** Returns an execution's ARN. */
 export const executionArnOf = (machine: string, name: string): string =>
-  `${prefix}:execution:${machine}:${name}`;
+  `${arnPrefix}:execution:${machine}:${name}`;
 
-/** The name inside a machine's address. */
-export const machineNameIn = (arn: string): string => {
-  const name = machineArn.exec(arn)?.[1];
+/** Extracts the name from a state machine ARN, or throws InvalidArn. */
+export const parseMachineName = (arn: string): string => {
+  const name = machineArnPattern.exec(arn)?.[1];
   if (name === undefined) throw new ApiError("InvalidArn", `Invalid Arn: '${arn}'`);
   return name;
 };
 
-/** Refuses what cannot be the address of an execution. */
+/** Returns `arn` if it is an execution ARN; otherwise throws InvalidArn. */
 export const checkExecutionArn = (arn: string): string => {
-  if (!executionArn.test(arn)) throw new ApiError("InvalidArn", `Invalid Arn: '${arn}'`);
+  if (!executionArnPattern.test(arn)) throw new ApiError("InvalidArn", `Invalid Arn: '${arn}'`);
   return arn;
 };
 
-/** Refuses a name that Step Functions would not take for a machine or an execution. */
+/**
+ * Returns `name` if it is valid for a state machine or an execution; otherwise throws InvalidName.
+ */
 export const checkName = (name: string): string => {
   if (!validName.test(name)) throw new ApiError("InvalidName", `Invalid Name: '${name}'`);
   return name;
 };
 
-/** The members of a request that ask for one page of a list. */
-export const paging = {
+/** The pagination fields of a list request. */
+export const pagingFields = {
   maxResults: z.int().min(0).max(1000).optional(),
   nextToken: z.string().min(1).optional(),
 };
 
-type Asked = { readonly maxResults?: number | undefined; readonly nextToken?: string | undefined };
+type PagingRequest = {
+  readonly maxResults?: number | undefined;
+  readonly nextToken?: string | undefined;
+};
 
-/** How many entries a page holds. */
-export const pageSize = ({ maxResults }: Asked): number =>
+/** Returns the requested page size, 100 by default. */
+export const pageSize = ({ maxResults }: PagingRequest): number =>
   maxResults === undefined || maxResults === 0 ? 100 : maxResults;
 
-/** Where the page begins: what the last page's token holds. */
-export const startOf = <T>({ nextToken }: Asked, type: z.ZodType<T>, first: T): T => {
+/** Decodes the cursor in `nextToken`, or returns `first` if there is none. */
+export const decodeCursor = <T>({ nextToken }: PagingRequest, type: z.ZodType<T>, first: T): T => {
   if (nextToken === undefined) return first;
   try {
     return type.parse(JSON.parse(Buffer.from(nextToken, "base64url").toString()));
@@ -81,13 +86,21 @@ export const startOf = <T>({ nextToken }: Asked, type: z.ZodType<T>, first: T): 
   }
 };
 
-/** The entries of a page, read with one more than it holds, and the token of the next. */
-export const pageOf = <T>(entries: readonly T[], size: number, mark: (last: T) => unknown) => {
-  const shown = entries.slice(0, size);
-  const last = shown.at(-1);
-  const more = entries.length > size && last !== undefined;
+/**
+ * Cuts a page from `entries`, fetched with one extra row, and builds `nextToken` if more remain.
+ */
+export const paginate = <T>(
+  entries: readonly T[],
+  size: number,
+  cursorOf: (last: T) => unknown,
+) => {
+  const items = entries.slice(0, size);
+  const last = items.at(-1);
+  const hasMore = entries.length > size && last !== undefined;
   return {
-    shown,
-    next: more ? { nextToken: Buffer.from(JSON.stringify(mark(last))).toString("base64url") } : {},
+    items,
+    next: hasMore
+      ? { nextToken: Buffer.from(JSON.stringify(cursorOf(last))).toString("base64url") }
+      : {},
   };
 };

@@ -1,17 +1,28 @@
-import { type Failure, missedHeartbeat } from "./errors.ts";
-import { dueAt, type Execution, type Position, type Step } from "./execution.ts";
-import type { Invocation } from "./invoke.ts";
-import { type Ending, happened, type Move } from "./move.ts";
-import { isTooHeavy } from "./payload.ts";
+import { type StateFailure, missedHeartbeatCause } from "./errors.ts";
+import { dueAt, type Execution, type ExecutionPosition, type StateStep } from "./execution.ts";
+import type { TaskResult } from "./invoke.ts";
+import { type ExecutionEnding, historyEvents, type Transition } from "./move.ts";
+import { exceedsPayloadLimit } from "./payload.ts";
 
-type Calling = Extract<Step, { at: "calling" }>;
+type Calling = Extract<StateStep, { at: "calling" }>;
 
-/** What the answer of a function comes to. */
-export const afterCall = (position: Position, step: Calling, answer: Invocation): Move => {
+/**
+ * Returns the transition for a task function's result: success, failure, or waiting for the task
+ * token.
+ */
+export const transitionAfterCall = (
+  position: ExecutionPosition,
+  step: Calling,
+  taskResult: TaskResult,
+): Transition => {
   const token = step.token !== undefined;
-  if (answer.error) return taskFailed(position, token, failureIn(answer.error));
-  const result = { ExecutedVersion: "$LATEST", Payload: answer.payload ?? null, StatusCode: 200 };
-  if (isTooHeavy(JSON.stringify(result))) {
+  if (taskResult.error) return taskFailed(position, token, toFailure(taskResult.error));
+  const result = {
+    ExecutedVersion: "$LATEST",
+    Payload: taskResult.payload ?? null,
+    StatusCode: 200,
+  };
+  if (exceedsPayloadLimit(JSON.stringify(result))) {
     return taskFailed(position, token, {
       error: "States.DataLimitExceeded",
       cause: "The result of the function is larger than 262144 bytes.",
@@ -24,34 +35,49 @@ export const afterCall = (position: Position, step: Calling, answer: Invocation)
       ...position,
       step: { at: "waiting", call, token: step.token, deadline, heartbeat },
     },
-    events: [happened.submitted(result)],
+    events: [historyEvents.submitted(result)],
   };
 };
 
-/** A task that has its result, from a function or from whoever held the token. */
-export const taskSucceeded = (position: Position, token: boolean, result: unknown): Move => ({
+/** Returns the transition for a task that succeeded, through its function or SendTaskSuccess. */
+export const taskSucceeded = (
+  position: ExecutionPosition,
+  token: boolean,
+  result: unknown,
+): Transition => ({
   position: { ...position, step: { at: "succeeded", result } },
-  events: [happened.taskSucceeded(token, result)],
+  events: [historyEvents.taskSucceeded(token, result)],
 });
 
-/** A task that failed, by a function's error or by whoever held the token. */
-export const taskFailed = (position: Position, token: boolean, failure: Failure): Move => ({
+/** Returns the transition for a task that failed, through its function or SendTaskFailure. */
+export const taskFailed = (
+  position: ExecutionPosition,
+  token: boolean,
+  failure: StateFailure,
+): Transition => ({
   position: { ...position, step: { at: "failed", failure } },
-  events: [happened.taskFailed(token, failure)],
+  events: [historyEvents.taskFailed(token, failure)],
 });
 
-/** An execution ended from outside: nothing catches it. */
-export const stopped = (status: "ABORTED" | "TIMED_OUT", failure: Failure): Move => {
-  const ending: Ending = { status, failure };
-  const event = status === "ABORTED" ? happened.aborted(failure) : happened.timedOut(failure);
+/** Returns the transition that aborts or times out an execution. No catcher applies. */
+export const stopTransition = (
+  status: "ABORTED" | "TIMED_OUT",
+  failure: StateFailure,
+): Transition => {
+  const ending: ExecutionEnding = { status, failure };
+  const event =
+    status === "ABORTED" ? historyEvents.aborted(failure) : historyEvents.timedOut(failure);
   return { ending, events: [event] };
 };
 
-/** What the passing of time does to an execution in which something is due. */
-export const whenDue = ({ position, deadline = Infinity }: Execution, now: number): Move => {
+/** Returns the transition for an execution whose wait, retry delay or timeout has expired. */
+export const transitionWhenDue = (
+  { position, deadline = Infinity }: Execution,
+  now: number,
+): Transition => {
   const { step } = position;
   const due = dueAt(step) ?? Infinity;
-  if (deadline <= now && deadline <= due) return stopped("TIMED_OUT", {});
+  if (deadline <= now && deadline <= due) return stopTransition("TIMED_OUT", {});
   switch (step.at) {
     case "retrying":
       return { position: { ...position, step: { at: "entering" } }, events: [] };
@@ -59,33 +85,36 @@ export const whenDue = ({ position, deadline = Infinity }: Execution, now: numbe
       return { position: { ...position, step: { at: "succeeded", result: null } }, events: [] };
     case "calling":
     case "waiting":
-      return timedOut(position, step, now);
+      return timeoutTransition(position, step, now);
     case "entering":
     case "succeeded":
     case "failed":
-      throw new Error("nothing is due in a state that goes on by itself");
+      throw new Error(`No timer can be due at step "${step.at}"`);
   }
 };
 
-const timedOut = (
-  position: Position,
-  step: Extract<Step, { at: "calling" | "waiting" }>,
+const timeoutTransition = (
+  position: ExecutionPosition,
+  step: Extract<StateStep, { at: "calling" | "waiting" }>,
   now: number,
-): Move => {
-  const late = step.heartbeat !== undefined && step.heartbeat.due <= now;
-  const ranOut = step.deadline !== undefined && step.deadline <= now;
+): Transition => {
+  const isHeartbeatLate = step.heartbeat !== undefined && step.heartbeat.due <= now;
+  const isPastDeadline = step.deadline !== undefined && step.deadline <= now;
   const failure = {
     error: "States.Timeout",
-    cause: late && !ranOut ? missedHeartbeat : "The task took longer than TimeoutSeconds.",
+    cause:
+      isHeartbeatLate && !isPastDeadline
+        ? missedHeartbeatCause
+        : "The task took longer than TimeoutSeconds.",
   };
   return {
     position: { ...position, step: { at: "failed", failure } },
-    events: [happened.taskTimedOut(step.token !== undefined, failure)],
+    events: [historyEvents.taskTimedOut(step.token !== undefined, failure)],
   };
 };
 
-// Lambda's own errors come as a sentence, a function's as the JSON that it answered with.
-const failureIn = (error: NonNullable<Invocation["error"]>): Failure => ({
+// The cause is plain text for Lambda service errors, and the error JSON for function errors.
+const toFailure = (error: NonNullable<TaskResult["error"]>): StateFailure => ({
   error: error.errorType,
   cause: error.errorType.startsWith("Lambda.") ? error.errorMessage : JSON.stringify(error),
 });

@@ -1,22 +1,22 @@
 import { StateError } from "./errors.ts";
 
-/** JSON.parse, but what comes out has to be looked at before it can be used. */
+/** `JSON.parse`, typed as `unknown`. */
 export const fromJson = (text: string): unknown => JSON.parse(text);
 
-/** The most that a payload may weigh, in bytes of UTF-8. */
-const payloadLimit = 262_144;
+/** Step Functions' payload limit, in UTF-8. */
+const maxPayloadBytes = 262_144;
 
-/** Fails the state when a payload is heavier than Step Functions carries. */
-export const limited = (payload: unknown, what: string): unknown => {
-  if (isTooHeavy(JSON.stringify(payload))) {
+/** Returns `payload`, or throws States.DataLimitExceeded if it is over 256 KiB. */
+export const checkPayloadSize = (payload: unknown, label: string): unknown => {
+  if (exceedsPayloadLimit(JSON.stringify(payload))) {
     throw new StateError(
       "States.DataLimitExceeded",
-      `The state/task returned a result with a size exceeding the maximum number of bytes service limit: ${what}.`,
+      `The state/task returned a result with a size exceeding the maximum number of bytes service limit: ${label}.`,
     );
   }
   return payload;
 };
 
-/** Whether a text is heavier than a payload may be. */
-export const isTooHeavy = (text: string): boolean =>
-  text.length > payloadLimit || Buffer.byteLength(text) > payloadLimit;
+/** Whether a string exceeds Step Functions' 256 KiB payload limit. */
+export const exceedsPayloadLimit = (text: string): boolean =>
+  text.length > maxPayloadBytes || Buffer.byteLength(text) > maxPayloadBytes;

@@ -1,16 +1,23 @@
 import * as z from "zod";
 import { Definition, type State } from "./definition.ts";
-import type { Compile, Query } from "./expressions.ts";
-import type { Exit, Machine, MachineState } from "./machine.ts";
+import type { CompileExpression, CompiledExpression } from "./expressions.ts";
+import type { StateExit, CompiledMachine, MachineState } from "./machine.ts";
 import { ApiError } from "./operation.ts";
-import { BadTemplate, templateOf } from "./templates.ts";
+import { BadTemplate, compileTemplate } from "./templates.ts";
 
-/** Reads a definition; throws InvalidDefinition for whatever this engine would not carry out. */
-export const readDefinition = (text: string, compile: Compile): Machine => {
-  const read = Definition.safeParse(parsed(text));
-  if (!read.success) throw refusal(`SCHEMA_VALIDATION_FAILED: ${z.prettifyError(read.error)}`);
-  const definition = read.data;
-  checkPaths(definition);
+/**
+ * Parses, validates and compiles a state machine definition. Throws InvalidDefinition for anything
+ * unsupported.
+ */
+export const compileMachineDefinition = (
+  text: string,
+  compile: CompileExpression,
+): CompiledMachine => {
+  const result = Definition.safeParse(parseJson(text));
+  if (!result.success)
+    throw invalidDefinition(`SCHEMA_VALIDATION_FAILED: ${z.prettifyError(result.error)}`);
+  const definition = result.data;
+  checkReachability(definition);
   try {
     return {
       startAt: definition.StartAt,
@@ -23,62 +30,66 @@ export const readDefinition = (text: string, compile: Compile): Machine => {
       ),
     };
   } catch (thrown) {
-    if (thrown instanceof BadTemplate) throw refusal(`INVALID_EXPRESSION: ${thrown.message}`);
+    if (thrown instanceof BadTemplate)
+      throw invalidDefinition(`INVALID_EXPRESSION: ${thrown.message}`);
     throw thrown;
   }
 };
 
-const refusal = (why: string) =>
-  new ApiError("InvalidDefinition", `Invalid State Machine Definition: '${why}'`);
+const invalidDefinition = (reason: string) =>
+  new ApiError("InvalidDefinition", `Invalid State Machine Definition: '${reason}'`);
 
-const parsed = (text: string): unknown => {
+const parseJson = (text: string): unknown => {
   try {
     return JSON.parse(text);
   } catch {
-    throw refusal("INVALID_JSON_DESCRIPTION: not JSON");
+    throw invalidDefinition("INVALID_JSON_DESCRIPTION: not JSON");
   }
 };
 
-const checkPaths = ({ StartAt, States }: Definition) => {
+const checkReachability = ({ StartAt, States }: Definition) => {
   const reached = new Set<string>();
-  const visit = (name: string, from: string) => {
+  const visitState = (name: string, from: string) => {
     const state = Object.hasOwn(States, name) ? States[name] : undefined;
-    if (!state) throw refusal(`MISSING_TRANSITION_TARGET: there is no state "${name}" at ${from}`);
+    if (!state)
+      throw invalidDefinition(`MISSING_TRANSITION_TARGET: there is no state "${name}" at ${from}`);
     if (reached.has(name)) return;
     reached.add(name);
-    for (const next of nextOf(state)) visit(next, `/States/${name}`);
+    for (const next of successorsOf(state)) visitState(next, `/States/${name}`);
   };
-  visit(StartAt, "/StartAt");
+  visitState(StartAt, "/StartAt");
 
-  const lost = Object.keys(States).find((name) => !reached.has(name));
-  if (lost !== undefined) throw refusal(`UNREACHABLE_STATE: nothing leads to "${lost}"`);
+  const unreachable = Object.keys(States).find((name) => !reached.has(name));
+  if (unreachable !== undefined)
+    throw invalidDefinition(`UNREACHABLE_STATE: nothing leads to "${unreachable}"`);
 };
 
-const nextOf = (state: State): readonly string[] => {
+const successorsOf = (state: State): readonly string[] => {
   switch (state.Type) {
     case "Succeed":
     case "Fail":
       return [];
     case "Pass":
     case "Wait":
-      return given(state.Next);
+      return toList(state.Next);
     case "Task":
-      return [...given(state.Next), ...state.Catch.map(({ Next }) => Next)];
+      return [...toList(state.Next), ...state.Catch.map(({ Next }) => Next)];
     case "Choice":
-      return [...state.Choices.map(({ Next }) => Next), ...given(state.Default)];
+      return [...state.Choices.map(({ Next }) => Next), ...toList(state.Default)];
   }
 };
 
-const given = (name: string | undefined) => (name === undefined ? [] : [name]);
+const toList = (name: string | undefined) => (name === undefined ? [] : [name]);
 
-/** Compiles every expression of a state; throws BadTemplate where one does not parse. */
-const compileState = (state: State, path: string, compile: Compile): MachineState => {
-  const query = (value: unknown, field: string) => templateOf(value, `${path}/${field}`, compile);
-  const maybe = (value: unknown, field: string) =>
-    value === undefined ? undefined : query(value, field);
-  const exit = (from: { Assign?: unknown; Output?: unknown }, at = ""): Exit => ({
-    assign: maybe(from.Assign, `${at}Assign`),
-    output: maybe(from.Output, `${at}Output`),
+/** Compiles every expression of a state. Throws `BadTemplate` on a syntax error. */
+const compileState = (state: State, path: string, compile: CompileExpression): MachineState => {
+  const compileField = (value: unknown, field: string) =>
+    compileTemplate(value, `${path}/${field}`, compile);
+  const compileOptional = (value: unknown, field: string) =>
+    value === undefined ? undefined : compileField(value, field);
+  const exit = (from: { Assign?: unknown; Output?: unknown }, prefix = ""): StateExit => ({
+    assign: compileOptional(from.Assign, `${prefix}Assign`),
+    output: compileOptional(from.Output, `${prefix}Output`),
   });
 
   switch (state.Type) {
@@ -89,16 +100,21 @@ const compileState = (state: State, path: string, compile: Compile): MachineStat
     case "Fail":
       return {
         type: "Fail",
-        error: maybe(state.Error, "Error"),
-        cause: maybe(state.Cause, "Cause"),
+        error: compileOptional(state.Error, "Error"),
+        cause: compileOptional(state.Cause, "Cause"),
       };
     case "Wait":
-      return { type: "Wait", exit: exit(state), next: state.Next, ...until(state, query) };
+      return {
+        type: "Wait",
+        exit: exit(state),
+        next: state.Next,
+        ...compileWaitTime(state, compileField),
+      };
     case "Choice":
       return {
         type: "Choice",
         rules: state.Choices.map((rule, index) => ({
-          condition: query(rule.Condition, `Choices[${index}]/Condition`),
+          condition: compileField(rule.Condition, `Choices[${index}]/Condition`),
           exit: exit(rule, `Choices[${index}]/`),
           next: rule.Next,
         })),
@@ -111,10 +127,10 @@ const compileState = (state: State, path: string, compile: Compile): MachineStat
         exit: exit(state),
         next: state.Next,
         token: state.Resource.endsWith(".waitForTaskToken"),
-        functionName: query(state.Arguments.FunctionName, "Arguments/FunctionName"),
-        payload: query(state.Arguments.Payload ?? {}, "Arguments/Payload"),
-        timeout: maybe(state.TimeoutSeconds, "TimeoutSeconds"),
-        heartbeat: maybe(state.HeartbeatSeconds, "HeartbeatSeconds"),
+        functionName: compileField(state.Arguments.FunctionName, "Arguments/FunctionName"),
+        payload: compileField(state.Arguments.Payload ?? {}, "Arguments/Payload"),
+        timeout: compileOptional(state.TimeoutSeconds, "TimeoutSeconds"),
+        heartbeat: compileOptional(state.HeartbeatSeconds, "HeartbeatSeconds"),
         retry: state.Retry,
         catchers: state.Catch.map((catcher, index) => ({
           names: catcher.ErrorEquals,
@@ -125,10 +141,10 @@ const compileState = (state: State, path: string, compile: Compile): MachineStat
   }
 };
 
-const until = (
+const compileWaitTime = (
   state: { Seconds?: unknown; Timestamp?: unknown },
-  query: (value: unknown, field: string) => Query,
+  compileField: (value: unknown, field: string) => CompiledExpression,
 ) =>
   state.Seconds === undefined
-    ? { timestamp: query(state.Timestamp, "Timestamp") }
-    : { seconds: query(state.Seconds, "Seconds") };
+    ? { timestamp: compileField(state.Timestamp, "Timestamp") }
+    : { seconds: compileField(state.Seconds, "Seconds") };

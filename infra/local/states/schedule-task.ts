@@ -1,31 +1,38 @@
 import * as z from "zod";
-import { type Failure, StateError } from "./errors.ts";
-import type { Position } from "./execution.ts";
-import type { Query, Scope } from "./expressions.ts";
+import { type StateFailure, StateError } from "./errors.ts";
+import type { ExecutionPosition } from "./execution.ts";
+import type { CompiledExpression, ExpressionScope } from "./expressions.ts";
 import type { TaskState } from "./machine.ts";
-import { type Circumstances, happened, type Move } from "./move.ts";
-import { machineNameIn } from "./operation.ts";
-import { limited } from "./payload.ts";
+import { type TransitionContext, historyEvents, type Transition } from "./move.ts";
+import { parseMachineName } from "./operation.ts";
+import { checkPayloadSize } from "./payload.ts";
 
 const Seconds = z.int().min(1).max(99_999_999);
 const FunctionName = z.string().min(1);
 
-/** Settles one attempt at a task: whom to call with what, a token of its own, and its limits. */
+/**
+ * Returns the transition that starts one attempt of a Task: its function, payload, new task token
+ * and timeouts.
+ */
 export const scheduleTask = async (
   state: TaskState,
-  position: Position,
-  about: Circumstances,
-): Promise<Move> => {
+  position: ExecutionPosition,
+  about: TransitionContext,
+): Promise<Transition> => {
   const token = state.token ? about.newToken() : undefined;
-  const scope = scopeOf(position, about, token === undefined ? {} : { token });
-  const seconds = async (query: Query | undefined, field: string) =>
-    query && (await valueOf(query, scope, Seconds, field));
+  const scope = buildScope(position, about, token === undefined ? {} : { token });
+  const seconds = async (query: CompiledExpression | undefined, field: string) =>
+    query && (await evaluateField(query, scope, Seconds, field));
 
-  const functionName = await valueOf(state.functionName, scope, FunctionName, "FunctionName");
-  const payload = limited(await state.payload(scope), "the arguments");
-  const limit = await seconds(state.timeout, "TimeoutSeconds");
-  const beat = await seconds(state.heartbeat, "HeartbeatSeconds");
-  if (limit !== undefined && beat !== undefined && beat >= limit) {
+  const functionName = await evaluateField(state.functionName, scope, FunctionName, "FunctionName");
+  const payload = checkPayloadSize(await state.payload(scope), "the arguments");
+  const timeoutSeconds = await seconds(state.timeout, "TimeoutSeconds");
+  const heartbeatSeconds = await seconds(state.heartbeat, "HeartbeatSeconds");
+  if (
+    timeoutSeconds !== undefined &&
+    heartbeatSeconds !== undefined &&
+    heartbeatSeconds >= timeoutSeconds
+  ) {
     throw new StateError("States.Runtime", "HeartbeatSeconds must be smaller than TimeoutSeconds.");
   }
 
@@ -39,45 +46,60 @@ export const scheduleTask = async (
         functionName,
         payload,
         token,
-        deadline: limit === undefined ? undefined : about.now + 1000 * limit,
-        heartbeat: beat === undefined ? undefined : { seconds: beat, due: about.now + 1000 * beat },
+        deadline: timeoutSeconds === undefined ? undefined : about.now + 1000 * timeoutSeconds,
+        heartbeat:
+          heartbeatSeconds === undefined
+            ? undefined
+            : { seconds: heartbeatSeconds, due: about.now + 1000 * heartbeatSeconds },
       },
     },
     events: [
-      // Whoever may look at a history must not thereby be able to answer the task.
-      happened.scheduled(
+      // Redact the token: read access to the history must not be enough to complete the task.
+      historyEvents.scheduled(
         state.token,
         token ? parameters.replaceAll(token, "<token>") : parameters,
         {
-          timeoutInSeconds: limit,
-          heartbeatInSeconds: beat,
+          timeoutInSeconds: timeoutSeconds,
+          heartbeatInSeconds: heartbeatSeconds,
         },
       ),
-      happened.taskStarted(state.token),
+      historyEvents.taskStarted(state.token),
     ],
   };
 };
 
-type More = { readonly result?: unknown; readonly failure?: Failure; readonly token?: string };
+type ScopeExtras = {
+  readonly result?: unknown;
+  readonly failure?: StateFailure;
+  readonly token?: string;
+};
 
-/** What the expressions of a state see: its variables and `$states`. */
-export const scopeOf = (position: Position, about: Circumstances, more: More = {}): Scope => ({
+/** Builds the scope of a state's expressions: its variables and `$states`. */
+export const buildScope = (
+  position: ExecutionPosition,
+  about: TransitionContext,
+  extras: ScopeExtras = {},
+): ExpressionScope => ({
   ...position.variables,
   states: {
     input: position.input,
-    ...("result" in more && { result: more.result }),
-    ...(more.failure && { errorOutput: errorOutput(more.failure) }),
-    context: contextOf(position, about, more.token),
+    ...("result" in extras && { result: extras.result }),
+    ...(extras.failure && { errorOutput: errorOutput(extras.failure) }),
+    context: buildContextObject(position, about, extras.token),
   },
 });
 
-/** A failure as a catcher hands it on; a member that was not given is missing. */
-export const errorOutput = ({ error, cause }: Failure) => ({
+/** Converts a failure to a catcher's error output, omitting absent fields. */
+export const errorOutput = ({ error, cause }: StateFailure) => ({
   ...(error !== undefined && { Error: error }),
   ...(cause !== undefined && { Cause: cause }),
 });
 
-const contextOf = (position: Position, { execution }: Circumstances, token?: string) => ({
+const buildContextObject = (
+  position: ExecutionPosition,
+  { execution }: TransitionContext,
+  token?: string,
+) => ({
   Execution: {
     Id: execution.arn,
     Input: execution.input,
@@ -91,22 +113,25 @@ const contextOf = (position: Position, { execution }: Circumstances, token?: str
     Name: position.state,
     RetryCount: position.retries.reduce((sum, count) => sum + count, 0),
   },
-  StateMachine: { Id: execution.machineArn, Name: machineNameIn(execution.machineArn) },
+  StateMachine: { Id: execution.machineArn, Name: parseMachineName(execution.machineArn) },
   ...(token !== undefined && { Task: { Token: token } }),
 });
 
-/** Runs a query whose result must have a certain type for the field it stands in. */
-export const valueOf = async <T>(
-  query: Query,
-  scope: Scope,
+/**
+ * Evaluates a field's expression and checks its type. Throws States.QueryEvaluationError on a
+ * mismatch.
+ */
+export const evaluateField = async <T>(
+  query: CompiledExpression,
+  scope: ExpressionScope,
   type: z.ZodType<T>,
   field: string,
 ): Promise<T> => {
-  const read = type.safeParse(await query(scope));
-  if (read.success) return read.data;
-  const why = read.error.issues[0]?.message ?? "unexpected value";
+  const parsed = type.safeParse(await query(scope));
+  if (parsed.success) return parsed.data;
+  const reason = parsed.error.issues[0]?.message ?? "unexpected value";
   throw new StateError(
     "States.QueryEvaluationError",
-    `The expression specified for the field '${field}' gave an unusable value: ${why}`,
+    `The expression specified for the field '${field}' gave an unusable value: ${reason}`,
   );
 };

@@ -1,15 +1,16 @@
-import { virtualClock } from "../clock.ts";
-import { invokeEndpoint } from "./invoke.ts";
+import { createVirtualClock } from "../clock.ts";
+import { createEndpointInvoker } from "./invoke.ts";
 import { startStates } from "./start-states.ts";
 
-// The engine alone: node serve.ts FILE [PORT], functions at AWS_ENDPOINT_URL_LAMBDA, no accounts.
+// Runs only the Step Functions emulator, without access control: `node serve.ts FILE [PORT]`.
+// Functions are invoked at AWS_ENDPOINT_URL_LAMBDA.
 const [file = ":memory:", port = "0"] = process.argv.slice(2);
 const endpoint = process.env["AWS_ENDPOINT_URL_LAMBDA"] ?? "http://127.0.0.1:1";
-const clock = virtualClock();
+const clock = createVirtualClock();
 const states = await startStates({
   file,
   clock,
-  invoke: invokeEndpoint(endpoint),
+  invoke: createEndpointInvoker(endpoint),
   port: Number(port),
 });
 console.log(`ready ${states.url}`);

@@ -3,27 +3,33 @@ import type { DatabaseSync } from "node:sqlite";
 import * as z from "zod";
 import type { VirtualClock } from "../clock.ts";
 import type { Engine } from "./engine.ts";
-import { enter } from "./leave-state.ts";
-import { foundMachine } from "./machine-operations.ts";
-import type { Machine } from "./machine.ts";
-import { happened } from "./move.ts";
-import { ApiError, checkName, executionArnOf, operation, seconds } from "./operation.ts";
-import { isTooHeavy } from "./payload.ts";
+import { positionAtEntry } from "./leave-state.ts";
+import { requireMachine } from "./machine-operations.ts";
+import type { CompiledMachine } from "./machine.ts";
+import { historyEvents } from "./move.ts";
+import {
+  ApiError,
+  checkName,
+  executionArnOf,
+  defineOperation,
+  toEpochSeconds,
+} from "./operation.ts";
+import { exceedsPayloadLimit } from "./payload.ts";
 import {
   type ExecutionStore,
   type HistoryStore,
-  type KeptMachine,
+  type StoredMachine,
   type MachineStore,
-  together,
+  inTransaction,
 } from "./stores.ts";
 
-type Parts = {
+type Deps = {
   readonly database: DatabaseSync;
   readonly machines: MachineStore;
   readonly executions: ExecutionStore;
   readonly history: HistoryStore;
   readonly clock: VirtualClock;
-  readonly machineOf: (revision: number) => Machine;
+  readonly machineOf: (revision: number) => CompiledMachine;
   readonly engine: Engine;
 };
 
@@ -33,27 +39,29 @@ const Request = z.object({
   input: z.string().default("{}"),
 });
 
-/** StartExecution: a repeat with the same name and input joins the execution while it runs. */
-export const startExecution = (parts: Parts) =>
-  operation(Request, ({ stateMachineArn, name = randomUUID(), input }) => {
-    const machine = foundMachine(parts.machines, stateMachineArn);
+/**
+ * Implements StartExecution. It is idempotent for the same name and input while the execution runs.
+ */
+export const startExecution = (deps: Deps) =>
+  defineOperation(Request, ({ stateMachineArn, name = randomUUID(), input }) => {
+    const machine = requireMachine(deps.machines, stateMachineArn);
     const arn = executionArnOf(machine.name, checkName(name));
     const parsed = checkInput(input);
 
-    const known = parts.executions.find(arn);
-    if (known && (known.status !== "RUNNING" || known.input !== input)) {
+    const existing = deps.executions.find(arn);
+    if (existing && (existing.status !== "RUNNING" || existing.input !== input)) {
       throw new ApiError("ExecutionAlreadyExists", `Execution Already Exists: '${arn}'`);
     }
-    if (known) return { executionArn: arn, startDate: seconds(known.started) };
+    if (existing) return { executionArn: arn, startDate: toEpochSeconds(existing.started) };
 
-    const started = parts.clock.now();
-    const id = write(parts, { machine, arn, name, input, parsed, started });
-    parts.engine.take(parts.executions.get(id));
-    return { executionArn: arn, startDate: seconds(started) };
+    const started = deps.clock.now();
+    const id = insertExecution(deps, { machine, arn, name, input, parsed, started });
+    deps.engine.resume(deps.executions.get(id));
+    return { executionArn: arn, startDate: toEpochSeconds(started) };
   });
 
-type Fresh = {
-  readonly machine: KeptMachine;
+type NewExecution = {
+  readonly machine: StoredMachine;
   readonly arn: string;
   readonly name: string;
   readonly input: string;
@@ -61,14 +69,17 @@ type Fresh = {
   readonly started: number;
 };
 
-const write = (parts: Parts, { machine, arn, name, input, parsed, started }: Fresh) => {
-  const program = parts.machineOf(machine.revision);
-  const { position, events } = enter(program, program.startAt, parsed, {}, started);
-  const all = [happened.started(parsed, machine.role), ...events];
-  const limit = program.timeoutSeconds;
+const insertExecution = (
+  deps: Deps,
+  { machine, arn, name, input, parsed, started }: NewExecution,
+) => {
+  const compiled = deps.machineOf(machine.revision);
+  const { position, events } = positionAtEntry(compiled, compiled.startAt, parsed, {}, started);
+  const allEvents = [historyEvents.started(parsed, machine.role), ...events];
+  const limit = compiled.timeoutSeconds;
   const deadline = limit === undefined ? undefined : started + 1000 * limit;
-  return together(parts.database, () => {
-    const id = parts.executions.insert({
+  return inTransaction(deps.database, () => {
+    const id = deps.executions.insert({
       arn,
       machine: machine.arn,
       name,
@@ -79,16 +90,16 @@ const write = (parts: Parts, { machine, arn, name, input, parsed, started }: Fre
       started,
       deadline,
       due: deadline,
-      events: all.length,
+      events: allEvents.length,
       position,
     });
-    parts.history.append(id, 0, started, all);
+    deps.history.append(id, 0, started, allEvents);
     return id;
   });
 };
 
 const checkInput = (input: string): unknown => {
-  if (isTooHeavy(input)) {
+  if (exceedsPayloadLimit(input)) {
     throw new ApiError("ValidationException", "input must not be larger than 262144 bytes");
   }
   try {

@@ -2,37 +2,41 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import * as z from "zod";
 import type { Grants } from "../../../functions/manifest.ts";
-import { machines } from "../../../workflows/definitions.ts";
+import { stateMachines } from "../../../workflows/definitions.ts";
 import type { Access } from "../access.ts";
 import type { VirtualClock } from "../clock.ts";
-import { type Emulator, listening } from "../emulators/emulator.ts";
-import type { Invoke } from "./invoke.ts";
+import { type Emulator, startLoopbackServer } from "../emulators/emulator.ts";
+import type { InvokeTask } from "./invoke.ts";
 import { ApiError } from "./operation.ts";
 import { fromJson } from "./payload.ts";
-import { statesService, type StatesService } from "./states-service.ts";
+import { openStatesService, type StatesService } from "./states-service.ts";
 
 type Options = {
-  /** Path of the SQLite file that everything is kept in. */
+  /** The SQLite file that stores machines, executions and histories. */
   readonly file: string;
   readonly clock: VirtualClock;
-  /** Who may do what; without it everyone may do everything. */
+  /** The callers' credentials and grants. If omitted, every request is allowed. */
   readonly access?: Access | undefined;
-  readonly invoke: Invoke;
+  readonly invoke: InvokeTask;
   readonly port?: number;
 };
 
-/** The embedded Step Functions. */
-export type States = Emulator & Pick<StatesService, "executions" | "settled">;
+/** The running Step Functions emulator. */
+export type StatesEmulator = Emulator & Pick<StatesService, "executions" | "settled">;
 
-/** Serves Step Functions' JSON protocol, and goes on with every execution found in the file. */
-export const startStates = async ({ port = 0, access, ...parts }: Options): Promise<States> => {
-  // The port first: whoever opens the file holds it alone, and goes on at once with what ran in it.
+/** Starts the Step Functions emulator and resumes the executions stored in its file. */
+export const startStates = async ({
+  port = 0,
+  access,
+  ...serviceOptions
+}: Options): Promise<StatesEmulator> => {
+  // Bind the port first: opening the file locks it and immediately resumes its executions.
   const opened = Promise.withResolvers<StatesService>();
-  const server = await listening(
-    async (request, response) => answer(await opened.promise, access, request, response),
+  const server = await startLoopbackServer(
+    async (request, response) => handleRequest(await opened.promise, access, request, response),
     port,
   );
-  const service = await opening(parts, server);
+  const service = await openService(serviceOptions, server);
   opened.resolve(service);
   return {
     url: server.url,
@@ -45,16 +49,19 @@ export const startStates = async ({ port = 0, access, ...parts }: Options): Prom
   };
 };
 
-const opening = async (parts: Parameters<typeof statesService>[0], server: Emulator) => {
+const openService = async (
+  serviceOptions: Parameters<typeof openStatesService>[0],
+  server: Emulator,
+) => {
   try {
-    return statesService(parts);
+    return openStatesService(serviceOptions);
   } catch (error) {
     await server.close();
     throw error;
   }
 };
 
-const answer = async (
+const handleRequest = async (
   service: StatesService,
   access: Access | undefined,
   request: IncomingMessage,
@@ -65,9 +72,9 @@ const answer = async (
     response.end(JSON.stringify(body));
   };
   try {
-    const operation = operationOf(request);
-    const body = await bodyOf(request);
-    if (access) mayCall(access, request.headers.authorization, operation, body);
+    const operation = parseOperation(request);
+    const body = await readJsonBody(request);
+    if (access) assertAuthorized(access, request.headers.authorization, operation, body);
     send(200, service.call(operation, body));
   } catch (thrown) {
     const known = thrown instanceof ApiError;
@@ -77,10 +84,10 @@ const answer = async (
   }
 };
 
-const operationOf = ({ headers }: IncomingMessage) =>
+const parseOperation = ({ headers }: IncomingMessage) =>
   /^AWSStepFunctions\.(\w+)$/u.exec(String(headers["x-amz-target"]))?.[1] ?? "";
 
-const bodyOf = async (request: IncomingMessage): Promise<unknown> => {
+const readJsonBody = async (request: IncomingMessage): Promise<unknown> => {
   const body = await text(request);
   try {
     return fromJson(body === "" ? "{}" : body);
@@ -89,19 +96,23 @@ const bodyOf = async (request: IncomingMessage): Promise<unknown> => {
   }
 };
 
-type Machines = NonNullable<Grants["machines"]>;
+type MachineGrants = NonNullable<Grants["machines"]>;
 
-/** Refuses a request whose signer was not granted the operation. */
-const mayCall = (
+/** Throws AccessDeniedException unless the caller has a grant for the operation. */
+const assertAuthorized = (
   access: Access,
   authorization: string | undefined,
   operation: string,
   request: unknown,
 ): void => {
   const keyId = /Credential=([^/,\s]+)\//u.exec(authorization ?? "")?.[1];
-  const caller = keyId === undefined ? undefined : access.callerOf(keyId);
-  if (keyId !== undefined && !caller && isOutside(operation, request)) return;
-  if (!caller) throw new ApiError("AccessDeniedException", "the request is signed by nobody known");
+  const caller = keyId === undefined ? undefined : access.findCaller(keyId);
+  if (keyId !== undefined && !caller && isOpenToUnknownCallers(operation, request)) return;
+  if (!caller)
+    throw new ApiError(
+      "AccessDeniedException",
+      "the request is not signed with a known access key",
+    );
   if (caller.grants === "everything") return;
   if (isGranted(caller.grants.machines ?? [], operation, request)) return;
   throw new ApiError(
@@ -110,39 +121,39 @@ const mayCall = (
   );
 };
 
-const isGranted = (granted: Machines, operation: string, request: unknown): boolean => {
+const isGranted = (granted: MachineGrants, operation: string, request: unknown): boolean => {
   if (operation.startsWith("SendTask")) return granted.includes("resume");
   if (/^(Describe|List|GetExecutionHistory)/u.test(operation)) return granted.includes("look");
   if (operation !== "StartExecution") return false;
-  const machine = machineIn(request);
+  const machine = requestedMachineArn(request);
   return granted
     .filter((grant) => grant.startsWith("start "))
     .some((grant) => machine.endsWith(grant.slice("start ".length)));
 };
 
 /**
- * Whoever has keys of their own may try machines of their own here, never the product's. A token is
- * a secret that only its machine's functions were given, so holding one is enough.
+ * Callers with unknown credentials may use their own state machines, but not the product's.
+ * SendTask* needs no grant, because the token is a secret known only to the machine's functions.
  */
-const isOutside = (operation: string, request: unknown): boolean => {
+const isOpenToUnknownCallers = (operation: string, request: unknown): boolean => {
   if (operation.startsWith("SendTask")) return true;
-  const named = Outside.safeParse(request);
+  const named = MachineReference.safeParse(request);
   if (!named.success) return false;
   const { name, stateMachineArn, executionArn } = named.data;
   const machine =
     operation === "CreateStateMachine"
       ? name
       : (stateMachineArn ?? executionArn?.replace(/:[^:]*$/u, ""))?.replace(/^.*:/u, "");
-  return machine !== undefined && !Object.hasOwn(machines, machine);
+  return machine !== undefined && !Object.hasOwn(stateMachines, machine);
 };
 
-const Outside = z.object({
+const MachineReference = z.object({
   name: z.string().optional(),
   stateMachineArn: z.string().optional(),
   executionArn: z.string().optional(),
 });
 
-const machineIn = (request: unknown) =>
+const requestedMachineArn = (request: unknown) =>
   typeof request === "object" && request !== null && "stateMachineArn" in request
     ? String(request.stateMachineArn)
     : "";

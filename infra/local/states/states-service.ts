@@ -1,54 +1,77 @@
 import type { VirtualClock } from "../clock.ts";
-import { checkpoints } from "./checkpoints.ts";
+import { createCheckpointWriter } from "./checkpoints.ts";
 import { startEngine } from "./engine.ts";
 import { executionOperations } from "./execution-operations.ts";
-import { expressions } from "./expressions.ts";
-import type { Invoke } from "./invoke.ts";
+import { createExpressionCompiler } from "./expressions.ts";
+import type { InvokeTask } from "./invoke.ts";
 import { machineOperations } from "./machine-operations.ts";
-import type { Machine } from "./machine.ts";
-import { ApiError, type Operation } from "./operation.ts";
-import { readDefinition } from "./read-definition.ts";
+import type { CompiledMachine } from "./machine.ts";
+import { ApiError, type StatesOperation } from "./operation.ts";
+import { compileMachineDefinition } from "./read-definition.ts";
 import { startExecution } from "./start-execution.ts";
-import { executionStore, historyStore, machineStore, openDatabase } from "./stores.ts";
+import {
+  createExecutionStore,
+  createHistoryStore,
+  createMachineStore,
+  openStatesDatabase,
+} from "./stores.ts";
 import { taskOperations } from "./task-operations.ts";
 
-type Parts = { readonly file: string; readonly clock: VirtualClock; readonly invoke: Invoke };
+type StatesServiceOptions = {
+  readonly file: string;
+  readonly clock: VirtualClock;
+  readonly invoke: InvokeTask;
+};
 
-/** An execution as the host lists it. */
-export type Running = {
+/** An execution as the host lists it, running or finished. */
+export type ExecutionInfo = {
   readonly machine: string;
   readonly name: string;
   readonly status: string;
   readonly currentState: string;
 };
 
-/** The service without its protocol: operations by their AWS names, over one SQLite file. */
+/**
+ * The Step Functions emulator without HTTP: operations by their AWS names, stored in one SQLite
+ * file.
+ */
 export type StatesService = {
-  readonly call: (operation: string, request: unknown) => ReturnType<Operation>;
-  readonly executions: () => readonly Running[];
+  readonly call: (operation: string, request: unknown) => ReturnType<StatesOperation>;
+  readonly executions: () => readonly ExecutionInfo[];
   readonly settled: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
 
-/** Opens the file (`:memory:` keeps nothing) and goes on with whatever was running in it. */
-export const statesService = ({ file, clock, invoke }: Parts): StatesService => {
-  const database = openDatabase(file);
-  const machines = machineStore(database);
-  const executions = executionStore(database);
-  const history = historyStore(database);
-  const compile = expressions(clock.now);
-  const read = (definition: string) => readDefinition(definition, compile);
-  const machineOf = remembered((revision) => read(machines.definitionOf(revision)));
-  const checkpoint = checkpoints({ database, executions, history });
+/** Opens the SQLite file (or `:memory:`) and resumes the executions that were running. */
+export const openStatesService = ({ file, clock, invoke }: StatesServiceOptions): StatesService => {
+  const database = openStatesDatabase(file);
+  const machines = createMachineStore(database);
+  const executions = createExecutionStore(database);
+  const history = createHistoryStore(database);
+  const compile = createExpressionCompiler(clock.now);
+  const compileDefinition = (definition: string) => compileMachineDefinition(definition, compile);
+  const machineOf = memoizeByRevision((revision) =>
+    compileDefinition(machines.definitionOf(revision)),
+  );
+  const checkpoint = createCheckpointWriter({ database, executions, history });
   const engine = startEngine({ executions, checkpoint, machineOf, clock, invoke });
 
-  const parts = { database, machines, executions, history, clock, machineOf, engine, read };
-  const operations = new Map<string, Operation>(
+  const deps = {
+    database,
+    machines,
+    executions,
+    history,
+    clock,
+    machineOf,
+    engine,
+    compileDefinition,
+  };
+  const operations = new Map<string, StatesOperation>(
     Object.entries({
-      ...machineOperations(parts),
-      ...executionOperations(parts),
-      ...taskOperations(parts),
-      StartExecution: startExecution(parts),
+      ...machineOperations(deps),
+      ...executionOperations(deps),
+      ...taskOperations(deps),
+      StartExecution: startExecution(deps),
     }),
   );
 
@@ -73,11 +96,11 @@ export const statesService = ({ file, clock, invoke }: Parts): StatesService => 
   };
 };
 
-const remembered = (make: (revision: number) => Machine) => {
-  const known = new Map<number, Machine>();
-  return (revision: number): Machine => {
-    const machine = known.get(revision) ?? make(revision);
-    known.set(revision, machine);
+const memoizeByRevision = (make: (revision: number) => CompiledMachine) => {
+  const cache = new Map<number, CompiledMachine>();
+  return (revision: number): CompiledMachine => {
+    const machine = cache.get(revision) ?? make(revision);
+    cache.set(revision, machine);
     return machine;
   };
 };

@@ -2,10 +2,10 @@ import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import * as z from "zod";
-import { Execution, Listed, type Status } from "./execution.ts";
+import { Execution, ExecutionSummary, type ExecutionStatus } from "./execution.ts";
 import type { HistoryEvent } from "./move.ts";
 
-const tables = `
+const schemaSql = `
   CREATE TABLE IF NOT EXISTS machines (
     arn TEXT PRIMARY KEY, name TEXT NOT NULL, role TEXT NOT NULL, revision INTEGER NOT NULL,
     created REAL NOT NULL
@@ -30,24 +30,27 @@ const tables = `
   ) WITHOUT ROWID;
 `;
 
-/** The file that outlives the process. Only one engine at a time can have it; a backup reads it meanwhile. */
-export const openDatabase = (file: string): DatabaseSync => {
+/**
+ * Opens the Step Functions emulator's SQLite file and locks out other engines. A backup can still
+ * read it.
+ */
+export const openStatesDatabase = (file: string): DatabaseSync => {
   if (file !== ":memory:") mkdirSync(dirname(file), { recursive: true });
   const database = new DatabaseSync(file);
   if (file !== ":memory:") {
     database.prepare("ATTACH ? AS owner").run(`${file}-owner`);
-    // A lock that was taken in this mode is held until the connection closes.
+    // In this locking mode, the lock is held until the connection closes.
     database.exec("PRAGMA owner.locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT;");
   }
-  // Committed rows survive a killed process in any mode of WAL; NORMAL leaves out the disk flush.
+  // In WAL mode, commits survive a killed process; NORMAL skips the fsync on each commit.
   database.exec("PRAGMA main.journal_mode = WAL;");
   database.exec("PRAGMA synchronous = NORMAL;");
-  database.exec(tables);
+  database.exec(schemaSql);
   return database;
 };
 
-/** Does several writes or none of them. */
-export const together = <T>(database: DatabaseSync, write: () => T): T => {
+/** Runs `write` in a SQLite transaction and rolls back if it throws. */
+export const inTransaction = <T>(database: DatabaseSync, write: () => T): T => {
   database.exec("BEGIN IMMEDIATE");
   try {
     const result = write();
@@ -59,7 +62,7 @@ export const together = <T>(database: DatabaseSync, write: () => T): T => {
   }
 };
 
-const Kept = z.object({
+const MachineRow = z.object({
   arn: z.string(),
   name: z.string(),
   role: z.string(),
@@ -68,14 +71,17 @@ const Kept = z.object({
   definition: z.string(),
 });
 
-/** A machine as kept, with its current definition. */
-export type KeptMachine = z.infer<typeof Kept>;
+/** A stored state machine with its current definition. */
+export type StoredMachine = z.infer<typeof MachineRow>;
 
-/** The machines and every definition they ever had: running executions keep theirs. */
-export const machineStore = (database: DatabaseSync) => {
+/**
+ * Creates the store of state machines. It keeps every revision, because a running execution uses
+ * the one it started with.
+ */
+export const createMachineStore = (database: DatabaseSync) => {
   const columns = "SELECT arn, name, role, revision, created, definition FROM machines";
   const select = `${columns} JOIN revisions ON revisions.id = revision`;
-  const one = database.prepare(`${select} WHERE arn = ?`);
+  const byArn = database.prepare(`${select} WHERE arn = ?`);
   const after = database.prepare(`${select} WHERE name > ? ORDER BY name LIMIT ?`);
   const addRevision = database.prepare("INSERT INTO revisions (definition) VALUES (?)");
   const put = database.prepare(
@@ -85,11 +91,11 @@ export const machineStore = (database: DatabaseSync) => {
   const definition = database.prepare("SELECT definition FROM revisions WHERE id = ?");
 
   return {
-    find: (arn: string): KeptMachine | undefined => Kept.optional().parse(one.get(arn)),
-    page: (name: string, size: number) => z.array(Kept).parse(after.all(name, size)),
+    find: (arn: string): StoredMachine | undefined => MachineRow.optional().parse(byArn.get(arn)),
+    page: (name: string, size: number) => z.array(MachineRow).parse(after.all(name, size)),
     definitionOf: (revision: number) =>
       z.object({ definition: z.string() }).parse(definition.get(revision)).definition,
-    put: (machine: Omit<KeptMachine, "revision">): number => {
+    put: (machine: Omit<StoredMachine, "revision">): number => {
       const revision = Number(addRevision.run(machine.definition).lastInsertRowid);
       put.run(machine.arn, machine.name, machine.role, revision, machine.created);
       return revision;
@@ -97,18 +103,18 @@ export const machineStore = (database: DatabaseSync) => {
   };
 };
 
-/** The store of machines. */
-export type MachineStore = ReturnType<typeof machineStore>;
+/** The SQLite store of state machines and their revisions. */
+export type MachineStore = ReturnType<typeof createMachineStore>;
 
-type Page = {
+type ExecutionPageQuery = {
   readonly machine: string;
-  readonly status: Status | undefined;
+  readonly status: ExecutionStatus | undefined;
   readonly before: number;
   readonly size: number;
 };
 
-/** The executions of all machines, and the tokens they handed out. */
-export const executionStore = (database: DatabaseSync) => {
+/** Creates the store of executions and their task tokens. */
+export const createExecutionStore = (database: DatabaseSync) => {
   const insert = database.prepare(
     `INSERT INTO executions (arn, machine, name, revision, role, status, state, input, started,
        deadline, due, moves, events, position)
@@ -126,30 +132,31 @@ export const executionStore = (database: DatabaseSync) => {
   const running = database.prepare("SELECT * FROM executions WHERE status = 'RUNNING' ORDER BY id");
   const due = database.prepare("SELECT * FROM executions WHERE due <= ? ORDER BY due, id");
   const nextDue = database.prepare("SELECT min(due) AS due FROM executions WHERE due IS NOT NULL");
-  const short = "SELECT id, arn, machine, name, status, state, started, stopped FROM executions";
-  const all = database.prepare(`${short} ORDER BY id`);
+  const selectSummary =
+    "SELECT id, arn, machine, name, status, state, started, stopped FROM executions";
+  const all = database.prepare(`${selectSummary} ORDER BY id`);
   const page = database.prepare(
-    `${short} WHERE machine = :machine AND id < :before AND (:status IS NULL OR status = :status)
+    `${selectSummary} WHERE machine = :machine AND id < :before AND (:status IS NULL OR status = :status)
      ORDER BY id DESC LIMIT :size`,
   );
   const addToken = database.prepare("INSERT INTO tokens (token, execution) VALUES (?, ?)");
   const byToken = database.prepare(
     "SELECT e.* FROM tokens t JOIN executions e ON e.id = t.execution WHERE t.token = ?",
   );
-  const found = (row: unknown) => Execution.optional().parse(row);
+  const parseOptional = (row: unknown) => Execution.optional().parse(row);
 
   return {
-    find: (arn: string) => found(byArn.get(arn)),
+    find: (arn: string) => parseOptional(byArn.get(arn)),
     get: (id: number) => Execution.parse(byId.get(id)),
-    holding: (token: string) => found(byToken.get(token)),
+    findByToken: (token: string) => parseOptional(byToken.get(token)),
     running: () => z.array(Execution).parse(running.all()),
     due: (now: number) => z.array(Execution).parse(due.all(now)),
     nextDue: () => z.object({ due: z.number().nullable() }).parse(nextDue.get()).due ?? undefined,
-    list: () => z.array(Listed).parse(all.all()),
-    page: ({ status, ...rest }: Page) =>
-      z.array(Listed).parse(page.all({ ...rest, status: status ?? null })),
+    list: () => z.array(ExecutionSummary).parse(all.all()),
+    page: ({ status, ...rest }: ExecutionPageQuery) =>
+      z.array(ExecutionSummary).parse(page.all({ ...rest, status: status ?? null })),
     addToken: (token: string, execution: number) => addToken.run(token, execution),
-    insert: (execution: Omit<Execution, "id" | "status" | "moves" | Closing>): number => {
+    insert: (execution: Omit<Execution, "id" | "status" | "moves" | EndFields>): number => {
       const { deadline, due: first, position, ...rest } = execution;
       const { lastInsertRowid } = insert.run({
         ...rest,
@@ -159,7 +166,10 @@ export const executionStore = (database: DatabaseSync) => {
       });
       return Number(lastInsertRowid);
     },
-    /** Writes a checkpoint, unless another came first or the execution has closed. */
+    /**
+     * Saves with an optimistic lock on `moves`. Returns false if another save came first or the
+     * execution has ended.
+     */
     save: (execution: Execution): boolean => {
       const { id, status, state, moves, events, position } = execution;
       const { changes } = save.run({
@@ -180,30 +190,30 @@ export const executionStore = (database: DatabaseSync) => {
   };
 };
 
-type Closing = "output" | "error" | "cause" | "stopped";
+type EndFields = "output" | "error" | "cause" | "stopped";
 
-/** The store of executions. */
-export type ExecutionStore = ReturnType<typeof executionStore>;
+/** The SQLite store of executions and their task tokens. */
+export type ExecutionStore = ReturnType<typeof createExecutionStore>;
 
-const KeptHistory = z.object({
+const EventRow = z.object({
   id: z.number(),
   type: z.string(),
   at: z.number(),
   details: z.union([z.string(), z.null()]),
 });
 
-/** One line of a history as kept. */
-export type KeptEvent = z.infer<typeof KeptHistory>;
+/** A stored execution history event. */
+export type StoredEvent = z.infer<typeof EventRow>;
 
-type EventPage = {
+type EventPageQuery = {
   readonly execution: number;
   readonly from: number;
   readonly size: number;
   readonly backwards: boolean;
 };
 
-/** The histories: rows that are only ever added. */
-export const historyStore = (database: DatabaseSync) => {
+/** Creates the append-only store of execution histories. */
+export const createHistoryStore = (database: DatabaseSync) => {
   const insert = database.prepare(
     "INSERT INTO events (execution, id, type, at, details) VALUES (?, ?, ?, ?, ?)",
   );
@@ -212,17 +222,17 @@ export const historyStore = (database: DatabaseSync) => {
   const backwards = database.prepare(`${select} AND id <= ? ORDER BY id DESC LIMIT ?`);
 
   return {
-    /** Adds events after the given number of earlier ones. */
+    /** Appends events, numbering them after the `before` existing ones. */
     append: (execution: number, before: number, at: number, events: readonly HistoryEvent[]) => {
       for (const [index, { type, details }] of events.entries()) {
         const text = details ? JSON.stringify({ [details.key]: details.value }) : null;
         insert.run(execution, before + index + 1, type, at, text);
       }
     },
-    page: ({ execution, from, size, backwards: back }: EventPage): readonly KeptEvent[] =>
-      z.array(KeptHistory).parse((back ? backwards : forwards).all(execution, from, size)),
+    page: ({ execution, from, size, backwards: back }: EventPageQuery): readonly StoredEvent[] =>
+      z.array(EventRow).parse((back ? backwards : forwards).all(execution, from, size)),
   };
 };
 
-/** The store of histories. */
-export type HistoryStore = ReturnType<typeof historyStore>;
+/** The append-only SQLite store of execution histories. */
+export type HistoryStore = ReturnType<typeof createHistoryStore>;

@@ -1,6 +1,6 @@
-import { type Compile, type Query, wordsOf } from "./expressions.ts";
+import { type CompileExpression, type CompiledExpression, messageOf } from "./expressions.ts";
 
-/** A place in a definition that is wrong, in words for whoever wrote it. */
+/** An invalid expression in a state machine definition. The message names the field. */
 export class BadTemplate extends Error {
   override readonly name = "BadTemplate";
 
@@ -9,20 +9,31 @@ export class BadTemplate extends Error {
   }
 }
 
-/** Reads JSON that may hold `{% %}` expressions anywhere; the query fills all of them in. */
-export const templateOf = (value: unknown, field: string, compile: Compile): Query => {
-  const filler = fillerOf(value, field, compile);
-  return filler ?? (() => Promise.resolve(value));
+/**
+ * Compiles JSON that may contain `{% %}` expressions at any depth into one expression that
+ * evaluates them all.
+ */
+export const compileTemplate = (
+  value: unknown,
+  field: string,
+  compile: CompileExpression,
+): CompiledExpression => {
+  const compiled = compileValue(value, field, compile);
+  return compiled ?? (() => Promise.resolve(value));
 };
 
-const fillerOf = (value: unknown, field: string, compile: Compile): Query | undefined => {
-  if (typeof value === "string") return expressionIn(value, field, compile);
+const compileValue = (
+  value: unknown,
+  field: string,
+  compile: CompileExpression,
+): CompiledExpression | undefined => {
+  if (typeof value === "string") return compileString(value, field, compile);
   if (typeof value !== "object" || value === null) return undefined;
-  if (Array.isArray(value)) return listFiller(value, field, compile);
-  return recordFiller(Object.entries(value), field, compile);
+  if (Array.isArray(value)) return compileArray(value, field, compile);
+  return compileObject(Object.entries(value), field, compile);
 };
 
-const expressionIn = (text: string, field: string, compile: Compile) => {
+const compileString = (text: string, field: string, compile: CompileExpression) => {
   const opens = text.trimStart().startsWith("{%");
   const closes = text.trimEnd().endsWith("%}");
   if (!opens && !closes) return undefined;
@@ -32,41 +43,41 @@ const expressionIn = (text: string, field: string, compile: Compile) => {
   try {
     return compile(text.slice(2, -2), field);
   } catch (thrown) {
-    throw new BadTemplate(field, `the JSONata does not parse: ${wordsOf(thrown)}`);
+    throw new BadTemplate(field, `the JSONata does not parse: ${messageOf(thrown)}`);
   }
 };
 
-const listFiller = (items: readonly unknown[], field: string, compile: Compile) => {
-  const queries = items.map((item, index) => fillerOf(item, `${field}[${index}]`, compile));
+const compileArray = (items: readonly unknown[], field: string, compile: CompileExpression) => {
+  const queries = items.map((item, index) => compileValue(item, `${field}[${index}]`, compile));
   if (queries.every((query) => query === undefined)) return undefined;
-  const filled: Query = async (scope) => {
+  const evaluate: CompiledExpression = async (scope) => {
     const result: unknown[] = [];
     for (const [index, query] of queries.entries()) {
       result.push(query ? await query(scope) : items[index]);
     }
     return result;
   };
-  return filled;
+  return evaluate;
 };
 
-const recordFiller = (
+const compileObject = (
   entries: readonly (readonly [string, unknown])[],
   field: string,
-  compile: Compile,
+  compile: CompileExpression,
 ) => {
   const jsonPath = entries.find(([key]) => key.endsWith(".$"));
   if (jsonPath)
     throw new BadTemplate(field, `"${jsonPath[0]}" is JSONPath; only JSONata is supported`);
   const queries = entries.map(
-    ([key, value]) => [key, value, fillerOf(value, `${field}/${key}`, compile)] as const,
+    ([key, value]) => [key, value, compileValue(value, `${field}/${key}`, compile)] as const,
   );
   if (queries.every(([, , query]) => query === undefined)) return undefined;
-  const filled: Query = async (scope) => {
+  const evaluate: CompiledExpression = async (scope) => {
     const result: [string, unknown][] = [];
     for (const [key, value, query] of queries) {
       result.push([key, query ? await query(scope) : value]);
     }
     return Object.fromEntries(result);
   };
-  return filled;
+  return evaluate;
 };

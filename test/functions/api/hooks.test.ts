@@ -4,24 +4,24 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { callHooks } from "../../../functions/api/hooks/call-hooks.ts";
-import { readHookUrl } from "../../../functions/api/hooks/hooks.rules.ts";
-import { keepHooks } from "../../../functions/api/hooks/keep-hooks.ts";
-import { HookCall } from "../../../schemas/hook.ts";
+import { deliverWebhooks } from "../../../functions/api/hooks/call-hooks.ts";
+import { parseHookUrl } from "../../../functions/api/hooks/hooks.rules.ts";
+import { manageHooks } from "../../../functions/api/hooks/keep-hooks.ts";
+import { WebhookPayload } from "../../../schemas/hook.ts";
 import { aDraft } from "../../support/a-nomination.ts";
-import { aViewer, visitBy } from "../../support/a-request.ts";
-import { storedWorld, type StoredWorld } from "../../support/stored-fixture.ts";
+import { aViewer, aSignedInRequest } from "../../support/a-request.ts";
+import { storedFixture, type StoredFixture } from "../../support/stored-fixture.ts";
 
-type Got = {
+type ReceivedCall = {
   readonly id: string;
   readonly signature: string;
   readonly signed: string;
-  readonly call: HookCall;
+  readonly call: WebhookPayload;
 };
 
-/** Another office's system, which answers as it is told. */
-const anOffice = async () => {
-  const got: Got[] = [];
+/** Starts a local webhook receiver that records calls and responds with a configurable status. */
+const startReceiver = async () => {
+  const received: ReceivedCall[] = [];
   let status = 204;
   const server = createServer((request, response) => {
     const parts: Buffer[] = [];
@@ -32,8 +32,8 @@ const anOffice = async () => {
       );
       const body = Buffer.concat(parts).toString("utf8");
       if (status === 204) {
-        const call = HookCall.parse(JSON.parse(body));
-        got.push({ id, signature, signed: `${id}.${at}.${body}`, call });
+        const call = WebhookPayload.parse(JSON.parse(body));
+        received.push({ id, signature, signed: `${id}.${at}.${body}`, call });
       }
       response.writeHead(status, { location: "/elsewhere" }).end();
     });
@@ -41,42 +41,44 @@ const anOffice = async () => {
   await once(server, "listening");
   return {
     url: `http://localhost:${(server.address() as AddressInfo).port}/calls`,
-    got,
-    answers: (next: number) => {
+    received,
+    respondWith: (next: number) => {
       status = next;
     },
     close: () => server.close(),
   };
 };
 
-let world: StoredWorld;
-let office: Awaited<ReturnType<typeof anOffice>>;
-let back: () => void;
+let deps: StoredFixture;
+let receiver: Awaited<ReturnType<typeof startReceiver>>;
+let restore: () => void;
 const administrator = aViewer("administrator");
 
 beforeAll(async () => {
-  world = Object.assign(await storedWorld(), { publicUrl: "http://localhost:3000" });
-  back = world.keep();
+  deps = Object.assign(await storedFixture(), { publicUrl: "http://localhost:3000" });
+  restore = deps.keep();
 });
 beforeEach(async () => {
-  back();
-  office = await anOffice();
-  return () => office.close();
+  restore();
+  receiver = await startReceiver();
+  return () => receiver.close();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
 const post = async (fields: Record<string, string>) =>
-  keepHooks(world)(visitBy(administrator, { method: "POST", form: new URLSearchParams(fields) }));
+  manageHooks(deps)(
+    aSignedInRequest(administrator, { method: "POST", form: new URLSearchParams(fields) }),
+  );
 
-/** A nomination that something happens to, at a moment. */
-const moves = async (
+/** Saves a nomination with events of the given kinds at time `at`. */
+const saveEvents = async (
   id: string,
   at: string,
   kinds: readonly ("closed" | "file-accepted" | "submitted")[],
 ) => {
   const after = { ...aDraft({ id }), updatedAt: at };
   const actor = { kind: "system" } as const;
-  await world.nominations.save({
+  await deps.nominations.save({
     after,
     events: kinds.map((kind) => ({
       kind,
@@ -87,83 +89,88 @@ const moves = async (
   });
 };
 
-describe("systems of other offices", () => {
-  it("hear in order and signed what happened since they were added, and nothing twice", async () => {
-    await moves("n-00000000000000aa", "2022-10-10T02:59:00.000Z", ["submitted"]);
-    expect((await post({ url: office.url })).headers).toEqual({
+describe("webhooks", () => {
+  it("deliver signed events since registration, in order and once each", async () => {
+    await saveEvents("n-00000000000000aa", "2022-10-10T02:59:00.000Z", ["submitted"]);
+    expect((await post({ url: receiver.url })).headers).toEqual({
       location: "/registry/hooks?said=added",
     });
-    await moves("n-00000000000000bb", "2022-10-31T23:00:00.000Z", ["file-accepted", "submitted"]);
-    await moves("n-00000000000000cc", "2022-11-01T01:00:00.000Z", ["closed"]);
-    world.setNow("2022-11-01T01:04:00.000Z");
-    expect(await callHooks(world)()).toEqual({ taken: 1, failing: 0 });
-    world.setNow("2022-11-01T01:05:00.000Z");
-    expect(await callHooks(world)()).toEqual({ taken: 1, failing: 0 });
-    expect(await callHooks(world)()).toEqual({ taken: 0, failing: 0 });
+    await saveEvents("n-00000000000000bb", "2022-10-31T23:00:00.000Z", [
+      "file-accepted",
+      "submitted",
+    ]);
+    await saveEvents("n-00000000000000cc", "2022-11-01T01:00:00.000Z", ["closed"]);
+    deps.setNow("2022-11-01T01:04:00.000Z");
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 1, failing: 0 });
+    deps.setNow("2022-11-01T01:05:00.000Z");
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 1, failing: 0 });
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 0, failing: 0 });
 
-    expect(office.got.map(({ id, call }) => [id, call.type, call.data.ending])).toEqual([
+    expect(receiver.received.map(({ id, call }) => [id, call.type, call.data.ending])).toEqual([
       ["n-00000000000000bb-2", "nomination.submitted", undefined],
       ["n-00000000000000cc-1", "nomination.closed", "rejected"],
     ]);
-    const [{ secret } = { secret: "" }] = await world.hooks.all();
+    const [{ secret } = { secret: "" }] = await deps.hooks.listActive();
     const key = Buffer.from(secret.replace("whsec_", ""), "base64");
     expect(key).toHaveLength(32);
-    for (const { signature, signed } of office.got) {
+    for (const { signature, signed } of receiver.received) {
       expect(signature).toBe(`v1,${createHmac("sha256", key).update(signed).digest("base64")}`);
       expect(signed).not.toContain("Thiếu biên bản");
     }
   });
 
-  it.each([500, 302])("that answer %i get the same again until they take it", async (status) => {
-    await post({ url: office.url });
+  it.each([500, 302])("that respond with %i are retried until they accept", async (status) => {
+    await post({ url: receiver.url });
     for (const [at, id] of ["n-00000000000000aa", "n-00000000000000bb"].entries()) {
-      await moves(id, `2022-10-10T03:0${at + 1}:00.000Z`, ["submitted"]);
+      await saveEvents(id, `2022-10-10T03:0${at + 1}:00.000Z`, ["submitted"]);
     }
-    office.answers(status);
-    world.setNow("2022-10-10T03:10:00.000Z");
-    expect(await callHooks(world)()).toEqual({ taken: 0, failing: 1 });
-    world.setNow("2022-10-12T03:10:00.000Z");
-    expect(await callHooks(world)()).toEqual({ taken: 0, failing: 1 });
-    expect(await world.hooks.all()).toMatchObject([
+    receiver.respondWith(status);
+    deps.setNow("2022-10-10T03:10:00.000Z");
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 0, failing: 1 });
+    deps.setNow("2022-10-12T03:10:00.000Z");
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 0, failing: 1 });
+    expect(await deps.hooks.listActive()).toMatchObject([
       { failing: { since: "2022-10-10T03:10:00.000Z", why: `HTTP ${status}` } },
     ]);
-    office.answers(204);
-    expect(await callHooks(world)()).toEqual({ taken: 2, failing: 0 });
-    expect(office.got.map(({ id }) => id)).toEqual([
+    receiver.respondWith(204);
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 2, failing: 0 });
+    expect(receiver.received.map(({ id }) => id)).toEqual([
       "n-00000000000000aa-1",
       "n-00000000000000bb-1",
     ]);
-    expect((await world.hooks.all())[0]?.failing).toBeUndefined();
+    expect((await deps.hooks.listActive())[0]?.failing).toBeUndefined();
   });
 
-  it("do not keep each other waiting, and are told no more when they are ended", async () => {
-    const deaf = await anOffice();
-    deaf.close();
-    await post({ url: deaf.url });
-    await post({ url: office.url });
-    await moves("n-00000000000000aa", "2022-10-10T03:01:00.000Z", ["submitted"]);
-    world.setNow("2022-10-10T03:10:00.000Z");
-    expect(await callHooks(world)()).toEqual({ taken: 1, failing: 1 });
-    for (const { id } of await world.hooks.all()) await post({ hook: id, act: "end" });
-    expect(await world.hooks.all()).toEqual([]);
-    expect(await callHooks(world)()).toEqual({ taken: 0, failing: 0 });
+  it("do not block each other, and receive nothing after removal", async () => {
+    const offline = await startReceiver();
+    offline.close();
+    await post({ url: offline.url });
+    await post({ url: receiver.url });
+    await saveEvents("n-00000000000000aa", "2022-10-10T03:01:00.000Z", ["submitted"]);
+    deps.setNow("2022-10-10T03:10:00.000Z");
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 1, failing: 1 });
+    for (const { id } of await deps.hooks.listActive()) await post({ hook: id, act: "end" });
+    expect(await deps.hooks.listActive()).toEqual([]);
+    expect(await deliverWebhooks(deps)()).toEqual({ taken: 0, failing: 0 });
   });
 
-  it("are ended by a button that says first what is lost", async () => {
-    await post({ url: office.url });
-    const page = parse(String((await keepHooks(world)(visitBy(aViewer("administrator")))).body));
+  it("are removed with a button that first warns what will be lost", async () => {
+    await post({ url: receiver.url });
+    const page = parse(
+      String((await manageHooks(deps)(aSignedInRequest(aViewer("administrator")))).body),
+    );
     const end = page.querySelector('button[value="end"]')?.closest("details");
     expect(end?.querySelector("p")?.textContent).toContain("khóa mới");
   });
 
-  it("can be tried, and say so when they do not listen", async () => {
-    await post({ url: office.url });
-    const [{ id } = { id: "" }] = await world.hooks.all();
+  it("can be sent a test call, and report its failure", async () => {
+    await post({ url: receiver.url });
+    const [{ id } = { id: "" }] = await deps.hooks.listActive();
     expect((await post({ hook: id, act: "test" })).headers).toEqual({
       location: "/registry/hooks?said=taken",
     });
-    expect(office.got).toMatchObject([{ call: { type: "test" } }]);
-    office.answers(404);
+    expect(receiver.received).toMatchObject([{ call: { type: "test" } }]);
+    receiver.respondWith(404);
     expect((await post({ hook: id, act: "test" })).headers).toEqual({
       location: "/registry/hooks?said=not-taken&why=HTTP%20404",
     });
@@ -176,26 +183,26 @@ describe("systems of other offices", () => {
     ["DEPTH_ZERO_SELF_SIGNED_CERT", "chưa có chứng thư hợp lệ"],
     ["no%20answer", "không trả lời kịp"],
     ["<b>", "không kết nối được"],
-  ])("tell an administrator in words why they took nothing: %s", async (why, said) => {
+  ])("explain a delivery failure to the administrator: %s", async (why, expectedText) => {
     const query = new URLSearchParams(`said=not-taken&why=${why}`);
     const page = String(
-      (await keepHooks(world)(visitBy(aViewer("administrator"), { query }))).body,
+      (await manageHooks(deps)(aSignedInRequest(aViewer("administrator"), { query }))).body,
     );
-    expect(page).toContain(said);
+    expect(page).toContain(expectedText);
     expect(page).not.toContain("<b>");
   });
 
-  it("are named by an administrator, at an address of the open network", async () => {
+  it("require an administrator and a public URL", async () => {
     const refused = await post({ url: "http://169.254.169.254/<b>" });
     expect(refused.status).toBe(422);
     expect(refused.body).toContain('value="http://169.254.169.254/&lt;b&gt;"');
-    await expect(keepHooks(world)(visitBy(aViewer("desk")))).rejects.toMatchObject({
+    await expect(manageHooks(deps)(aSignedInRequest(aViewer("desk")))).rejects.toMatchObject({
       name: "Forbidden",
     });
   });
 });
 
-describe("an address to call", () => {
+describe("webhook URL validation", () => {
   it.each([
     ["https://thidua.example.vn/nhan-tin?a=1", true],
     ["http://thidua.example.vn/", false],
@@ -206,7 +213,7 @@ describe("an address to call", () => {
     ["https://a:b@example.vn/", false],
     ["ftp://example.vn/", false],
     ["thidua.example.vn", false],
-  ])("%s: %s", (typed, taken) => {
-    expect(readHookUrl(typed, "https://suyton.example") !== undefined).toBe(taken);
+  ])("%s is accepted: %s", (url, accepted) => {
+    expect(parseHookUrl(url, "https://suyton.example") !== undefined).toBe(accepted);
   });
 });

@@ -1,25 +1,25 @@
 import { describe, expect, it } from "vitest";
-import { AwardsAnswer, listAwards } from "../../../functions/api/list-awards.ts";
-import { listSeasons, SeasonsAnswer } from "../../../functions/api/list-seasons.ts";
+import { AwardsResponse, listAwards } from "../../../functions/api/list-awards.ts";
+import { listSeasons, SeasonsResponse } from "../../../functions/api/list-seasons.ts";
 import type { Operation } from "../../../functions/api/operation.ts";
-import { signedIn } from "../../support/invented.ts";
-import { officerWorld } from "../../support/officer-fixture.ts";
+import { signedInAs } from "../../support/invented.ts";
+import { officerFixture } from "../../support/officer-fixture.ts";
 
-const answerOf = async (operation: Operation, params = {}) => {
-  const viewer = () => Promise.resolve(signedIn("hoa"));
-  const served = await operation.serve({ params, viewer });
-  return served.outcome === "answered" ? served.answer : served;
+const callOperation = async (operation: Operation, params = {}) => {
+  const viewer = () => Promise.resolve(signedInAs("hoa"));
+  const result = await operation.serve({ params, viewer });
+  return result.outcome === "answered" ? result.answer : result;
 };
 
-describe("the catalogue for programs", () => {
-  const world = officerWorld();
+describe("the awards API", () => {
+  const deps = officerFixture();
   const ruleOn = async (code: string, params: object) => {
-    const { awards } = AwardsAnswer.parse(await answerOf(listAwards(world), params));
+    const { awards } = AwardsResponse.parse(await callOperation(listAwards(deps), params));
     return awards.find((award) => award.code === code)?.voteRule;
   };
 
-  it("has every award in both languages, with its papers and ways", async () => {
-    const { awards, papers, stages } = AwardsAnswer.parse(await answerOf(listAwards(world)));
+  it("lists every award in both languages with its documents and routes", async () => {
+    const { awards, papers, stages } = AwardsResponse.parse(await callOperation(listAwards(deps)));
     expect(awards).toHaveLength(9);
     expect(awards[0]).toMatchObject({
       code: "FLAG_VCA",
@@ -29,9 +29,9 @@ describe("the catalogue for programs", () => {
       },
       perCluster: true,
     });
-    const named = new Set(papers.map(({ code }) => code));
+    const knownCodes = new Set(papers.map(({ code }) => code));
     for (const { required, optional } of awards) {
-      for (const paper of [...required, ...optional]) expect(named).toContain(paper);
+      for (const paper of [...required, ...optional]) expect(knownCodes).toContain(paper);
     }
     expect(stages.map(({ code }) => code)).toContain("council-vote");
   });
@@ -46,25 +46,27 @@ describe("the catalogue for programs", () => {
       decree: "NĐ 98/2023/NĐ-CP",
     },
     { day: "2026-01-01", award: "MERIT_CHAIR", passing: "majority", decree: "NĐ 152/2025/NĐ-CP" },
-  ])("says how $award is voted on $day", async ({ day, award, passing, decree }) => {
+  ])("returns the voting rule for $award on $day", async ({ day, award, passing, decree }) => {
     expect(await ruleOn(award, { day })).toMatchObject({ passing, decree });
   });
 
-  it("means today where no day is named", async () => {
-    world.setNow("2025-08-01T02:00:00.000Z");
+  it("defaults to today's date", async () => {
+    deps.setNow("2025-08-01T02:00:00.000Z");
     expect(await ruleOn("FLAG_VCA", {})).toMatchObject({ decree: "NĐ 152/2025/NĐ-CP" });
   });
 });
 
-describe("the seasons for programs", () => {
-  it("say whether they take nominations today", async () => {
-    const world = officerWorld();
-    const open = async () =>
-      SeasonsAnswer.parse(await answerOf(listSeasons(world))).items.map((one) => one.open);
-    expect(await open()).toEqual([true]);
-    world.setNow("2022-12-15T16:59:59.000Z");
-    expect(await open()).toEqual([true]);
-    world.setNow("2022-12-15T17:00:00.000Z");
-    expect(await open()).toEqual([false]);
+describe("the seasons API", () => {
+  it("reports whether each season accepts nominations today", async () => {
+    const deps = officerFixture();
+    const loadOpenFlags = async () =>
+      SeasonsResponse.parse(await callOperation(listSeasons(deps))).items.map(
+        (season) => season.open,
+      );
+    expect(await loadOpenFlags()).toEqual([true]);
+    deps.setNow("2022-12-15T16:59:59.000Z");
+    expect(await loadOpenFlags()).toEqual([true]);
+    deps.setNow("2022-12-15T17:00:00.000Z");
+    expect(await loadOpenFlags()).toEqual([false]);
   });
 });

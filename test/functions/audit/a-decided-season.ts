@@ -9,13 +9,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { dynamoNominations } from "../../../functions/adapters/dynamodb/dynamo-nominations.ts";
-import { digest, type Key } from "../../../functions/adapters/dynamodb/keys.ts";
+import { sha256Hex, type ItemKey } from "../../../functions/adapters/dynamodb/keys.ts";
 import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
 import {
-  kmsEllipticCheck,
-  kmsEllipticSigner,
+  kmsRecordVerifierLoader,
+  kmsRecordSigner,
 } from "../../../functions/adapters/kms/kms-elliptic-key.ts";
-import { s3CastSeals } from "../../../functions/adapters/s3/s3-cast-seals.ts";
+import { s3ParticipationLog } from "../../../functions/adapters/s3/s3-cast-seals.ts";
 import { s3Checkpoints } from "../../../functions/adapters/s3/s3-checkpoints.ts";
 import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
 import { s3DossierFiles } from "../../../functions/adapters/s3/s3-dossier-files.ts";
@@ -27,32 +27,32 @@ import { draftDecisions } from "../../../functions/decisions/draft/draft-decisio
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { approveDecision } from "../../../functions/decisions/sign/approve-decision.ts";
-import { shownDraft } from "../../../functions/decisions/sign/shown-draft.rules.ts";
-import { sealHeads } from "../../../functions/platform/seal-heads.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
+import { fingerprintDraft } from "../../../functions/decisions/sign/shown-draft.rules.ts";
+import { writeAuditCheckpoint } from "../../../functions/platform/seal-heads.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { closeNomination } from "../../../functions/nominations/stages/close-nomination.ts";
 import { manifest } from "../../../functions/manifest.ts";
-import { kmsSigningKey } from "../../../functions/adapters/signature/kms-signer.ts";
-import { readPaper } from "../../../functions/adapters/signature/read-paper.ts";
-import { readSignature } from "../../../functions/adapters/signature/read-signature.ts";
+import { kmsKeyFingerprintLoader } from "../../../functions/adapters/signature/kms-signer.ts";
+import { readDecisionData } from "../../../functions/adapters/signature/read-paper.ts";
+import { createSignatureReader } from "../../../functions/adapters/signature/read-signature.ts";
 import { announceResult } from "../../../functions/votes/announce/announce-result.ts";
-import { ballotReceived } from "../../../functions/votes/ballot/ballot.mails.ts";
+import { buildBallotReceiptMail } from "../../../functions/votes/ballot/ballot.mails.ts";
 import { tallySession } from "../../../functions/votes/count/tally-session.ts";
-import { dropBallot } from "../../../functions/votes/drop-ballot.ts";
+import { submitBallot } from "../../../functions/votes/drop-ballot.ts";
 import { inviteVoters } from "../../../functions/votes/open/invite-voters.ts";
 import { operator } from "../../../infra/local/access.ts";
-import { awsRequest } from "../../../infra/local/aws-call.ts";
-import { placeOfDatabase } from "../../../infra/local/emulators/dynamodb/near-client.ts";
+import { createAwsRequester } from "../../../infra/local/aws-call.ts";
+import { databaseGlobalKey } from "../../../infra/local/emulators/dynamodb/near-client.ts";
 import { startHost } from "../../../infra/local/host.ts";
-import { product } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/product.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
-import type { Answer, Choice } from "../../../schemas/session.ts";
+import type { BallotAnswer, VoteChoice } from "../../../schemas/session.ts";
 import { VerifyRecordOutput } from "../../../schemas/verification.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
-import { aWorld } from "../../support/a-fixture.ts";
-import { outbox } from "../../support/outbox.ts";
+import { stubDeps } from "../../support/a-fixture.ts";
+import { fakeOutbox } from "../../support/outbox.ts";
 import { realStores } from "../../support/stored-fixture.ts";
-import { newNomination } from "./new-nomination.ts";
+import { seedNominationAtCouncil } from "./new-nomination.ts";
 
 const registryFile = RegistryFile.parse({
   people: [{ id: "chu-tich", name: "Nguyễn Văn Ký", email: "chu-tich@vca.example" }],
@@ -71,8 +71,8 @@ const registryFile = RegistryFile.parse({
   ],
 });
 
-/** What becomes of an item; nothing when it is removed. */
-type Change = (item: Record<string, unknown>) => Record<string, unknown> | undefined;
+/** Transforms a table item. Returning undefined deletes it. */
+type ItemChange = (item: Record<string, unknown>) => Record<string, unknown> | undefined;
 
 const keptBack = {
   reason: "Chưa đủ điều kiện",
@@ -88,23 +88,28 @@ const cancelledBefore = [
   },
 ];
 
-/** What six members answer to three nominees; `-` is a nominee that a member may not judge. */
+/** The ballots of the five members who vote, one letter per nominee; `-` marks a recusal. */
 const votes = ["-yn", "yyn", "yyr", "yya", "yyn"];
-const choices: Record<string, Choice> = { y: "agree", n: "disagree", r: "return", a: "abstain" };
+const choices: Record<string, VoteChoice> = {
+  y: "agree",
+  n: "disagree",
+  r: "return",
+  a: "abstain",
+};
 
 /**
- * A host with one function, over a data folder with one season that went all the way: three
- * nominees, six members of whom five voted, one decision on two of them. Written by the product's
- * own adapters and steps.
+ * Starts a local host with only the VerifyRecord function and seeds it with a completed season:
+ * three nominees, six members of whom five voted, and one decision honouring two nominees. The data
+ * is written by the real adapters and workflow steps.
  */
-export const aDecidedSeason = async () => {
+export const startDecidedSeason = async () => {
   const folder = await mkdtemp(join(tmpdir(), "suy-ton-verify-"));
   const functions = { VerifyRecord: manifest.VerifyRecord };
-  const host = await startHost({ dataDir: folder, port: 0, functions, outside: {} });
-  const { accessKeyId, secretAccessKey } = host.access.keysOf(operator);
-  const before = { ...process.env };
+  const host = await startHost({ dataDir: folder, port: 0, functions, env: {} });
+  const { accessKeyId, secretAccessKey } = host.access.credentialsFor(operator);
+  const originalEnv = { ...process.env };
   Object.assign(process.env, {
-    AWS_REGION: product.region,
+    AWS_REGION: localConfig.region,
     AWS_ACCESS_KEY_ID: accessKeyId,
     AWS_SECRET_ACCESS_KEY: secretAccessKey,
     AWS_ENDPOINT_URL_DYNAMODB: host.endpoints.dynamodb,
@@ -112,44 +117,46 @@ export const aDecidedSeason = async () => {
     AWS_ENDPOINT_URL_KMS: host.endpoints.kms,
   });
   const database = { url: host.endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" };
-  const request = awsRequest(database, host.access);
-  Reflect.set(globalThis, placeOfDatabase, async (operation: string, input: unknown) => {
+  const request = createAwsRequester(database, host.access);
+  Reflect.set(globalThis, databaseGlobalKey, async (operation: string, input: unknown) => {
     const { status, body } = await request(operation, input);
     return { status, body: JSON.parse(body) as unknown };
   });
 
   let now = "2022-10-10T01:00:00.000Z";
   const clock = { now: () => now };
-  const world = aWorld({
+  const deps = stubDeps({
     ...realStores(clock),
-    ...outbox(clock).parts,
+    ...fakeOutbox(clock).parts,
     drawDecision,
-    sign: kmsDecisionSigner(product.keys.decisions),
-    castSeals: s3CastSeals(product.buckets.decisions, {
-      stamp: kmsEllipticSigner(product.keys.stamps),
-      check: kmsEllipticCheck(product.keys.stamps),
+    sign: kmsDecisionSigner(localConfig.keys.decisions),
+    castSeals: s3ParticipationLog(localConfig.buckets.decisions, {
+      stamp: kmsRecordSigner(localConfig.keys.stamps),
+      check: kmsRecordVerifierLoader(localConfig.keys.stamps),
     }),
-    files: s3DossierFiles(product.buckets.dossiers, systemRandom),
-    archive: s3DecisionArchive(product.buckets.decisions),
-    checkpoints: s3Checkpoints(product.buckets.decisions, {
-      sign: kmsEllipticSigner(product.keys.checkpoints),
-      check: kmsEllipticCheck(product.keys.checkpoints),
+    files: s3DossierFiles(localConfig.buckets.dossiers, systemRandom),
+    archive: s3DecisionArchive(localConfig.buckets.decisions),
+    checkpoints: s3Checkpoints(localConfig.buckets.decisions, {
+      sign: kmsRecordSigner(localConfig.keys.checkpoints),
+      check: kmsRecordVerifierLoader(localConfig.keys.checkpoints),
     }),
-    readPaper,
-    readSignature: readSignature(() => Promise.resolve(undefined)),
-    signingKey: kmsSigningKey(product.keys.decisions),
+    readPaper: readDecisionData,
+    readSignature: createSignatureReader(() => Promise.resolve(undefined)),
+    signingKey: kmsKeyFingerprintLoader(localConfig.keys.decisions),
   });
-  await world.registry.load(registryFile);
+  await deps.registry.importFile(registryFile);
 
   const nominees = [];
   for (const number of [1, 2, 3]) {
     const text = `Báo cáo ${number}`;
-    const place = [anId("n", number), anId("f", number)] as const;
-    const kept = await world.files.keep(...place, Buffer.from(text), "application/pdf");
-    nominees.push(await newNomination(world, number, { ...kept, sha256: digest(text) }));
+    const fileKey = [anId("n", number), anId("f", number)] as const;
+    const storedFile = await deps.files.save(...fileKey, Buffer.from(text), "application/pdf");
+    nominees.push(
+      await seedNominationAtCouncil(deps, number, { ...storedFile, sha256: sha256Hex(text) }),
+    );
   }
   const sessionId = anId("s", 1);
-  const saved = await world.sessions.save(
+  const saved = await deps.sessions.save(
     aSession(
       {},
       {
@@ -162,8 +169,8 @@ export const aDecidedSeason = async () => {
         keptBack,
         cancelledBefore,
         electorate: [aVoter(1, [1]), ...[2, 3, 4, 5, 6].map((number) => aVoter(number))],
-        candidates: nominees.map(({ id, nominee, dossierHash, visit }, at) =>
-          aCandidate(at + 1, {
+        candidates: nominees.map(({ id, nominee, dossierHash, visit }, index) =>
+          aCandidate(index + 1, {
             nominationId: id,
             name: nominee.name,
             dossierHash: dossierHash!,
@@ -173,10 +180,10 @@ export const aDecidedSeason = async () => {
       },
     ),
   );
-  await inviteVoters(world)({ sessionId, round: 1, taskToken: "token" });
-  const open = (await world.sessions.find(sessionId))!;
-  for (const [at, word] of votes.entries()) {
-    const answers = Array.from(word).flatMap((letter, nominee): Answer[] => {
+  await inviteVoters(deps)({ sessionId, round: 1, taskToken: "token" });
+  const open = (await deps.sessions.find(sessionId))!;
+  for (const [index, letters] of votes.entries()) {
+    const answers = Array.from(letters).flatMap((letter, nominee): BallotAnswer[] => {
       const choice = choices[letter];
       const nominationId = anId("n", nominee + 1);
       if (choice === undefined) return [];
@@ -184,18 +191,19 @@ export const aDecidedSeason = async () => {
         choice === "return" ? { nominationId, choice, reason: "Thiếu" } : { nominationId, choice },
       ];
     });
-    const voter = saved.electorate[at]!;
-    const receipt = world.random.receipt();
-    const mail = () => ballotReceived(open, voter, receipt, world.publicUrl);
-    await dropBallot(world)(open, voter, { answers, receipt, mail });
+    const voter = saved.electorate[index]!;
+    const receipt = deps.random.receipt();
+    const mail = () => buildBallotReceiptMail(open, voter, receipt, deps.publicUrl);
+    await submitBallot(deps)(open, voter, { answers, receipt, mail });
   }
   now = "2022-10-16T10:00:00.000Z";
-  await tallySession(world)({ sessionId, round: 1 });
-  await announceResult(world)({ sessionId });
-  const { decisionIds } = await draftDecisions(world)({ sessionId });
+  await tallySession(deps)({ sessionId, round: 1 });
+  await announceResult(deps)({ sessionId });
+  const { decisionIds } = await draftDecisions(deps)({ sessionId });
   const decisionId = decisionIds[0]!;
-  const drafted = (await world.decisions.find(decisionId))!;
-  for (const { nominationId } of drafted.awardees) await toDecisionStage(world, nominationId, now);
+  const drafted = (await deps.decisions.find(decisionId))!;
+  for (const { nominationId } of drafted.awardees)
+    await advanceToDecisionStage(deps, nominationId, now);
   now = "2022-10-20T03:00:00.000Z";
   const approval = {
     personId: "chu-tich",
@@ -205,48 +213,48 @@ export const aDecidedSeason = async () => {
     link: {
       ...signingSeat,
       email: "chu-tich@vca.example",
-      hash: digest("a link"),
+      hash: sha256Hex("a link"),
       mailedAt: now,
     },
-    draft: shownDraft(
-      await composeDecision(world)(drafted, {
+    draft: fingerprintDraft(
+      await composeDecision(deps)(drafted, {
         signer: { name: "Nguyễn Văn Ký" },
-        day: dayOf(now),
+        day: toLocalDate(now),
         mode: "draft",
       }),
-      digest,
+      sha256Hex,
     ).digest,
   } as const;
-  await approveDecision(world)(drafted, approval);
-  await issueDecision(world)({ decisionId });
+  await approveDecision(deps)(drafted, approval);
+  await issueDecision(deps)({ decisionId });
   now = "2022-10-20T03:00:05.000Z";
-  await publishDecision(world)({ decisionId });
+  await publishDecision(deps)({ decisionId });
   for (const { nominationId } of drafted.awardees) {
-    await closeNomination(world)({ nominationId, outcome: { outcome: "advanced" } });
+    await closeNomination(deps)({ nominationId, outcome: { outcome: "advanced" } });
   }
-  await sealHeads(world)();
+  await writeAuditCheckpoint(deps)();
 
   const undo: (() => Promise<void>)[] = [];
   const client = DynamoDBDocumentClient.from(new DynamoDBClient({}));
-  const verify = async (asked: string) =>
-    VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked }));
+  const verify = async (subject: string) =>
+    VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked: subject }));
 
   return {
     host,
     folder,
-    world,
+    deps,
     sessionId,
     decisionId,
     verify,
-    /** Every difference that a proof finds. */
-    differences: async (asked = "01/QĐ-LMHTXVN/2022") => {
-      const output = await verify(asked);
+    /** Verifies a record and returns every discrepancy found. */
+    findDifferences: async (subject = "01/QĐ-LMHTXVN/2022") => {
+      const output = await verify(subject);
       if (!("checks" in output)) throw new Error(output.outcome);
       return output.checks.flatMap(({ differences }) => differences);
     },
-    /** Changes one item behind the product's back, until everything is put right again. */
-    tamper: async (where: "work" | "ballots", Key: Key, change: Change): Promise<void> => {
-      const TableName = product.tables[where];
+    /** Modifies one table item directly, bypassing the application, until `restore` is called. */
+    tamper: async (table: "work" | "ballots", Key: ItemKey, change: ItemChange): Promise<void> => {
+      const TableName = localConfig.tables[table];
       const { Item } = await client.send(new GetCommand({ TableName, Key }));
       const put = async (item: Record<string, unknown> | undefined) => {
         if (item) await client.send(new PutCommand({ TableName, Item: { ...item, ...Key } }));
@@ -255,11 +263,11 @@ export const aDecidedSeason = async () => {
       await put(change(structuredClone(Item ?? {})));
       undo.push(() => put(Item));
     },
-    putRight: async () => {
-      for (const back of undo.splice(0).reverse()) await back();
+    restore: async () => {
+      for (const revert of undo.splice(0).reverse()) await revert();
     },
     close: async () => {
-      process.env = before;
+      process.env = originalEnv;
       await host.close();
     },
     remove: () => rm(folder, { recursive: true, force: true }),
@@ -268,8 +276,11 @@ export const aDecidedSeason = async () => {
 
 type Nominations = ReturnType<typeof dynamoNominations>;
 
-/** What the nomination's own machine does after a vote, which does not run here. */
-const toDecisionStage = async (
+/**
+ * Advances a nomination to the decision stage, standing in for its workflow, which does not run
+ * here.
+ */
+const advanceToDecisionStage = async (
   { nominations }: { readonly nominations: Nominations },
   id: string,
   at: string,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
-import { checkAnnounced } from "../../../functions/audit/check-announced.rules.ts";
+import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
+import { checkAnnouncedResults } from "../../../functions/audit/check-announced.rules.ts";
 import type { NominationRecord } from "../../../functions/audit/check-nominations.rules.ts";
-import { chainStart, linked } from "../../../schemas/values/audit-chain.ts";
-import { announcedAs } from "../../../functions/votes/announce/announced-as.rules.ts";
+import { genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
+import { buildAnnouncement } from "../../../functions/votes/announce/announced-as.rules.ts";
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
@@ -17,10 +17,10 @@ const submitted: NewEvent = {
   actor: { kind: "system" },
   facts: { version: "1", hash: "d".repeat(64) },
 };
-const told: NewEvent = {
+const resultEvent: NewEvent = {
   at: session.closesAt,
   actor,
-  ...announcedAs(session, result.candidates[0]!)!.event,
+  ...buildAnnouncement(session, result.candidates[0]!)!.event,
 };
 const withdrawn: NewEvent = {
   kind: "withdrawn",
@@ -29,14 +29,18 @@ const withdrawn: NewEvent = {
   facts: {},
 };
 
-/** The first nominee's record, with these events in a chain that fits. */
-const differences = (events: readonly NewEvent[], of = session) => {
+/** Runs the check on the first nominee, with `events` linked into a valid hash chain. */
+const differences = (events: readonly NewEvent[], checkedSession = session) => {
   const nomination = {
     id: anId("n", 1),
     award: "FLAG_VCA",
     nominee: { name: "HTX số 1" },
   } as Nomination;
-  const chain = linked({ id: nomination.id, eventCount: 0, chainHead: chainStart }, events, digest);
+  const chain = chainEvents(
+    { id: nomination.id, eventCount: 0, chainHead: genesisHash },
+    events,
+    sha256Hex,
+  );
   const record: NominationRecord = {
     nomination,
     events: chain,
@@ -44,74 +48,74 @@ const differences = (events: readonly NewEvent[], of = session) => {
     files: [],
     stages: [],
   };
-  return checkAnnounced(of, [record]).differences;
+  return checkAnnouncedResults(checkedSession, [record]).differences;
 };
 
-describe("a result in the audit chain", () => {
-  it("is told where nothing was decided, too, but was not always", () => {
+describe("checkAnnounced", () => {
+  it("accepts an undecided result with or without its event, which older records lack", () => {
     const [first, ...others] = result.candidates;
     const waiting = { ...first!, outcome: "waiting", why: "no-quorum" } as const;
-    const without = { ...session, results: [{ ...result, candidates: [waiting, ...others] }] };
-    const { event } = announcedAs(without, waiting)!;
-    expect(differences([submitted, { ...event, at: session.closesAt, actor }], without)).toEqual(
-      [],
-    );
-    expect(differences([submitted], without)).toEqual([]);
-    expect(differences([submitted, told], without)).not.toEqual([]);
+    const undecidedSession = {
+      ...session,
+      results: [{ ...result, candidates: [waiting, ...others] }],
+    };
+    const { event } = buildAnnouncement(undecidedSession, waiting)!;
+    expect(
+      differences([submitted, { ...event, at: session.closesAt, actor }], undecidedSession),
+    ).toEqual([]);
+    expect(differences([submitted], undecidedSession)).toEqual([]);
+    expect(differences([submitted, resultEvent], undecidedSession)).not.toEqual([]);
   });
 
-  it("fits in every figure and word", () => {
-    expect(differences([submitted, told])).toEqual([]);
+  it("passes when the event matches the result", () => {
+    expect(differences([submitted, resultEvent])).toEqual([]);
   });
 
   it.each([
     [
       "a figure",
-      { ...told, facts: { ...told.facts, agree: "5" } },
+      { ...resultEvent, facts: { ...resultEvent.facts, agree: "5" } },
       "HTX số 1, agree in the chain: the record says 5, but it is 4",
     ],
     [
       "the sentence",
-      { ...told, facts: { ...told.facts, reason: "Đạt." } },
+      { ...resultEvent, facts: { ...resultEvent.facts, reason: "Đạt." } },
       "HTX số 1, reason in the chain: the record says Đạt., but it is Đạt: 4/5 phiếu đồng ý, cần ít nhất 4.",
     ],
     [
       "the kind",
-      { ...told, kind: "not-chosen" },
+      { ...resultEvent, kind: "not-chosen" },
       "HTX số 1, in the chain: the record says not-chosen, but it is voted",
     ],
     [
       "the body",
-      { ...told, actor: { kind: "body", name: "Ai đó" } },
-      'HTX số 1, told by: the record says {"kind":"body","name":"Ai đó"}, but it is {"kind":"body","name":"Cụm thi đua Tây Nguyên"}',
+      { ...resultEvent, actor: { kind: "body", name: "Ai đó" } },
+      'HTX số 1, announced by: the record says {"kind":"body","name":"Ai đó"}, but it is {"kind":"body","name":"Cụm thi đua Tây Nguyên"}',
     ],
-  ] as const)(
-    "differs when %s was changed, however well the chain fits",
-    (_what, event, expected) => {
-      expect(differences([submitted, event])).toEqual([expected]);
-    },
-  );
+  ] as const)("detects a change to %s even in a valid chain", (_what, event, expected) => {
+    expect(differences([submitted, event])).toEqual([expected]);
+  });
 
-  it("may be missing for a withdrawn nominee alone", () => {
-    expect(differences([submitted])).toEqual(["HTX số 1: the chain does not tell the result"]);
+  it("allows a missing event only for a withdrawn nominee or an unannounced session", () => {
+    expect(differences([submitted])).toEqual(["HTX số 1: the result is missing from the chain"]);
     expect(differences([submitted, withdrawn])).toEqual([]);
     expect(differences([submitted], { ...session, state: "counted" })).toEqual([]);
   });
 
-  it("is told once", () => {
-    expect(differences([submitted, told, told])).toEqual([
-      "HTX số 1: the chain tells the result more than once",
+  it("detects a duplicate result event", () => {
+    expect(differences([submitted, resultEvent, resultEvent])).toEqual([
+      "HTX số 1: the chain records the result more than once",
     ]);
   });
 
-  it("rests on the dossier that was submitted", () => {
+  it("detects a vote on a dossier other than the submitted one", () => {
     const other = { ...submitted, facts: { version: "1", hash: "f".repeat(64) } };
-    expect(differences([other, told])).toEqual([
+    expect(differences([other, resultEvent])).toEqual([
       `HTX số 1, dossier voted on: the record says ${"d".repeat(64)}, but it is ${"f".repeat(64)}`,
     ]);
   });
 
-  const marked = (kind: "frozen" | "unfrozen", at: string): NewEvent => ({
+  const freezeEvent = (kind: "frozen" | "unfrozen", at: string): NewEvent => ({
     kind,
     at,
     actor: { kind: "system" },
@@ -120,50 +124,55 @@ describe("a result in the audit chain", () => {
   const early = "2022-10-11T01:00:00.000Z";
   const counted = (why: "frozen" | "no-quorum") => {
     const [first, ...rest] = result.candidates;
-    const left = { ...first!, outcome: "waiting", why } as const;
-    return { ...session, results: [{ ...result, candidates: [left, ...rest] }] };
+    const waitingResult = { ...first!, outcome: "waiting", why } as const;
+    return { ...session, results: [{ ...result, candidates: [waitingResult, ...rest] }] };
   };
 
-  it("leaves waiting as frozen only whom the chain says was frozen", () => {
-    const frozen = [submitted, marked("frozen", early)];
+  it("accepts a frozen outcome only if the chain shows a freeze at the time of the count", () => {
+    const frozen = [submitted, freezeEvent("frozen", early)];
     expect(differences(frozen, counted("frozen"))).toEqual([]);
-    const wrong = ["HTX số 1: counted as frozen, and its chain knows of no mark then"];
+    const wrong = ["HTX số 1: counted as frozen, but the chain records no freeze at that time"];
     expect(differences([submitted], counted("frozen"))).toEqual(wrong);
-    const lifted = [...frozen, marked("unfrozen", "2022-10-12T01:00:00.000Z")];
+    const lifted = [...frozen, freezeEvent("unfrozen", "2022-10-12T01:00:00.000Z")];
     expect(differences(lifted, counted("frozen"))).toEqual(wrong);
-    const late = [submitted, marked("frozen", "2022-12-01T01:00:00.000Z")];
+    const late = [submitted, freezeEvent("frozen", "2022-12-01T01:00:00.000Z")];
     expect(differences(late, counted("frozen"))).toEqual(wrong);
   });
 
-  it("holds nobody back whose chain knows of no mark, and tells whoever is held back nothing", () => {
+  it("requires a freeze event and no result event for a held-back nominee", () => {
     const heldBack = { at: result.countedAt, nominationIds: [anId("n", 1)] };
     const held = { ...session, heldBack };
-    expect(differences([submitted, marked("frozen", result.countedAt)], held)).toEqual([]);
+    expect(differences([submitted, freezeEvent("frozen", result.countedAt)], held)).toEqual([]);
     expect(differences([submitted], held)).toEqual([
-      "HTX số 1: held back as frozen, and its chain knows of no mark then",
+      "HTX số 1: held back as frozen, but the chain records no freeze at that time",
     ]);
-    expect(differences([submitted, marked("frozen", result.countedAt), told], held)).toEqual([
-      "HTX số 1: the chain tells a result, and none was decided",
-    ]);
+    expect(
+      differences([submitted, freezeEvent("frozen", result.countedAt), resultEvent], held),
+    ).toEqual(["HTX số 1: the chain records a result, but none was decided"]);
   });
 
-  it("decides nothing about anybody who was frozen well before the count", () => {
-    expect(differences([submitted, marked("frozen", early), told])).toEqual([
-      "HTX số 1: was frozen, and the count decided about it",
+  it("detects a result for a nominee who was frozen before the count", () => {
+    expect(differences([submitted, freezeEvent("frozen", early), resultEvent])).toEqual([
+      "HTX số 1: received a result while frozen",
     ]);
-    const lifted = marked("unfrozen", "2022-10-12T01:00:00.000Z");
-    expect(differences([submitted, marked("frozen", early), lifted, told])).toEqual([]);
-    // At the same moment as the count the mark may have come after it.
-    expect(differences([submitted, marked("frozen", result.countedAt), told])).toEqual([]);
+    const lifted = freezeEvent("unfrozen", "2022-10-12T01:00:00.000Z");
+    expect(differences([submitted, freezeEvent("frozen", early), lifted, resultEvent])).toEqual([]);
+    // With equal timestamps, the freeze may have come after the count.
+    expect(differences([submitted, freezeEvent("frozen", result.countedAt), resultEvent])).toEqual(
+      [],
+    );
   });
 
-  it("counts nobody as withdrawn whose chain knows of no withdrawal", () => {
+  it("detects a withdrawn outcome without a withdrawal event", () => {
     const [first, ...rest] = result.candidates;
-    const gone = { ...first!, outcome: "not-chosen", why: "withdrawn" } as const;
-    const counted = { ...session, results: [{ ...result, candidates: [gone, ...rest] }] };
+    const withdrawnResult = { ...first!, outcome: "not-chosen", why: "withdrawn" } as const;
+    const counted = {
+      ...session,
+      results: [{ ...result, candidates: [withdrawnResult, ...rest] }],
+    };
     expect(differences([submitted, withdrawn], counted)).toEqual([]);
     expect(differences([submitted], counted)).toEqual([
-      "HTX số 1: counted as withdrawn, and its chain knows of no withdrawal",
+      "HTX số 1: counted as withdrawn, but the chain records no withdrawal",
     ]);
   });
 });

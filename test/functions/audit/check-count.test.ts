@@ -1,24 +1,26 @@
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
-import { entryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
+import { deriveEntryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
 import { checkCount } from "../../../functions/audit/check-count.rules.ts";
 import type { CandidateResult, SessionResult } from "../../../schemas/session.ts";
-import { aCountedSession, digested } from "../../support/a-counted-session.ts";
+import { aCountedSession, withResultDigest } from "../../support/a-counted-session.ts";
 
 const { session, result, ballots } = aCountedSession();
-const tools = { code: entryCode, sha256: digest };
-const differences = (of: SessionResult, from = ballots) =>
-  checkCount({ ...session, results: [of] }, of, from, tools).flatMap((check) => check.differences);
+const tools = { code: deriveEntryCode, sha256: sha256Hex };
+const differences = (checkedResult: SessionResult, from = ballots) =>
+  checkCount({ ...session, results: [checkedResult] }, checkedResult, from, tools).flatMap(
+    (check) => check.differences,
+  );
 
-/** The result with its first nominee changed, and a digest that fits. */
-const forged = (more: Partial<CandidateResult>): SessionResult => {
+/** Returns the result with its first nominee changed and its digest recomputed. */
+const forged = (overrides: Partial<CandidateResult>): SessionResult => {
   const [first, ...rest] = result.candidates;
-  return digested({ ...result, candidates: [{ ...first!, ...more }, ...rest] });
+  return withResultDigest({ ...result, candidates: [{ ...first!, ...overrides }, ...rest] });
 };
 const [first] = result.candidates;
 
-describe("a count", () => {
-  it("fits when it is made again from the ballots, in whatever order they lie", () => {
+describe("checkCount", () => {
+  it("passes when a recount matches, in any ballot order", () => {
     expect(differences(result)).toEqual([]);
     expect(differences(result, ballots.toReversed())).toEqual([]);
   });
@@ -32,20 +34,20 @@ describe("a count", () => {
     "absent",
     "basis",
     "needed",
-  ] as const)("differs when the figure `%s` was changed", (figure) => {
+  ] as const)("detects a change to `%s`", (figure) => {
     const found = differences(forged({ [figure]: first![figure] + 1 }));
     expect(found).toContain(
       `HTX số 1, ${figure}: the record says ${first![figure] + 1}, but it is ${first![figure]}`,
     );
   });
 
-  it("does not report the counts of a recount without a quorum", () => {
+  it("does not reveal the counts of a recount without a quorum", () => {
     const found = differences(result, ballots.slice(0, 2));
     expect(found).toContain("HTX số 2: the result differs from the recount; its counts are secret");
     expect(found.join("\n")).not.toMatch(/, (agree|disagree|returned|abstain|result):/u);
   });
 
-  it("says the sentence of a result that was turned round", () => {
+  it("reports the result sentence of a reversed outcome", () => {
     expect(differences(forged({ outcome: "not-chosen", why: "below-threshold" }))).toEqual([
       "HTX số 1, outcome: the record says not-chosen, but it is chosen",
       "HTX số 1, why: the record says below-threshold, but it is passed",
@@ -57,71 +59,73 @@ describe("a count", () => {
     ["present", 6],
     ["quorum", 1],
     ["mayVote", 5],
-  ] as const)("differs when `%s` of the whole round was changed", (figure, value) => {
-    const found = differences(digested({ ...result, [figure]: value }));
+  ] as const)("detects a change to the round's `%s`", (figure, value) => {
+    const found = differences(withResultDigest({ ...result, [figure]: value }));
     expect(found).toEqual([`${figure}: the record says ${value}, but it is ${result[figure]}`]);
   });
 
-  it("differs when a published vote was changed, copied, added or left out", () => {
+  it("detects a published vote that was changed, duplicated or omitted", () => {
     const { entries } = first!;
-    const turned = entries.map((one, at) =>
-      at === 0 ? { ...one, choice: "disagree" as const } : one,
+    const flipped = entries.map((entry, index) =>
+      index === 0 ? { ...entry, choice: "disagree" as const } : entry,
     );
-    expect(differences(forged({ entries: turned }))).toEqual([
+    expect(differences(forged({ entries: flipped }))).toEqual([
       "HTX số 1: 1 published votes are on no ballot",
-      "HTX số 1: 1 votes on ballots are not published",
+      "HTX số 1: 1 votes on ballots were not published",
     ]);
     expect(differences(forged({ entries: [...entries, entries[0]!] }))).toEqual([
       "HTX số 1: a vote is published more than once",
     ]);
     expect(differences(forged({ entries: entries.slice(1) }))).toEqual([
-      "HTX số 1: 1 votes on ballots are not published",
+      "HTX số 1: 1 votes on ballots were not published",
     ]);
   });
 
-  it("differs when a reason was put in a voter's mouth", () => {
+  it("detects a reason that is on no ballot", () => {
     expect(differences(forged({ reasons: ["Không đủ hồ sơ"] }))).toEqual([
-      "HTX số 1: the reasons for a supplement are not those on the ballots",
+      "HTX số 1: the reasons for a supplement differ from those on the ballots",
     ]);
   });
 
-  it("differs when a ballot was removed, added or altered", () => {
+  it("detects a removed, added or altered ballot", () => {
     expect(differences(result, ballots.slice(1))).toContain(
       "present: the record says 5, but it is 4",
     );
-    const more = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
-    expect(differences(result, [...ballots, more])).toContain(
-      "HTX số 1: 1 votes on ballots are not published",
+    const extraBallot = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
+    expect(differences(result, [...ballots, extraBallot])).toContain(
+      "HTX số 1: 1 votes on ballots were not published",
     );
     const altered = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
     expect(differences(result, [ballots[0]!, altered, ...ballots.slice(2)])).toEqual([
       "HTX số 1: 1 published votes are on no ballot",
-      "HTX số 1: 1 votes on ballots are not published",
+      "HTX số 1: 1 votes on ballots were not published",
       "HTX số 2: 1 published votes are on no ballot",
-      "HTX số 2: 1 votes on ballots are not published",
+      "HTX số 2: 1 votes on ballots were not published",
     ]);
   });
 
-  it("differs when the digest is not of the result", () => {
+  it("detects a digest that does not match the result", () => {
     const found = differences({ ...result, digest: "a".repeat(64) });
     expect(found).toEqual([
       `digest: the record says ${"a".repeat(64)}, but it is ${result.digest}`,
     ]);
   });
 
-  it("leaves out whoever was withdrawn before the count, as the count did", () => {
+  it("excludes a nominee withdrawn before the count, as the original count did", () => {
     const found = differences(forged({ outcome: "not-chosen", why: "withdrawn" }));
-    // The flag's rank goes with its place, so a withdrawal that was none shows there.
+    // Withdrawn nominees are not ranked, so a forged withdrawal shows up as a rank difference.
     expect(found).toContain("HTX số 1, rank: the record says 1, but it is nothing");
   });
 
-  it("leaves whoever was frozen waiting, as the count did, and counts everybody else", () => {
+  it("leaves a frozen nominee waiting, as the original count did, and recounts the rest", () => {
     const { rank: _rank, ...frozen } = { ...first!, outcome: "waiting", why: "frozen" } as const;
     const [, ...others] = result.candidates;
-    expect(differences(digested({ ...result, candidates: [frozen, ...others] }))).toEqual([]);
-    const waiting = { ...frozen, why: "no-quorum" } as const;
-    expect(differences(digested({ ...result, candidates: [waiting, ...others] }))).toContain(
-      "HTX số 1, why: the record says no-quorum, but it is passed",
+    expect(differences(withResultDigest({ ...result, candidates: [frozen, ...others] }))).toEqual(
+      [],
     );
+    const waiting = { ...frozen, why: "no-quorum" } as const;
+    expect(
+      differences(withResultDigest({ ...result, candidates: [waiting, ...others] })),
+    ).toContain("HTX số 1, why: the record says no-quorum, but it is passed");
   });
 });

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
-import { verifyCountedBy, verifySeats } from "../../../functions/audit/verify-seats.ts";
-import { regulationFacts } from "../../../functions/registry/regulate/regulation.rules.ts";
-import { product } from "../../../infra/local/product.ts";
+import { verifyAppliedRegulations, verifySeats } from "../../../functions/audit/verify-seats.ts";
+import { regulationLogFacts } from "../../../functions/registry/regulate/regulation.rules.ts";
+import { localConfig } from "../../../infra/local/product.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { aSession } from "../../support/a-session.ts";
-import { storedWorld } from "../../support/stored-fixture.ts";
+import { storedFixture } from "../../support/stored-fixture.ts";
 
 const regulation: VoteRegulation = {
   id: "45-qd",
@@ -19,26 +19,27 @@ const regulation: VoteRegulation = {
   changes: { passing: { percent: 90 } },
 };
 const eased: VoteRegulation = { ...regulation, changes: { passing: { percent: 1 } } };
-let world: Awaited<ReturnType<typeof storedWorld>>;
+let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeAll(async () => {
-  world = await storedWorld();
+  deps = await storedFixture();
   const actor = { kind: "system" } as const;
-  await world.registry.regulate(regulation, { actor, facts: regulationFacts(regulation) });
+  await deps.registry.saveRegulation(regulation, { actor, facts: regulationLogFacts(regulation) });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-it("a rule of votes that somebody wrote into the tables is told from what two people agreed to", async () => {
-  const told = async () => (await verifySeats(world)()).flatMap(({ differences }) => differences);
-  expect(await told()).toEqual([]);
-  await dynamoWorkTable(product.tables.work).write([
+it("detects a voting regulation written directly to the table without two-person approval", async () => {
+  const findDifferences = async () =>
+    (await verifySeats(deps)()).flatMap(({ differences }) => differences);
+  expect(await findDifferences()).toEqual([]);
+  await dynamoWorkTable(localConfig.tables.work).write([
     { put: { ...keys.regulation(eased.id), ...eased } },
   ]);
-  expect(await told()).toEqual(["45-qd: kept otherwise than the log has it"]);
+  expect(await findDifferences()).toEqual(["45-qd: the stored rule differs from the log"]);
 
-  const countedBy = async (one: VoteRegulation) =>
-    (await verifyCountedBy(world)([aSession({}, { regulations: [one] })])).flatMap(
-      ({ differences }) => differences,
-    );
+  const countedBy = async (checkedRegulation: VoteRegulation) =>
+    (
+      await verifyAppliedRegulations(deps)([aSession({}, { regulations: [checkedRegulation] })])
+    ).flatMap(({ differences }) => differences);
   expect(await countedBy(regulation)).toEqual([]);
-  expect(await countedBy(eased)).toEqual(["45/QĐ-LMHTXVN: nobody agreed to this rule, by the log"]);
+  expect(await countedBy(eased)).toEqual(["45/QĐ-LMHTXVN: the log has no approval of this rule"]);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkSeries } from "../../../functions/audit/check-decision.rules.ts";
+import { checkNumberSeries } from "../../../functions/audit/check-decision.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { anId } from "../../support/a-session.ts";
 
@@ -16,36 +16,36 @@ const decision = (number: number, date = "2022-11-10"): Decision => ({
   openedAt: "2022-11-01T00:00:00.000Z",
   version: 5,
 });
-const given = [decision(1), decision(2), decision(3)];
-const differences = (more: Partial<Parameters<typeof checkSeries>[0]> = {}) =>
-  checkSeries({ year: 2022, given, all: given, ...more }).differences;
+const issued = [decision(1), decision(2), decision(3)];
+const differences = (overrides: Partial<Parameters<typeof checkNumberSeries>[0]> = {}) =>
+  checkNumberSeries({ year: 2022, given: issued, all: issued, ...overrides }).differences;
 
-describe("the numbers of a year", () => {
-  it("fit without a gap and without a duplicate, whatever other years have", () => {
+describe("a year's decision number series", () => {
+  it("passes without gaps or duplicates, ignoring other years", () => {
     expect(differences()).toEqual([]);
     expect(
-      differences({ all: [...given, { ...decision(2, "2021-11-10"), id: anId("d", 8) }] }),
+      differences({ all: [...issued, { ...decision(2, "2021-11-10"), id: anId("d", 8) }] }),
     ).toEqual([]);
   });
 
-  it("have no gap", () => {
+  it("reports a gap", () => {
     expect(differences({ given: [decision(1), undefined, decision(3)] })).toEqual([
-      "02/QĐ-LMHTXVN is a gap: it leads to no decision",
+      "02/QĐ-LMHTXVN is a gap: no decision is registered for it",
     ]);
   });
 
-  it("are each borne by one decision", () => {
-    expect(differences({ all: [...given, { ...decision(2), id: anId("d", 8) }] })).toEqual([
-      `02/QĐ-LMHTXVN is borne by ${anId("d", 2)} and ${anId("d", 8)}`,
+  it("reports a number shared by two decisions", () => {
+    expect(differences({ all: [...issued, { ...decision(2), id: anId("d", 8) }] })).toEqual([
+      `02/QĐ-LMHTXVN is used by ${anId("d", 2)} and ${anId("d", 8)}`,
     ]);
   });
 
   it.each([
     ["another number", { ...decision(2), number: 7 }],
     ["another year", decision(2, "2021-11-10")],
-  ])("lead to no decision of %s", (_what, other) => {
+  ])("reports a number that points to a decision with %s", (_what, other) => {
     expect(differences({ given: [decision(1), other, decision(3)], all: [] })).toEqual([
-      `02/QĐ-LMHTXVN leads to ${anId("d", 2)}, which bears another number`,
+      `02/QĐ-LMHTXVN is registered for ${anId("d", 2)}, which has a different number`,
     ]);
   });
 });

@@ -1,39 +1,42 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, QueryCommand } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type Key, keys } from "../../../functions/adapters/dynamodb/keys.ts";
-import { checkLeft } from "../../../functions/audit/check-left.rules.ts";
-import { checkChains } from "../../../functions/audit/check-nominations.rules.ts";
-import { readable, readRecords } from "../../../functions/audit/read-records.ts";
+import { type ItemKey, keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { checkRecordDigests } from "../../../functions/audit/check-left.rules.ts";
+import { checkAuditChains } from "../../../functions/audit/check-nominations.rules.ts";
+import { tryRead, loadNominationRecords } from "../../../functions/audit/read-records.ts";
 import { verifyCheckpoints } from "../../../functions/audit/verify-checkpoints.ts";
-import { product } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/product.ts";
 import { anId } from "../../support/a-session.ts";
-import { aDecidedSeason } from "./a-decided-season.ts";
+import { startDecidedSeason } from "./a-decided-season.ts";
 
-let season: Awaited<ReturnType<typeof aDecidedSeason>>;
+let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 beforeAll(async () => {
-  season = await aDecidedSeason();
+  season = await startDecidedSeason();
 });
 afterAll(async () => {
   await season.close();
   await season.remove();
 });
 
-/** What may change in a record that has ended, and why nobody is told of it. */
-const mayChange: Readonly<Record<string, string>> = {
-  "(place|holder|queue|due)(PK|SK)": "where lists find it, which show the record itself",
+/**
+ * Field name patterns that may change in a finished record without being reported, each with the
+ * reason.
+ */
+const mutableFields: Readonly<Record<string, string>> = {
+  "(place|holder|queue|due)(PK|SK)": "index keys; lists display the record itself",
   version: "counts writes",
-  updatedAt: "moves when a mail about it bounces, or a decision amends its own",
-  taskToken: "wakes the workflow that waited, once",
-  resumed: "whether that was done",
+  updatedAt: "changes when an email bounces or its decision is amended",
+  taskToken: "resumes the waiting workflow once",
+  resumed: "whether the workflow was resumed",
   done: "whether anything is left to do",
   runs: "how often the workflow was started",
-  "at|item|of": "how a long list was cut",
+  "at|item|of": "how a long list is split into items",
 };
-const ignored = new RegExp(`^(PK|SK|${Object.keys(mayChange).join("|")})$`, "u");
+const ignored = new RegExp(`^(PK|SK|${Object.keys(mutableFields).join("|")})$`, "u");
 
-/** Another value of the same kind. */
-const another = (value: unknown): unknown => {
+/** Returns a different value of the same type. */
+const mutate = (value: unknown): unknown => {
   if (typeof value === "string") {
     return /^\d{4}-\d\d-\d\d/u.test(value) ? value.replace(/^\d{4}/u, "2021") : `${value}x`;
   }
@@ -41,31 +44,31 @@ const another = (value: unknown): unknown => {
   if (typeof value === "boolean") return !value;
   if (Array.isArray(value)) return value.length > 0 ? value.slice(1) : ["x"];
   const [[name, part] = ["", ""], ...rest] = Object.entries(value ?? {}) as [string, unknown][];
-  return { ...Object.fromEntries(rest), [name]: another(part) };
+  return { ...Object.fromEntries(rest), [name]: mutate(part) };
 };
 
-const itemsOf = async ({ PK }: Key): Promise<(Key & Record<string, unknown>)[]> => {
+const queryPartition = async ({ PK }: ItemKey): Promise<(ItemKey & Record<string, unknown>)[]> => {
   const { Items = [] } = await DynamoDBDocumentClient.from(new DynamoDBClient({})).send(
     new QueryCommand({
-      TableName: product.tables.work,
+      TableName: localConfig.tables.work,
       KeyConditionExpression: "PK = :PK",
       ExpressionAttributeValues: { ":PK": PK },
     }),
   );
-  return Items as (Key & Record<string, unknown>)[];
+  return Items as (ItemKey & Record<string, unknown>)[];
 };
 
-/** What is found in the records alone: files, ballots and papers have tests of their own. */
+/** Verifies the table records only; files, ballots and documents have their own tests. */
 const differences = async (): Promise<string[]> => {
-  const { world, decisionId, sessionId } = season;
-  const read = await readRecords(world)([anId("n", 1)]);
-  const session = await readable("the session", () => world.sessions.find(sessionId));
-  const decision = await readable("the decision", () => world.decisions.find(decisionId));
+  const { deps, decisionId, sessionId } = season;
+  const read = await loadNominationRecords(deps)([anId("n", 1)]);
+  const session = await tryRead("the session", () => deps.sessions.find(sessionId));
+  const decision = await tryRead("the decision", () => deps.decisions.find(decisionId));
   const checks = [
     ...read.checks,
-    checkChains(read.records, world.digester),
-    checkLeft(read.records, world.digester),
-    ...(await verifyCheckpoints(world)({
+    checkAuditChains(read.records, deps.digester),
+    checkRecordDigests(read.records, deps.digester),
+    ...(await verifyCheckpoints(deps)({
       records: read.records,
       sessions: session.outcome === "read" ? [session.found!] : [],
       decisions: decision.outcome === "read" ? [decision.found!] : [],
@@ -73,30 +76,33 @@ const differences = async (): Promise<string[]> => {
   ];
   return [
     ...checks.flatMap((check) => check.differences),
-    ...[session, decision].flatMap((one) => (one.outcome === "spoilt" ? [one.why] : [])),
+    ...[session, decision].flatMap((entry) => (entry.outcome === "spoilt" ? [entry.why] : [])),
   ];
 };
 
-it("no part of an issued decision, its nomination, its reviews and its vote changes unseen", async () => {
+it("detects a change to any field of an issued decision, its nomination, its reviews or its session", async () => {
   expect(await differences()).toEqual([]);
   const items = [
-    ...(await itemsOf(keys.nomination(anId("n", 1)))),
-    ...(await itemsOf(keys.session(season.sessionId))),
-    ...(await itemsOf(keys.decision(season.decisionId))),
+    ...(await queryPartition(keys.nomination(anId("n", 1)))),
+    ...(await queryPartition(keys.session(season.sessionId))),
+    ...(await queryPartition(keys.decision(season.decisionId))),
   ];
-  // An event is chained as a whole.
+  // Events are skipped because each is hashed as a whole.
   const records = items.filter(({ SK }) => !SK.startsWith("EVENT#"));
-  const unseen: string[] = [];
-  let tried = 0;
+  const undetected: string[] = [];
+  let fieldCount = 0;
   for (const item of records) {
     const { PK, SK } = item;
-    for (const name of Object.keys(item).filter((one) => !ignored.test(one))) {
-      await season.tamper("work", { PK, SK }, (one) => ({ ...one, [name]: another(one[name]) }));
-      if ((await differences()).length === 0) unseen.push(`${SK} ${name}`);
-      await season.putRight();
-      tried += 1;
+    for (const name of Object.keys(item).filter((entry) => !ignored.test(entry))) {
+      await season.tamper("work", { PK, SK }, (entry) => ({
+        ...entry,
+        [name]: mutate(entry[name]),
+      }));
+      if ((await differences()).length === 0) undetected.push(`${SK} ${name}`);
+      await season.restore();
+      fieldCount += 1;
     }
   }
-  expect(unseen).toEqual([]);
-  expect(tried).toBeGreaterThan(80);
+  expect(undetected).toEqual([]);
+  expect(fieldCount).toBeGreaterThan(80);
 });

@@ -4,62 +4,65 @@ import { createHash } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
-import { checkSignature } from "../../../functions/adapters/signature/check-signature.ts";
+import { verifyPdfSignature } from "../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../functions/adapters/signature/kms-decision-signer.ts";
 import { composeDecision } from "../../../functions/decisions/compose-decision.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
-import { product } from "../../../infra/local/product.ts";
-import { aVisit } from "../../support/a-request.ts";
-import { keyInMemory } from "../adapters/pdf/key-in-memory.ts";
-import { aDecidedSeason } from "./a-decided-season.ts";
+import { localConfig } from "../../../infra/local/product.ts";
+import { aPageRequest } from "../../support/a-request.ts";
+import { createInMemorySigner } from "../adapters/pdf/key-in-memory.ts";
+import { startDecidedSeason } from "./a-decided-season.ts";
 
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 
-let season: Awaited<ReturnType<typeof aDecidedSeason>>;
+let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 let issued: Uint8Array;
 let systemKey: string | undefined;
 
-const decision = async () => (await season.world.decisions.find(season.decisionId))!;
+const loadDecision = async () => (await season.deps.decisions.find(season.decisionId))!;
 
 beforeAll(async () => {
-  season = await aDecidedSeason();
-  issued = await season.world.archive.read((await decision()).file!);
-  systemKey = (await checkSignature(issued)).signer?.publicKey;
+  season = await startDecidedSeason();
+  issued = await season.deps.archive.read((await loadDecision()).file!);
+  systemKey = (await verifyPdfSignature(issued)).signer?.publicKey;
 });
-afterEach(() => season.putRight());
+afterEach(() => season.restore());
 afterAll(async () => {
   await season.close();
   await season.remove();
 });
 
-/** What the page says of a file that a visitor brings, as the script and the plain upload ask it. */
-const pageSays = async (bytes: Uint8Array) => {
+/**
+ * Returns the verification page's verdict on a file, queried by digest as the browser script and
+ * the upload form do.
+ */
+const pageVerdict = async (bytes: Uint8Array) => {
   const query = new URLSearchParams({ file: sha256(bytes) });
   if (bytes.length > issued.length) query.set("start", sha256(bytes.subarray(0, issued.length)));
   const params = { number: "1", year: "2022" };
   const headers = { "sec-fetch-site": "same-origin" };
-  const visit = aVisit({ path: "/verify/1/2022", params, query, headers });
-  const { body } = await verifyDecision(season.world)(visit);
+  const request = aPageRequest({ path: "/verify/1/2022", params, query, headers });
+  const { body } = await verifyDecision(season.deps)(request);
   return parse(String(body)).querySelector("main .notice h2")?.textContent;
 };
 
-/** Whether a reader of the signature alone would take the file for one that the system signed. */
-const signatureHolds = async (bytes: Uint8Array) => {
-  const { valid, coversWholeFile, signer } = await checkSignature(bytes);
+/** Returns whether the signature alone shows that the system signed the whole file. */
+const hasSystemSignature = async (bytes: Uint8Array) => {
+  const { valid, coversWholeFile, signer } = await verifyPdfSignature(bytes);
   return valid && coversWholeFile && signer?.publicKey === systemKey;
 };
 
-/** What the proof says when the file takes the place of the archived one. */
-const proofSays = async (bytes: Uint8Array) => {
-  const { key } = (await decision()).file!;
+/** Replaces the archived file with `bytes` and returns the differences that the audit reports. */
+const auditWithFile = async (bytes: Uint8Array) => {
+  const { key } = (await loadDecision()).file!;
   const { VersionId: versionId } = await new S3Client({}).send(
-    new PutObjectCommand({ Bucket: product.buckets.decisions, Key: key, Body: bytes }),
+    new PutObjectCommand({ Bucket: localConfig.buckets.decisions, Key: key, Body: bytes }),
   );
   await season.tamper("work", keys.decision(season.decisionId), (item) => ({
     ...item,
     file: { ...(item["file"] as object), versionId, sha256: sha256(bytes), size: bytes.length },
   }));
-  return season.differences();
+  return season.findDifferences();
 };
 
 const oneByteChanged = () => {
@@ -67,54 +70,62 @@ const oneByteChanged = () => {
   bytes[2000]! ^= 1;
   return Promise.resolve(bytes);
 };
-const updated = () => {
+const withAppendedUpdate = () => {
   const update = "\n5 0 obj\n<< /Type /Page >>\nendobj\nxref\n0 0\ntrailer\n<<>>\n%%EOF\n";
   return Promise.resolve(new Uint8Array(Buffer.concat([issued, Buffer.from(update)])));
 };
-/** Another list of awardees under the same number, day, signer and QR code. */
-const withItsCode = async () => {
-  const own = await decision();
+/** Renders a decision with other awardees but the same number, date, signer and QR code. */
+const forgedWithSameQrCode = async () => {
+  const genuine = await loadDecision();
   const forged = {
-    ...own,
-    awardees: own.awardees.map((one) => ({
-      ...one,
-      nominee: { ...one.nominee, name: "HTX Giả Mạo" },
+    ...genuine,
+    awardees: genuine.awardees.map((awardee) => ({
+      ...awardee,
+      nominee: { ...awardee.nominee, name: "HTX Giả Mạo" },
     })),
   };
-  const composition = { signer: own.approval!, day: own.date!, mode: "mock" } as const;
-  return drawDecision(await composeDecision(season.world)(forged, composition));
+  const composition = { signer: genuine.approval!, day: genuine.date!, mode: "mock" } as const;
+  return drawDecision(await composeDecision(season.deps)(forged, composition));
 };
-const signedByAStranger = async () => {
-  const { approval } = await decision();
+const signedWithAnotherKey = async () => {
+  const { approval } = await loadDecision();
   return signPdf({
-    pdf: await withItsCode(),
-    signer: keyInMemory(),
+    pdf: await forgedWithSameQrCode(),
+    signer: createInMemorySigner(),
     at: approval!.at,
     name: "Kẻ khác",
     reason: `Ban hành Quyết định số 01/QĐ-LMHTXVN, đã được phê duyệt lúc ${approval!.at}`,
   });
 };
 
-describe("a forged decision is refused by the page, by its signature, and by the proof", () => {
+describe("a forged decision is rejected by the verification page, the signature check and the audit", () => {
   it.each([
-    ["one byte changed", oneByteChanged, "the signature does not fit the signed bytes"],
-    ["an update after the signature", updated, "the signature does not cover the whole file"],
-    ["the QR code on another paper", withItsCode, "the signature does not fit the signed bytes"],
+    ["one byte changed", oneByteChanged, "the signature does not match the signed bytes"],
     [
-      "the same, signed by a stranger",
-      signedByAStranger,
-      "the key that signed is not the system's",
+      "an update after the signature",
+      withAppendedUpdate,
+      "the signature does not cover the whole file",
+    ],
+    [
+      "the QR code on another document",
+      forgedWithSameQrCode,
+      "the signature does not match the signed bytes",
+    ],
+    [
+      "the QR code on another document signed with another key",
+      signedWithAnotherKey,
+      "the file was not signed with the system's key",
     ],
   ])("%s", async (_what, forge, difference) => {
     const bytes = await forge();
-    expect(await pageSays(bytes)).toMatch(/^Không phải tệp đã ban hành/);
-    expect(await signatureHolds(bytes)).toBe(false);
-    expect(await proofSays(bytes)).toContain(difference);
+    expect(await pageVerdict(bytes)).toMatch(/^Không phải tệp đã ban hành/);
+    expect(await hasSystemSignature(bytes)).toBe(false);
+    expect(await auditWithFile(bytes)).toContain(difference);
   });
 
-  it("which the issued one is by none of them", async () => {
-    expect(await pageSays(issued)).toBe("Đúng là tệp đã ban hành");
-    expect(await signatureHolds(issued)).toBe(true);
-    expect(await season.differences()).toEqual([]);
+  it("while the issued file passes all three", async () => {
+    expect(await pageVerdict(issued)).toBe("Đúng là tệp đã ban hành");
+    expect(await hasSystemSignature(issued)).toBe(true);
+    expect(await season.findDifferences()).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
-import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
-import { chainStart } from "../../../schemas/values/audit-chain.ts";
-import { submission } from "../../../functions/nominations/submit/submission.rules.ts";
-import type { Nominations } from "../../../functions/ports/nominations.ts";
+import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
+import { genesisHash } from "../../../schemas/values/audit-chain.ts";
+import { buildSubmission } from "../../../functions/nominations/submit/submission.rules.ts";
+import type { NominationStore } from "../../../functions/ports/nominations.ts";
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { anId } from "../../support/a-session.ts";
@@ -9,14 +9,17 @@ import { anId } from "../../support/a-session.ts";
 const at = "2022-10-01T01:00:00.000Z";
 const actor = { kind: "system" } as const;
 
-/** A nomination that was drafted, got a file, was submitted, and stands before the council. */
-export const newNomination = async (
-  { nominations }: { readonly nominations: Nominations },
+/**
+ * Stores a nomination that has been drafted, given a file and submitted, and now awaits the
+ * council's vote.
+ */
+export const seedNominationAtCouncil = async (
+  { nominations }: { readonly nominations: NominationStore },
   number: number,
-  kept: Pick<AcceptedFile, "key" | "versionId" | "sha256"> = {
+  storedFile: Pick<AcceptedFile, "key" | "versionId" | "sha256"> = {
     key: "k",
     versionId: "v",
-    sha256: digest(anId("n", number)),
+    sha256: sha256Hex(anId("n", number)),
   },
 ): Promise<Nomination> => {
   const id = anId("n", number);
@@ -37,7 +40,7 @@ export const newNomination = async (
     mediaType: "application/pdf",
     pages: 1,
     removed: false,
-    ...kept,
+    ...storedFile,
   };
   const drafted = await nominations.save({
     after: {
@@ -61,7 +64,7 @@ export const newNomination = async (
       updatedAt: at,
       version: 0,
       eventCount: 0,
-      chainHead: chainStart,
+      chainHead: genesisHash,
     },
     events: [{ kind: "drafted", at, actor, facts: {} }],
     files: [file],
@@ -70,9 +73,9 @@ export const newNomination = async (
     holder: { role: "council-chair", organisationId: "vca" },
     due: "2022-11-01T16:59:59.999Z",
   } as const;
-  const submitted = submission(
+  const submitted = buildSubmission(
     { nomination: drafted, files: [file], route, stage: "council-vote", next, actor, at },
-    digest,
+    sha256Hex,
   );
   const { after, events, dossier } = submitted;
   return nominations.save({

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../functions/platform/pure/errors.ts";
-import { followLink } from "../../../functions/auth/follow-link.ts";
+import { resolveLink } from "../../../functions/auth/follow-link.ts";
 import type { Link } from "../../../schemas/link.ts";
-import { aWorld } from "../../support/a-fixture.ts";
+import { stubDeps } from "../../support/a-fixture.ts";
 
 const now = "2022-10-12T03:00:00.000Z";
 
@@ -20,22 +20,25 @@ const link: Link = {
   stamp: "of the key",
 };
 
-const follow = (found: Link | undefined, holders: { id: string; email: string }[] = [lan]) =>
-  followLink(
-    aWorld({
-      links: { find: (token) => Promise.resolve(token === "good" ? found : undefined) },
+const resolverFor = (
+  storedLink: Link | undefined,
+  holders: { id: string; email: string }[] = [lan],
+) =>
+  resolveLink(
+    stubDeps({
+      links: { find: (token) => Promise.resolve(token === "good" ? storedLink : undefined) },
       registry: {
-        person: (id) =>
+        findPerson: (id) =>
           Promise.resolve({
-            ...(holders.find((one) => one.id === id) ?? { id, email: link.email }),
+            ...(holders.find((holder) => holder.id === id) ?? { id, email: link.email }),
             name: id,
           }),
-        seatsAt: (organisationId) => {
+        listSeatsByOrganisation: (organisationId) => {
           expect(organisationId).toBe("lm-kon-tum");
           const seat = { role: "reviewer", organisationId, from: "2020-01-01" } as const;
           return Promise.resolve([
             ...holders.map(({ id }) => ({ ...seat, personId: id })),
-            // Seats that were held before, and other ones, give nothing.
+            // Past seats and seats with another role grant nothing.
             { ...seat, personId: "minh", until: "2022-10-11" },
             { ...seat, personId: "minh", role: "officer" },
           ]);
@@ -47,14 +50,14 @@ const follow = (found: Link | undefined, holders: { id: string; email: string }[
 
 const lan = { id: "lan", email: link.email };
 
-describe("a mailed link", () => {
-  it("is live while its holder still holds the role", async () => {
-    expect(await follow(link)("good", "review")).toEqual({ outcome: "live", link });
+describe("an emailed link", () => {
+  it("is live while its recipient holds the role", async () => {
+    expect(await resolverFor(link)("good", "review")).toEqual({ outcome: "live", link });
   });
 
-  it("is not found when it is unknown, or made for another purpose", async () => {
-    await expect(follow(link)("other", "review")).rejects.toThrow(NotFound);
-    await expect(follow(link)("good", "ballot")).rejects.toThrow(NotFound);
+  it("is not found if it is unknown or was issued for another purpose", async () => {
+    await expect(resolverFor(link)("other", "review")).rejects.toThrow(NotFound);
+    await expect(resolverFor(link)("good", "ballot")).rejects.toThrow(NotFound);
   });
 
   it.each([
@@ -68,11 +71,11 @@ describe("a mailed link", () => {
       [],
       "withdrawn",
     ],
-  ])("is dead, with the reason, when it %s", async (_when, found, holders, why) => {
-    expect(await follow(found, holders)("good", "review")).toEqual({
+  ])("is dead, with the reason, when it %s", async (_when, storedLink, holders, why) => {
+    expect(await resolverFor(storedLink, holders)("good", "review")).toEqual({
       outcome: "dead",
       why,
-      link: found,
+      link: storedLink,
     });
   });
 });

@@ -1,17 +1,17 @@
 import { signingSeat } from "../../../functions/decisions/ask-signer.ts";
 import { startDecision } from "../../../functions/decisions/draft/start-decision.ts";
-import { answerStage } from "../../../functions/nominations/answer-stage.ts";
+import { recordAnswerAndResume } from "../../../functions/nominations/answer-stage.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Approval, Decision } from "../../../schemas/decision.ts";
+import type { DecisionApproval, Decision } from "../../../schemas/decision.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { aWaiting, itsStage } from "../../support/a-nomination.ts";
+import { aNominationInStage, stageRecordFor } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
-import type { Through } from "../../support/embedded-stores.ts";
-import { storedWorld } from "../../support/stored-fixture.ts";
+import type { DatabaseInterceptor } from "../../support/embedded-stores.ts";
+import { storedFixture } from "../../support/stored-fixture.ts";
 
-/** The chairman's approval, by his mailed link. */
-export const anApproval = (at: Instant): Approval => ({
+/** Builds the chairman's approval, given through the emailed link. */
+export const anApproval = (at: Instant): DecisionApproval => ({
   personId: "chu-tich",
   name: "Nguyễn Văn Ký",
   at,
@@ -20,19 +20,21 @@ export const anApproval = (at: Instant): Approval => ({
   draft: "d".repeat(64),
 });
 
-/** The parts of a decision joined as the functions join them, over the embedded database. */
-export const decisionWorld = async (through?: Through) => {
-  const world = await storedWorld(undefined, through);
-  world.setNow("2022-11-10T03:00:00.000Z");
+/**
+ * Creates dependencies over the embedded database, with helpers to set up decisions in each state.
+ */
+export const decisionFixture = async (through?: DatabaseInterceptor) => {
+  const deps = await storedFixture(undefined, through);
+  deps.setNow("2022-11-10T03:00:00.000Z");
   let count = 0;
 
-  /** Puts a nomination into the stage of the decision, its workflow waiting. */
-  const nominate = async (more: Partial<Nomination> = {}): Promise<Nomination> => {
+  /** Creates a nomination in the decision stage, with its workflow waiting. */
+  const nominate = async (overrides: Partial<Nomination> = {}): Promise<Nomination> => {
     count += 1;
-    const now = world.clock.now();
+    const now = deps.clock.now();
     const id = anId("n", count);
     const holder = { role: "chairman" as const, organisationId: nationalAllianceId };
-    const nomination = aWaiting(now, ["decision"], {
+    const nomination = aNominationInStage(now, ["decision"], {
       id,
       seasonId: "dot-xuat",
       ownerId: "htx-quy-anh",
@@ -41,20 +43,20 @@ export const decisionWorld = async (through?: Through) => {
       nominee: { kind: "collective", name: `HTX số ${count}`, organisationId: "htx-quy-anh" },
       province: "Lâm Đồng",
       achievements: "",
-      ...more,
+      ...overrides,
     });
-    return world.nominations.save({
+    return deps.nominations.save({
       after: nomination,
       events: [{ kind: "stage-opened", at: now, actor: { kind: "system" }, facts: {} }],
-      stage: itsStage(nomination, "signature"),
+      stage: stageRecordFor(nomination, "signature"),
     });
   };
 
-  /** Records a decision over nominations; its workflow has not asked for anything yet. */
+  /** Stores a draft decision for the nominations. No signature has been requested yet. */
   const draft = async (nominations: readonly Nomination[]): Promise<Decision> => {
     count += 1;
     const id = anId("d", count);
-    await startDecision(world)({
+    await startDecision(deps)({
       id,
       seasonId: "dot-xuat",
       award: "FLAG_VCA",
@@ -65,36 +67,36 @@ export const decisionWorld = async (through?: Through) => {
         province,
       })),
     });
-    return found(id);
+    return getDecision(id);
   };
-  const found = async (id: string): Promise<Decision> => (await world.decisions.find(id))!;
+  const getDecision = async (id: string): Promise<Decision> => (await deps.decisions.find(id))!;
 
-  return Object.assign(world, {
+  return Object.assign(deps, {
     nominate,
     draft,
-    found,
-    /** A decision that the chairman signed, over so many nominations. */
-    approved: async (nominees = 1, at = world.clock.now()): Promise<Decision> => {
+    getDecision,
+    /** Creates a decision with `nominees` awardees that the chairman has signed. */
+    createApproved: async (nominees = 1, at = deps.clock.now()): Promise<Decision> => {
       const nominations = [];
-      for (let one = 0; one < nominees; one += 1) nominations.push(await nominate());
+      for (let index = 0; index < nominees; index += 1) nominations.push(await nominate());
       const decision = await draft(nominations);
-      return world.decisions.save({ ...decision, state: "approved", approval: anApproval(at) });
+      return deps.decisions.save({ ...decision, state: "approved", approval: anApproval(at) });
     },
     withdraw: async ({ id }: Nomination) => {
-      const { nomination } = await answerStage(world)({
+      const { nomination } = await recordAnswerAndResume(deps)({
         nominationId: id,
         visit: 1,
         outcome: { outcome: "withdrawn" },
         actor: { kind: "system" },
         event: { kind: "withdrawn", facts: {} },
       });
-      await world.nominations.save({
+      await deps.nominations.save({
         before: nomination,
         after: { ...nomination, state: "closed", ending: "withdrawn" },
         events: [],
       });
     },
-    /** The token in the newest link to sign that was mailed. */
-    signToken: () => world.mailedTokens("sign").at(-1) ?? "",
+    /** Returns the token of the most recently emailed signing link. */
+    signToken: () => deps.mailedTokens("sign").at(-1) ?? "",
   });
 };

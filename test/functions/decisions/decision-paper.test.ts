@@ -1,34 +1,41 @@
 import { describe, expect, it } from "vitest";
 import {
-  decisionPaper,
+  buildDecisionDocument,
   type DecisionFacts,
 } from "../../../functions/decisions/decision-paper.rules.ts";
-import { dayInWords } from "../../../schemas/values/dates.ts";
-import { counted, honoured } from "../../../functions/nominations/letter/grant.rules.ts";
-import { basesFor } from "../../../functions/nominations/letter/bases.rules.ts";
+import { formatOfficialDate } from "../../../schemas/values/dates.ts";
+import {
+  formatAwardeeCount,
+  formatAwardeeKinds,
+} from "../../../functions/nominations/letter/grant.rules.ts";
+import { decisionLegalBases } from "../../../functions/nominations/letter/bases.rules.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { SigningForm } from "../../../schemas/catalogue/signing-forms.ts";
+import type { SigningCapacity } from "../../../schemas/catalogue/signing-forms.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import { DecisionPaper } from "../../../schemas/papers/paper.ts";
+import { DecisionDocument } from "../../../schemas/papers/paper.ts";
 import type { SeasonKind } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { anId } from "../../support/a-session.ts";
 
-const awardee = (at: number, more: Partial<Awardee["nominee"]> = {}, province = "Kon Tum") => ({
-  nominationId: anId("n", at),
+const awardee = (
+  index: number,
+  overrides: Partial<Awardee["nominee"]> = {},
+  province = "Kon Tum",
+) => ({
+  nominationId: anId("n", index),
   nominee: {
     kind: "collective" as const,
-    name: `HTX số ${at}`,
-    organisationId: `htx-${at}`,
-    ...more,
+    name: `HTX số ${index}`,
+    organisationId: `htx-${index}`,
+    ...overrides,
   },
-  organisationName: `HTX số ${at}`,
+  organisationName: `HTX số ${index}`,
   province,
 });
-const person = (at: number, position?: string) =>
-  awardee(at, { kind: "individual", name: `Ông ${at}`, ...(position && { position }) });
+const person = (index: number, position?: string) =>
+  awardee(index, { kind: "individual", name: `Ông ${index}`, ...(position && { position }) });
 
-const aDecision = (more: Partial<Decision> = {}): Decision => ({
+const aDecision = (overrides: Partial<Decision> = {}): Decision => ({
   id: anId("d", 1),
   seasonId: "nam-2022",
   award: "FLAG_VCA",
@@ -42,16 +49,16 @@ const aDecision = (more: Partial<Decision> = {}): Decision => ({
   tallyDigest: "a".repeat(64),
   resumed: true,
   openedAt: "2022-12-30T03:00:00.000Z",
-  ...more,
+  ...overrides,
 });
 
-const paperOf = (
-  more: Partial<Decision> = {},
+const buildDocument = (
+  overrides: Partial<Decision> = {},
   facts: Partial<Omit<DecisionFacts, "decision">> & { kind?: SeasonKind } = {},
 ) =>
-  DecisionPaper.parse(
-    decisionPaper({
-      decision: aDecision(more),
+  DecisionDocument.parse(
+    buildDecisionDocument({
+      decision: aDecision(overrides),
       season: { kind: facts.kind ?? "annual" },
       organisations: [],
       council: undefined,
@@ -64,8 +71,8 @@ const paperOf = (
   );
 
 describe("the text of a decision", () => {
-  it("carries number, date, address and digests once it is issued", () => {
-    expect(paperOf()).toMatchObject({
+  it("includes the number, date, verification URL and digests once issued", () => {
+    expect(buildDocument()).toMatchObject({
       mode: "mock",
       number: 5,
       date: "2023-01-08",
@@ -76,8 +83,8 @@ describe("the text of a decision", () => {
     });
   });
 
-  it("carries none of them as a draft, even of a decision that has them", () => {
-    const draft = paperOf({}, { mode: "draft" });
+  it("omits number, date, verification URL and digests from a draft, even if the decision has them", () => {
+    const draft = buildDocument({}, { mode: "draft" });
     expect(draft).toMatchObject({ mode: "draft", number: null, date: null });
     expect(draft).not.toHaveProperty("verifyUrl");
     expect(draft).not.toHaveProperty("audit");
@@ -89,17 +96,17 @@ describe("the text of a decision", () => {
     ["MERIT_CHAIR", "CHỦ TỊCH LIÊN MINH HỢP TÁC XÃ VIỆT NAM", undefined],
     ["MEDAL_COOP", "CHỦ TỊCH LIÊN MINH HỢP TÁC XÃ VIỆT NAM", undefined],
     ["FIGHTER_BASE", "CHỦ TỊCH LIÊN MINH HỢP TÁC XÃ VIỆT NAM", undefined],
-  ])("for %s is of %s", (award, authority, above) => {
-    const paper = paperOf({ award });
-    expect(paper.authority).toBe(authority);
-    expect(paper.signature).toEqual({
+  ])("issues %s under the authority of %s", (award, authority, above) => {
+    const document = buildDocument({ award });
+    expect(document.authority).toBe(authority);
+    expect(document.signature).toEqual({
       ...(above !== undefined && { above }),
       title: "CHỦ TỊCH",
       name: "Nguyễn Văn Ký",
     });
   });
 
-  it.each<[AwardCode, SigningForm | undefined, readonly (string | undefined)[]]>([
+  it.each<[AwardCode, SigningCapacity | undefined, readonly (string | undefined)[]]>([
     ["MERIT_CHAIR", undefined, [undefined, undefined, "CHỦ TỊCH"]],
     ["MERIT_CHAIR", "own", [undefined, undefined, "CHỦ TỊCH"]],
     ["MERIT_CHAIR", "deputy", [undefined, "KT. CHỦ TỊCH", "PHÓ CHỦ TỊCH"]],
@@ -108,8 +115,8 @@ describe("the text of a decision", () => {
     ["FLAG_VCA", "acting", ["TM. BAN CHẤP HÀNH", undefined, "Q. CHỦ TỊCH"]],
     ["MERIT_CHAIR", "by-order", [undefined, "TL. CHỦ TỊCH", "TRƯỞNG BAN TỔ CHỨC CÁN BỘ"]],
     ["MERIT_CHAIR", "authorised", [undefined, "TUQ. CHỦ TỊCH", "TRƯỞNG BAN TỔ CHỨC CÁN BỘ"]],
-  ])("says for %s, signed as %s, %j over the name", (award, signsAs, lines) => {
-    const { signature } = paperOf({ award }, { signer: { name: "Trần Thị Phó", signsAs } });
+  ])("for %s signed as %s, prints %j above the name", (award, signsAs, lines) => {
+    const { signature } = buildDocument({ award }, { signer: { name: "Trần Thị Phó", signsAs } });
     expect([signature.above, signature.instead, signature.title]).toEqual(lines);
     expect(signature.name).toBe("Trần Thị Phó");
   });
@@ -123,14 +130,14 @@ describe("the text of a decision", () => {
     ["MERIT_CHAIR", "ad-hoc", "Về việc tặng Bằng khen của Chủ tịch Liên minh Hợp tác xã Việt Nam"],
     ["WORKER_ADV", "annual", "Về việc tặng danh hiệu “Lao động tiên tiến” năm 2022"],
     ["MEDAL_COOP", "annual", "Về việc tặng Kỷ niệm chương “Vì sự nghiệp phát triển hợp tác xã”"],
-  ])("for %s in an %s season is «%s»", (award, kind, subject) => {
-    expect(paperOf({ award }, { kind }).subject).toBe(subject);
+  ])("gives %s in an %s season the subject «%s»", (award, kind, subject) => {
+    expect(buildDocument({ award }, { kind }).subject).toBe(subject);
   });
 
-  it("names one awardee in the article, few in a list, many in an appendix", () => {
-    const of = (count: number) =>
-      paperOf({ awardees: Array.from({ length: count }, (_, at) => awardee(at + 1)) });
-    const [one, six, seven] = [of(1), of(6), of(7)];
+  it("names one awardee in the article, a few in a list, and many in an appendix", () => {
+    const build = (count: number) =>
+      buildDocument({ awardees: Array.from({ length: count }, (_, index) => awardee(index + 1)) });
+    const [one, six, seven] = [build(1), build(6), build(7)];
     expect(one.articles[0]?.paragraphs[0]).toContain("cho HTX số 1, tỉnh Kon Tum, đã có");
     expect(one.articles[0]?.awardees).toBeUndefined();
     expect(six.articles[0]?.paragraphs[0]).toMatch(/cho 06 tập thể đã có .*, gồm:$/);
@@ -144,7 +151,7 @@ describe("the text of a decision", () => {
     expect(seven.articles).toHaveLength(3);
   });
 
-  it("says a place once, with the kind of province it is, and a person's office", () => {
+  it("states each location once, with the type of province, and an individual's position", () => {
     const organisations = [
       { id: "htx-3", kind: "cooperative" as const, name: "x", province: "x", from: "2000-01-01" },
     ].map((one) => ({
@@ -160,7 +167,7 @@ describe("the text of a decision", () => {
       person(4, "Giám đốc"),
       person(5),
     ];
-    expect(paperOf({ awardees }, { organisations }).articles[0]?.awardees).toEqual([
+    expect(buildDocument({ awardees }, { organisations }).articles[0]?.awardees).toEqual([
       { name: "Liên minh HTX tỉnh Kon Tum" },
       { name: "HTX số 2", place: "thành phố Hà Nội" },
       { name: "HTX số 3", place: "thành phố Bảo Lộc, tỉnh Lâm Đồng" },
@@ -169,10 +176,10 @@ describe("the text of a decision", () => {
     ]);
   });
 
-  it("lists the many that another decision revokes under a head that fits them", () => {
-    const revoked = (of: (at: number) => Awardee) =>
-      paperOf({
-        awardees: Array.from({ length: 7 }, (_, at) => of(at + 1)),
+  it("lists many revoked awardees in an appendix with a matching column heading", () => {
+    const revoked = (build: (index: number) => Awardee) =>
+      buildDocument({
+        awardees: Array.from({ length: 7 }, (_, index) => build(index + 1)),
         amends: {
           act: "revoke",
           decisionId: anId("d", 2),
@@ -181,7 +188,7 @@ describe("the text of a decision", () => {
           subject: "Về việc tặng Cờ thi đua",
           changes: [],
           whole: false,
-          lines: Array.from({ length: 7 }, (_, at) => ({ name: `HTX số ${at + 1}` })),
+          lines: Array.from({ length: 7 }, (_, index) => ({ name: `HTX số ${index + 1}` })),
           reason: "Kê khai gian dối",
           basis: "Điều 8 Quy chế",
           askedBy: "Liên minh HTX tỉnh",
@@ -192,25 +199,28 @@ describe("the text of a decision", () => {
     expect(revoked(awardee).appendix?.rows).toHaveLength(7);
   });
 
-  it("counts collectives and persons apart", () => {
+  it("counts collectives and individuals separately", () => {
     const both = [awardee(1), person(2), person(3)];
-    expect([counted(both), honoured(both)]).toEqual([
+    expect([formatAwardeeCount(both), formatAwardeeKinds(both)]).toEqual([
       "01 tập thể và 02 cá nhân",
       "tập thể, cá nhân",
     ]);
-    expect(counted(both, "en")).toBe("1 collective and 2 individuals");
-    expect([counted([person(1)]), honoured([person(1)])]).toEqual(["01 cá nhân", "cá nhân"]);
+    expect(formatAwardeeCount(both, "en")).toBe("1 collective and 2 individuals");
+    expect([formatAwardeeCount([person(1)]), formatAwardeeKinds([person(1)])]).toEqual([
+      "01 cá nhân",
+      "cá nhân",
+    ]);
   });
 
-  it("holds 419 awardees with names of 200 characters", () => {
-    const awardees = Array.from({ length: 419 }, (_, at) =>
-      awardee(at, { name: "Nguyễn ".repeat(28).trim().slice(0, 200) }),
+  it("fits 419 awardees with names of 200 characters", () => {
+    const awardees = Array.from({ length: 419 }, (_, index) =>
+      awardee(index, { name: "Nguyễn ".repeat(28).trim().slice(0, 200) }),
     );
-    expect(paperOf({ awardees }).appendix?.rows).toHaveLength(419);
+    expect(buildDocument({ awardees }).appendix?.rows).toHaveLength(419);
   });
 });
 
-describe("what a decision is based on", () => {
+describe("the legal bases of a decision", () => {
   const council = { bodyName: "Hội đồng Thi đua - Khen thưởng", day: "2023-01-05" };
 
   it.each([
@@ -218,8 +228,8 @@ describe("what a decision is based on", () => {
     ["2024-01-01", "98/2023/NĐ-CP ngày 31 tháng 12 năm 2023"],
     ["2025-06-30", "98/2023/NĐ-CP"],
     ["2025-07-01", "152/2025/NĐ-CP ngày 14 tháng 6 năm 2025"],
-  ])("follows the day: on %s it is Decree %s", (day, decree) => {
-    const bases = basesFor(day, undefined);
+  ])("on %s cites Decree %s", (day, decree) => {
+    const bases = decisionLegalBases(day, undefined);
     expect(bases[0]).toBe("Căn cứ Luật Thi đua, khen thưởng");
     expect(bases[1]).toContain(`Căn cứ Nghị định số ${decree}`);
     expect(bases[1]).toContain("của Chính phủ quy định chi tiết thi hành");
@@ -227,15 +237,17 @@ describe("what a decision is based on", () => {
   });
 
   it("cites the Alliance's own statute in force, the council's vote and the proposal, in order", () => {
-    expect(basesFor("2019-11-17", council).slice(2)).toEqual([
+    expect(decisionLegalBases("2019-11-17", council).slice(2)).toEqual([
       "Căn cứ Quyết định số 466/QĐ-LMHTXVN ngày 11 tháng 5 năm 2018 của Liên minh Hợp tác xã Việt Nam về việc ban hành Quy chế thi đua, khen thưởng của hệ thống Liên minh Hợp tác xã Việt Nam",
       "Căn cứ kết quả bỏ phiếu của Hội đồng Thi đua - Khen thưởng ngày 05 tháng 01 năm 2023",
       "Theo đề nghị của Trưởng Ban Tổ chức cán bộ",
     ]);
-    expect(basesFor("2019-11-18", council)[2]).toContain("số 429/QĐ-LMHTXVN ngày 18 tháng 11");
+    expect(decisionLegalBases("2019-11-18", council)[2]).toContain(
+      "số 429/QĐ-LMHTXVN ngày 18 tháng 11",
+    );
   });
 
-  it("cites by its number what was entered by hand and counted in the vote", () => {
+  it("cites by number a manually entered regulation that applied to the vote", () => {
     const regulation: VoteRegulation = {
       id: "45-qd",
       number: "45/QĐ-LMHTXVN",
@@ -246,13 +258,13 @@ describe("what a decision is based on", () => {
       awards: ["MERIT_BCH"],
       changes: { rounds: 1 },
     };
-    const bases = basesFor("2023-01-10", { ...council, regulations: [regulation] });
+    const bases = decisionLegalBases("2023-01-10", { ...council, regulations: [regulation] });
     expect(bases).toContain("Căn cứ Quyết định số 45/QĐ-LMHTXVN của Liên minh");
-    expect(bases).toHaveLength(basesFor("2023-01-10", council).length + 1);
+    expect(bases).toHaveLength(decisionLegalBases("2023-01-10", council).length + 1);
   });
 
   it("cites no vote where there was none", () => {
-    expect(basesFor("2022-11-10", undefined).join()).not.toContain("bỏ phiếu");
+    expect(decisionLegalBases("2022-11-10", undefined).join()).not.toContain("bỏ phiếu");
   });
 
   it.each([
@@ -260,7 +272,7 @@ describe("what a decision is based on", () => {
     ["2023-01-10", "ngày 10 tháng 01 năm 2023"],
     ["2023-02-09", "ngày 09 tháng 02 năm 2023"],
     ["2022-12-31", "ngày 31 tháng 12 năm 2022"],
-  ])("writes %s as %s", (day, words) => {
-    expect(dayInWords(day)).toBe(words);
+  ])("formats %s as %s", (day, words) => {
+    expect(formatOfficialDate(day)).toBe(words);
   });
 });

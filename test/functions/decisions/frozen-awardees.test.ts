@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { gatherDecision } from "../../../functions/decisions/draft/draft-decision.ts";
-import { undecidedFrom } from "../../../functions/decisions/draft/undecided-from.ts";
-import { endDecision } from "../../../functions/decisions/end-decision.ts";
+import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
+import { loadUndecidedNominations } from "../../../functions/decisions/draft/undecided-from.ts";
+import { cancelUnsignedDecision } from "../../../functions/decisions/end-decision.ts";
 import { showDecision } from "../../../functions/decisions/follow/show-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
@@ -11,163 +11,165 @@ import { requestSignature } from "../../../functions/decisions/sign/request-sign
 import { signDecision } from "../../../functions/decisions/sign/sign-decision.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { anId } from "../../support/a-session.ts";
-import { freezeNow, liftNow } from "../../support/freezing.ts";
-import { signedIn } from "../../support/invented.ts";
-import { decisionWorld } from "./decision-fixture.ts";
+import { freezeAsDesk, unfreezeAsDesk } from "../../support/freezing.ts";
+import { signedInAs } from "../../support/invented.ts";
+import { decisionFixture } from "./decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 let nominations: Nomination[];
-const frame = { language: "vi", path: "/sign", nonce: "n0nce", mock: true } as const;
+const pageContext = { language: "vi", path: "/sign", csrfToken: "n0nce", mock: true } as const;
 
 const sign = async (fields?: Record<string, string>) => {
-  const token = world.signToken();
-  const reply = await signDecision(world)({
+  const token = deps.signToken();
+  const reply = await signDecision(deps)({
     token,
     method: fields ? "POST" : "GET",
     form: new URLSearchParams(fields ?? {}),
-    frame: { ...frame, path: `/sign/${token}` },
+    pageContext: { ...pageContext, path: `/sign/${token}` },
   });
   const page = parse(typeof reply.body === "string" ? reply.body : "");
   return { ...reply, page, text: page.textContent };
 };
-const shown = async () =>
+const loadShownDigest = async () =>
   (await sign()).page.querySelector("input[name=shown]")?.getAttribute("value") ?? "";
-const drafted = async () => {
-  const { id } = await world.draft(nominations);
-  await requestSignature(world)({ decisionId: id, taskToken: `parked for ${id}` });
+const draftAndRequestSignature = async () => {
+  const { id } = await deps.draft(nominations);
+  await requestSignature(deps)({ decisionId: id, taskToken: `parked for ${id}` });
   return id;
 };
 
 beforeAll(async () => {
-  world = await decisionWorld();
+  deps = await decisionFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 beforeEach(async () => {
-  world.setNow("2022-11-10T03:00:00.000Z");
-  nominations = [await world.nominate(), await world.nominate()];
+  deps.setNow("2022-11-10T03:00:00.000Z");
+  nominations = [await deps.nominate(), await deps.nominate()];
 });
 
-describe("a decision that names somebody who is frozen", () => {
-  it("is not signed: the page says who and what next, and a form shown before is refused", async () => {
-    const id = await drafted();
-    const before = await shown();
-    await freezeNow(world, nominations[0]!.id);
+describe("a decision with a frozen awardee", () => {
+  it("cannot be signed: the page names the awardee and the next step, and an earlier form is rejected", async () => {
+    const id = await draftAndRequestSignature();
+    const before = await loadShownDigest();
+    await freezeAsDesk(deps, nominations[0]!.id);
     const { status, page, text } = await sign();
     expect(status).toBe(200);
     expect(text).toContain("Chưa ký được quyết định này");
     expect(text).toContain(nominations[0]!.nominee.name);
     expect(page.querySelectorAll("main button")).toEqual([]);
     expect((await sign({ action: "sign", shown: before })).status).toBe(409);
-    expect((await world.found(id)).state).toBe("waiting");
-    const desk = await showDecision(world)({
-      frame,
-      viewer: signedIn("desk"),
+    expect((await deps.getDecision(id)).state).toBe("waiting");
+    const desk = await showDecision(deps)({
+      pageContext,
+      viewer: signedInAs("desk"),
       params: { id },
       query: new URLSearchParams(),
     });
     expect(parse(String(desk.body)).textContent).toContain("Dự thảo này chưa ký được");
 
-    await liftNow(world, nominations[0]!.id);
-    expect((await sign({ action: "sign", shown: await shown() })).status).toBe(303);
-    expect((await world.found(id)).state).toBe("approved");
+    await unfreezeAsDesk(deps, nominations[0]!.id);
+    expect((await sign({ action: "sign", shown: await loadShownDigest() })).status).toBe(303);
+    expect((await deps.getDecision(id)).state).toBe("approved");
   });
 
-  it("is not asked for when its time runs out", async () => {
-    const id = await drafted();
-    await freezeNow(world, nominations[0]!.id);
-    world.setNow("2022-12-20T03:00:00.000Z");
-    const mails = world.mails.length;
-    expect(await escalateSignature(world)({ decisionId: id })).toMatchObject({
+  it("sends no reminder when the signing deadline passes", async () => {
+    const id = await draftAndRequestSignature();
+    await freezeAsDesk(deps, nominations[0]!.id);
+    deps.setNow("2022-12-20T03:00:00.000Z");
+    const mails = deps.mails.length;
+    expect(await escalateSignature(deps)({ decisionId: id })).toMatchObject({
       outcome: "waiting",
     });
-    expect(world.mails).toHaveLength(mails);
+    expect(deps.mails).toHaveLength(mails);
   });
 
-  it("is drawn up anew for the others, and later for the one that goes on", async () => {
+  it("is redrafted without that awardee, who gets a separate decision once unfrozen", async () => {
     const frozen = nominations[0]!;
-    await freezeNow(world, frozen.id);
+    await freezeAsDesk(deps, frozen.id);
     const gather = (number: number) =>
-      gatherDecision(world)({
+      draftDecisionForGroup(deps)({
         id: anId("d", 700 + number),
         seasonId: "dot-xuat",
         award: "FLAG_VCA",
         actor: { kind: "system" },
       });
-    const named = async (number: number) =>
-      (await world.found(anId("d", 700 + number))).awardees.map((one) => one.nominationId);
+    const loadAwardeeIds = async (number: number) =>
+      (await deps.getDecision(anId("d", 700 + number))).awardees.map((one) => one.nominationId);
     expect(await gather(1)).toBe("drafted");
-    expect(await named(1)).not.toContain(frozen.id);
-    expect(await named(1)).toContain(nominations[1]!.id);
+    expect(await loadAwardeeIds(1)).not.toContain(frozen.id);
+    expect(await loadAwardeeIds(1)).toContain(nominations[1]!.id);
     expect(await gather(2)).toBe("nothing left");
-    await liftNow(world, frozen.id);
+    await unfreezeAsDesk(deps, frozen.id);
     expect(await gather(3)).toBe("drafted");
-    expect(await named(3)).toEqual([frozen.id]);
+    expect(await loadAwardeeIds(3)).toEqual([frozen.id]);
   });
 
-  it("does not keep whom it claimed and was drawn up without", async () => {
+  it("releases a nomination that it claimed but was drafted without", async () => {
     const [frozen, other] = nominations as [Nomination, Nomination];
-    const before = (await world.nominations.find(frozen.id))!;
+    const before = (await deps.nominations.find(frozen.id))!;
     const after = { ...before, decisionId: anId("d", 711) };
-    await world.nominations.save({ before, after, events: [] });
-    await freezeNow(world, frozen.id);
+    await deps.nominations.save({ before, after, events: [] });
+    await freezeAsDesk(deps, frozen.id);
     const gather = (id: string) =>
-      gatherDecision(world)({
+      draftDecisionForGroup(deps)({
         id,
         seasonId: "dot-xuat",
         award: "FLAG_VCA",
         actor: { kind: "system" },
       });
     expect(await gather(anId("d", 711))).toBe("drafted");
-    const drawn = (await world.found(anId("d", 711))).awardees.map((one) => one.nominationId);
-    expect([drawn.includes(frozen.id), drawn.includes(other.id)]).toEqual([false, true]);
-    await liftNow(world, frozen.id);
+    const awardeeIds = (await deps.getDecision(anId("d", 711))).awardees.map(
+      (one) => one.nominationId,
+    );
+    expect([awardeeIds.includes(frozen.id), awardeeIds.includes(other.id)]).toEqual([false, true]);
+    await unfreezeAsDesk(deps, frozen.id);
     expect(await gather(anId("d", 712))).toBe("drafted");
-    expect((await world.found(anId("d", 712))).awardees).toMatchObject([
+    expect((await deps.getDecision(anId("d", 712))).awardees).toMatchObject([
       { nominationId: frozen.id },
     ]);
   });
 
-  it("frees everybody when the desk cancels it", async () => {
-    const id = await drafted();
-    await freezeNow(world, nominations[0]!.id);
-    await endDecision(world)(id, {
+  it("releases all nominations when the desk cancels it", async () => {
+    const id = await draftAndRequestSignature();
+    await freezeAsDesk(deps, nominations[0]!.id);
+    await cancelUnsignedDecision(deps)(id, {
       at: "2022-11-10T04:00:00.000Z",
       why: "by-desk",
       reason: "Có hồ sơ tạm dừng.",
       by: { kind: "system" },
     });
-    const { items: undecided } = await undecidedFrom(world)("dot-xuat");
+    const { items: undecided } = await loadUndecidedNominations(deps)("dot-xuat");
     const ids = undecided.map(({ nomination }) => nomination.id);
     expect(ids).toEqual(expect.arrayContaining(nominations.map((one) => one.id)));
   });
 });
 
-describe("somebody who is frozen between signature and number", () => {
-  it("keeps the decision from being issued; no number is given, and the desk is told once", async () => {
-    const { id, awardees } = await world.approved(2);
-    await freezeNow(world, awardees[0]!.nominationId);
+describe("an awardee frozen between signing and numbering", () => {
+  it("blocks issuing: no number is assigned and the desk is notified once", async () => {
+    const { id, awardees } = await deps.createApproved(2);
+    await freezeAsDesk(deps, awardees[0]!.nominationId);
     for (const issued of [
-      await issueDecision(world)({ decisionId: id }),
-      await issueDecision(world)({ decisionId: id }),
+      await issueDecision(deps)({ decisionId: id }),
+      await issueDecision(deps)({ decisionId: id }),
     ]) {
       expect(issued).toEqual({});
     }
-    const publish = () => publishDecision(world)({ decisionId: id });
+    const publish = () => publishDecision(deps)({ decisionId: id });
     expect([await publish(), await publish()]).toEqual([{ published: 0 }, { published: 0 }]);
-    const held = await world.found(id);
+    const held = await deps.getDecision(id);
     expect(held).toMatchObject({ state: "cancelled", cancelled: { why: "frozen" } });
     expect([held.number, held.file]).toEqual([undefined, undefined]);
-    const told = world.mails.filter((mail) => mail.id.startsWith(`not-issued-${id}`));
-    expect(told.map(({ to }) => to.personId)).toEqual(["desk"]);
+    const notices = deps.mails.filter((mail) => mail.id.startsWith(`not-issued-${id}`));
+    expect(notices.map(({ to }) => to.personId)).toEqual(["desk"]);
     for (const { nominationId } of awardees) {
-      expect(await world.nominations.find(nominationId)).toMatchObject({ state: "in-stage" });
+      expect(await deps.nominations.find(nominationId)).toMatchObject({ state: "in-stage" });
     }
   });
 
-  it("comes too late once the number is given: what is numbered is issued", async () => {
-    const { id, awardees } = await world.approved();
-    await world.decisions.number(await world.found(id), "2022-11-10");
-    await freezeNow(world, awardees[0]!.nominationId);
-    expect(await issueDecision(world)({ decisionId: id })).toHaveProperty("number");
+  it("does not block a decision that already has a number", async () => {
+    const { id, awardees } = await deps.createApproved();
+    await deps.decisions.assignNumber(await deps.getDecision(id), "2022-11-10");
+    await freezeAsDesk(deps, awardees[0]!.nominationId);
+    expect(await issueDecision(deps)({ decisionId: id })).toHaveProperty("number");
   });
 });

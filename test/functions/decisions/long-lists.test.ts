@@ -1,50 +1,55 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { gatherDecision } from "../../../functions/decisions/draft/draft-decision.ts";
+import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
-import { passWorkOn } from "../../../functions/registry/pass-work-on.ts";
-import { asOneVisit } from "../../../functions/platform/once.ts";
+import { forwardPendingWork } from "../../../functions/registry/pass-work-on.ts";
+import { withRequestCache } from "../../../functions/platform/once.ts";
 import { signingSeat } from "../../../functions/decisions/ask-signer.ts";
 import { anId } from "../../support/a-session.ts";
-import { nearMeter } from "../../support/read-meter.ts";
-import { decisionWorld } from "./decision-fixture.ts";
+import { inProcessReadMeter } from "../../support/read-meter.ts";
+import { decisionFixture } from "./decision-fixture.ts";
 
-const meter = nearMeter();
+const meter = inProcessReadMeter();
 const awardees = 48;
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeAll(async () => {
-  world = await decisionWorld(meter.through);
+  deps = await decisionFixture(meter.through);
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** Each nominee is written once; what is read is read for a dozen, and what they share for all. */
-const expectFew = async (act: () => Promise<unknown>) => {
-  const { requests, chain } = await meter.measure(() => asOneVisit(act));
+/**
+ * Asserts the database request budget: one write per nominee, reads in batches of a dozen, and
+ * shared data read once.
+ */
+const expectWithinRequestBudget = async (action: () => Promise<unknown>) => {
+  const { requests, chain } = await meter.measure(() => withRequestCache(action));
   expect(requests).toBeLessThanOrEqual(awardees + 25);
   expect(chain).toBeLessThanOrEqual(25);
 };
 
-it("a decision over a long list is drawn up with one request for each nominee", async () => {
-  for (let one = 0; one < awardees; one += 1) await world.nominate();
+it("drafts a decision with a long list using about one database request per nominee", async () => {
+  for (let index = 0; index < awardees; index += 1) await deps.nominate();
   const id = anId("d", 900);
   const gathering = { id, seasonId: "dot-xuat", award: "FLAG_VCA" } as const;
-  await expectFew(() => gatherDecision(world)({ ...gathering, actor: { kind: "system" } }));
-  expect((await world.found(id)).awardees).toHaveLength(awardees);
+  await expectWithinRequestBudget(() =>
+    draftDecisionForGroup(deps)({ ...gathering, actor: { kind: "system" } }),
+  );
+  expect((await deps.getDecision(id)).awardees).toHaveLength(awardees);
 });
 
-it("a decision over a long list is published with one request for each awardee", async () => {
-  const { id: decisionId } = await world.approved(awardees);
-  await issueDecision(world)({ decisionId });
-  await expectFew(() => publishDecision(world)({ decisionId }));
-  expect(await world.registry.pastAwards("htx-quy-anh")).toHaveLength(awardees);
+it("publishes a decision with a long list using about one database request per awardee", async () => {
+  const { id: decisionId } = await deps.createApproved(awardees);
+  await issueDecision(deps)({ decisionId });
+  await expectWithinRequestBudget(() => publishDecision(deps)({ decisionId }));
+  expect(await deps.registry.listPastAwards("htx-quy-anh")).toHaveLength(awardees);
 });
 
-it("a new chairman is asked at once for as many signatures as a form has the time for", async () => {
-  const nomination = await world.nominate();
-  const before = (await world.decisions.unfinished()).filter(({ state }) => state === "waiting");
-  for (let more = before.length; more < 102; more += 1) await world.draft([nomination]);
-  const chairman = (await world.registry.person("chu-tich"))!;
-  expect(await passWorkOn(world)(signingSeat, chairman)).toMatchObject({ left: 2 });
-  const asked = world.mails.filter(({ link }) => link?.purpose === "sign");
-  expect(asked).toHaveLength(100);
+it("sends a new chairman at most 100 signature requests within one form submission", async () => {
+  const nomination = await deps.nominate();
+  const before = (await deps.decisions.listUnfinished()).filter(({ state }) => state === "waiting");
+  for (let count = before.length; count < 102; count += 1) await deps.draft([nomination]);
+  const chairman = (await deps.registry.findPerson("chu-tich"))!;
+  expect(await forwardPendingWork(deps)(signingSeat, chairman)).toMatchObject({ left: 2 });
+  const signatureMails = deps.mails.filter(({ link }) => link?.purpose === "sign");
+  expect(signatureMails).toHaveLength(100);
 });

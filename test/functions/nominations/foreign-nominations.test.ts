@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../functions/platform/pure/errors.ts";
-import { flagPapers } from "../../support/a-nomination.ts";
-import { signedIn } from "../../support/invented.ts";
+import { requiredFlagSlots } from "../../support/a-nomination.ts";
+import { signedInAs } from "../../support/invented.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
 
-describe("somebody else’s nomination", () => {
+describe("another unit’s nomination", () => {
   it.each(["show", "details", "files", "file", "submit", "withdraw"] as const)(
-    "is not there for another cooperative: %s",
+    "is not found for another cooperative: %s",
     async (route) => {
       const { ask, read } = await officerRoutes();
-      await expect(ask(route, { by: signedIn("khac") })).rejects.toThrow(NotFound);
+      await expect(ask(route, { by: signedInAs("khac") })).rejects.toThrow(NotFound);
       if (route === "show" || route === "file") return;
-      await expect(ask(route, { by: signedIn("khac"), form: { seen: "1" } })).rejects.toThrow(
+      await expect(ask(route, { by: signedInAs("khac"), form: { seen: "1" } })).rejects.toThrow(
         NotFound,
       );
       expect((await read()).version).toBe(1);
@@ -19,25 +19,25 @@ describe("somebody else’s nomination", () => {
   );
 
   it.each(["details", "files", "submit", "withdraw"] as const)(
-    "cannot be changed by those who may only read it: %s",
+    "cannot be changed by read-only roles: %s",
     async (route) => {
       const { ask } = await officerRoutes();
-      await expect(ask(route, { by: signedIn("desk") })).rejects.toThrow(NotFound);
-      await expect(ask(route, { by: signedIn("lan") })).rejects.toThrow(NotFound);
+      await expect(ask(route, { by: signedInAs("desk") })).rejects.toThrow(NotFound);
+      await expect(ask(route, { by: signedInAs("lan") })).rejects.toThrow(NotFound);
     },
   );
 
-  it("is not in the list either; a reviewer sees what waits for the province", async () => {
+  it("is not listed for another cooperative, and is listed for the province's reviewer once submitted", async () => {
     const { ask, fill } = await officerRoutes({ achievements: "Tăng 20 %" });
-    expect((await ask("list", { by: signedIn("khac") })).tasks).toEqual([]);
+    expect((await ask("list", { by: signedInAs("khac") })).tasks).toEqual([]);
     const own = await ask("list");
     expect(own.headings).toEqual(["Hồ sơ của tôi", "Cần ông/bà làm"]);
-    // What is begun comes before anything new.
+    // Drafts in progress come before the link to start a new one.
     expect(own.links.map(({ href }) => href)).toEqual([`/nominations/${id}`, "/nominations/new"]);
-    expect((await ask("list", { by: signedIn("lan") })).tasks).toEqual([]);
-    await fill(id, ...flagPapers);
+    expect((await ask("list", { by: signedInAs("lan") })).tasks).toEqual([]);
+    await fill(id, ...requiredFlagSlots);
     await ask("submit", { form: { seen: (await ask("submit")).hidden("seen") } });
-    expect((await ask("list", { by: signedIn("lan") })).tasks).toHaveLength(1);
-    expect((await ask("list", { by: signedIn("desk") })).location).toBe("/desk");
+    expect((await ask("list", { by: signedInAs("lan") })).tasks).toHaveLength(1);
+    expect((await ask("list", { by: signedInAs("desk") })).location).toBe("/desk");
   });
 });

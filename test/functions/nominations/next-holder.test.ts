@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { nextHolder } from "../../../functions/nominations/next-holder.ts";
+import { determineNextHolder } from "../../../functions/nominations/next-holder.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
@@ -48,11 +48,14 @@ const registry = registryInMemory({
   pastAwards: [],
 });
 
-const next = (stage: StageName, nomination: Nomination, nominations = nominationsInMemory()) =>
-  nextHolder({ clock: { now: () => now }, nominations, registry })(nomination, stage);
+const findNext = (stage: StageName, nomination: Nomination, nominations = nominationsInMemory()) =>
+  determineNextHolder({ clock: { now: () => now }, nominations, registry })(nomination, stage);
 
-/** Who gets a dossier at the province that was completed after this wait had returned it. */
-const afterReturn = async (returned: Partial<StageRecord>) => {
+/**
+ * Returns the province-review holder of a dossier resubmitted after the given stage record returned
+ * it.
+ */
+const holderAfterReturn = async (returned: Partial<StageRecord>) => {
   const nominations = nominationsInMemory();
   const nomination = await nominations.save({
     after: aDraft({ state: "returned", visit: 2 }),
@@ -71,10 +74,10 @@ const afterReturn = async (returned: Partial<StageRecord>) => {
       ...returned,
     },
   });
-  return (await next("province-review", nomination, nominations)).holder;
+  return (await findNext("province-review", nomination, nominations)).holder;
 };
 
-describe("who gets a nomination next", () => {
+describe("the next holder of a nomination", () => {
   it.each<[StageName, Seat, string]>([
     ["province-review", reviewerOf("lm-kon-tum"), "2022-10-10"],
     ["cluster-vote", { role: "cluster-voter", organisationId: "lm-gia-lai" }, "2022-10-31"],
@@ -82,29 +85,29 @@ describe("who gets a nomination next", () => {
     ["council-vote", { role: "desk", organisationId: nationalAllianceId }, "2022-10-31"],
     ["decision", { role: "chairman", organisationId: nationalAllianceId }, "2022-10-17"],
   ])("is, at %s, the seat that acts or opens the session", async (stage, holder, day) => {
-    expect(await next(stage, aDraft())).toMatchObject({ holder, due: `${day}T16:59:59.999Z` });
+    expect(await findNext(stage, aDraft())).toMatchObject({ holder, due: `${day}T16:59:59.999Z` });
   });
 
-  it("is the desk for a vote as long as the alliance is in no cluster", async () => {
-    const { holder } = await next("cluster-vote", aDraft({ allianceId: "lm-ha-noi" }));
+  it("is the desk for a cluster vote while the alliance has no cluster", async () => {
+    const { holder } = await findNext("cluster-vote", aDraft({ allianceId: "lm-ha-noi" }));
     expect(holder).toEqual({ role: "desk", organisationId: nationalAllianceId });
   });
 
-  it("is whoever returned a dossier, once it is completed", async () => {
-    expect(await afterReturn({})).toEqual(reviewerOf("lm-kon-tum"));
+  it("is the seat that returned the dossier, once it is resubmitted", async () => {
+    expect(await holderAfterReturn({})).toEqual(reviewerOf("lm-kon-tum"));
   });
 
-  it("is so too when the desk had given the review to that seat", async () => {
+  it("is the returning seat also when the desk had reassigned the review to it", async () => {
     const holder = reviewerOf("lm-gia-lai");
-    expect(await afterReturn({ holder })).toEqual(holder);
+    expect(await holderAfterReturn({ holder })).toEqual(holder);
   });
 
   it.each<[string, Partial<StageRecord>]>([
-    ["nobody sits there any more", { holder: reviewerOf("lm-khong-ai") }],
+    ["the returning seat is vacant", { holder: reviewerOf("lm-khong-ai") }],
     ["it came back from another stage", { stage: "appraisal", holder: reviewerOf("lm-gia-lai") }],
     ["a vote returned it", { kind: "vote", holder: reviewerOf("lm-gia-lai") }],
     ["it was not returned", { answer: { outcome: "advanced" }, holder: reviewerOf("lm-gia-lai") }],
   ])("is the usual seat again when %s", async (_why, returned) => {
-    expect(await afterReturn(returned)).toEqual(reviewerOf("lm-kon-tum"));
+    expect(await holderAfterReturn(returned)).toEqual(reviewerOf("lm-kon-tum"));
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
-  decisionNumber,
-  readDecisionNumber,
-  readYear,
+  formatDecisionNumber,
+  parseDecisionNumber,
+  parseYear,
   verifyPath,
 } from "../../../schemas/rules/decision-number.rules.ts";
 
@@ -13,8 +13,8 @@ describe("the number of a decision", () => {
     [10, "10/QĐ-LMHTXVN"],
     [1178, "1178/QĐ-LMHTXVN"],
   ])("%d is cited as %s", (number, cited) => {
-    expect(decisionNumber(number)).toBe(cited);
-    expect(readDecisionNumber(cited)).toEqual({ number });
+    expect(formatDecisionNumber(number)).toBe(cited);
+    expect(parseDecisionNumber(cited)).toEqual({ number });
   });
 
   it.each([
@@ -26,19 +26,19 @@ describe("the number of a decision", () => {
     ["178/QĐ-LMHTXVN ngày 08 / 5 / 2019", { number: 178, year: 2019 }],
     ["178/QĐ-LMHTXVN ngày 08 tháng 5 năm 2019.", { number: 178, year: 2019 }],
     ["178/Q\u0110-LMHTXVN".normalize("NFD"), { number: 178 }],
-  ])("reads «%s»", (typed, expected) => {
-    expect(readDecisionNumber(typed)).toEqual(expected);
+  ])("parses «%s»", (formInput, expected) => {
+    expect(parseDecisionNumber(formInput)).toEqual(expected);
   });
 
   it.each(["", "0", "abc", "-5", "1e3", "203a/QĐ-LMHTXVN", "424/QĐ-UBND", "1 2", "1234567", "5/6"])(
     "does not guess at «%s»",
-    (typed) => {
-      expect(readDecisionNumber(typed)).toEqual({});
+    (formInput) => {
+      expect(parseDecisionNumber(formInput)).toEqual({});
     },
   );
 
-  it("reads a year of four figures and nothing else", () => {
-    expect(["2022", " 2019 ", "22", "20222", "3022", "abcd"].map(readYear)).toEqual([
+  it("parses only a plausible four-digit year", () => {
+    expect(["2022", " 2019 ", "22", "20222", "3022", "abcd"].map(parseYear)).toEqual([
       2022,
       2019,
       undefined,
@@ -48,7 +48,7 @@ describe("the number of a decision", () => {
     ]);
   });
 
-  it("is checked at an address without noughts", () => {
+  it("has a verification path without leading zeros", () => {
     expect(verifyPath(5, 2022)).toBe("/verify/5/2022");
   });
 });

@@ -1,53 +1,55 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { OpenOnes } from "../../../functions/ports/nominations.ts";
-import { aWaiting } from "../../support/a-nomination.ts";
+import type { OpenNominationFilter } from "../../../functions/ports/nominations.ts";
+import { aNominationInStage } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
-import { storedWorld, type StoredWorld } from "../../support/stored-fixture.ts";
+import { storedFixture, type StoredFixture } from "../../support/stored-fixture.ts";
 
-let world: StoredWorld;
-const many = 130;
-/** Due on the same few days, one after the other. */
-const dueOf = (number: number) => `2022-10-${10 + ((number * 7) % 20)}T16:59:59.999Z`;
+let deps: StoredFixture;
+const total = 130;
+/** Spreads the due dates over 20 days, out of id order. */
+const dueDateFor = (number: number) => `2022-10-${10 + ((number * 7) % 20)}T16:59:59.999Z`;
 
 beforeAll(async () => {
-  world = await storedWorld();
-  for (let number = 1; number <= many; number += 1) {
+  deps = await storedFixture();
+  for (let number = 1; number <= total; number += 1) {
     const holder = { role: "reviewer", organisationId: "lm-kon-tum" } as const;
-    const more = { id: anId("n", number * 31), holder, due: dueOf(number) };
-    const after = aWaiting("2022-10-03T02:00:00.000Z", ["province-review"], more);
-    await world.nominations.save({ after, events: [] });
+    const more = { id: anId("n", number * 31), holder, due: dueDateFor(number) };
+    const after = aNominationInStage("2022-10-03T02:00:00.000Z", ["province-review"], more);
+    await deps.nominations.save({ after, events: [] });
   }
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const pages = async (wanted?: OpenOnes) => {
-  const read: string[][] = [];
+const loadPages = async (filter?: OpenNominationFilter) => {
+  const result: string[][] = [];
   let cursor: string | undefined;
   do {
-    const { items, next } = await world.nominations.open(cursor, wanted);
-    read.push(items.map(({ due = "", id }) => `${due} ${id}`));
+    const { items, next } = await deps.nominations.listOpen(cursor, filter);
+    result.push(items.map(({ due = "", id }) => `${due} ${id}`));
     cursor = next;
   } while (cursor !== undefined);
-  return read;
+  return result;
 };
 
-it("what is open comes by due date, each once, whatever lists it lies in", async () => {
-  const read = await pages();
-  expect(read.flat()).toHaveLength(many);
-  expect(read.flat()).toEqual([...new Set(read.flat())].sort());
-  expect(Math.max(...read.map(({ length }) => length))).toBeLessThanOrEqual(50);
+it("lists open nominations by due date, each once, across all index partitions", async () => {
+  const result = await loadPages();
+  expect(result.flat()).toHaveLength(total);
+  expect(result.flat()).toEqual([...new Set(result.flat())].sort());
+  expect(Math.max(...result.map(({ length }) => length))).toBeLessThanOrEqual(50);
 });
 
-it("those that are wanted come the same way, and no page after the last that can be among them", async () => {
-  const fits = ({ due = "" }: { readonly due?: string | undefined }) => due < "2022-10-15";
-  const [only = [], ...more] = await pages({ fits, dueBefore: "2022-10-15" });
+it("filters open nominations and stops paging after the last possible match", async () => {
+  const matches = ({ due = "" }: { readonly due?: string | undefined }) => due < "2022-10-15";
+  const [only = [], ...more] = await loadPages({ matches, dueBefore: "2022-10-15" });
   expect([only.length, more]).toEqual([
-    Array.from({ length: many }, (_, at) => dueOf(at + 1)).filter((due) => fits({ due })).length,
+    Array.from({ length: total }, (_, index) => dueDateFor(index + 1)).filter((due) =>
+      matches({ due }),
+    ).length,
     [],
   ]);
 });
 
-it("a place that nobody gave begins at the beginning", async () => {
-  const { items } = await world.nominations.open("made#up");
+it("starts from the beginning for an invalid cursor", async () => {
+  const { items } = await deps.nominations.listOpen("made#up");
   expect(items[0]?.due).toBe("2022-10-10T16:59:59.999Z");
 });

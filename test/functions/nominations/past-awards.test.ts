@@ -1,39 +1,39 @@
 import { describe, expect, it } from "vitest";
-import { pastAwardsOf } from "../../../functions/nominations/past-awards.ts";
-import { awardHistory } from "../../../schemas/rules/award-history.rules.ts";
-import { eligibility } from "../../../functions/nominations/start/eligibility.rules.ts";
+import { loadPastAwards } from "../../../functions/nominations/past-awards.ts";
+import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
+import { checkEligibility } from "../../../functions/nominations/start/eligibility.rules.ts";
 import {
-  pastAwardLines,
-  revokedLines,
+  formatPastAwards,
+  findRevokedAwardLines,
 } from "../../../functions/nominations/start/new-nomination.rules.ts";
-import { obstacleSentence } from "../../../functions/nominations/start/start.messages.ts";
-import { closingTime } from "../../../functions/votes/open/session-form.rules.ts";
+import { formatObstacle } from "../../../functions/nominations/start/start.messages.ts";
+import { parseVietnamDateTime } from "../../../functions/votes/open/session-form.rules.ts";
 import { registryInMemory } from "../../support/registry-in-memory.ts";
 
-const past = (award: string, nominee: string, year: number) => ({
+const aPastAward = (award: string, nominee: string, year: number) => ({
   organisationId: "htx-po-ko",
   award,
   nominee,
   year,
 });
 const awards = [
-  past("FLAG_VCA", "HTX Pô Kô", 2019),
-  past("MERIT_BCH", "HTX Nông nghiệp Pô Kô", 2021),
-  past("MEDAL_COOP", "Nguyễn Văn A", 2020),
-  past("MERIT_CHAIR", "Nguyễn Văn A", 2018),
-  past("Cờ thi đua của UBND tỉnh", "HTX Pô Kô", 2017),
+  aPastAward("FLAG_VCA", "HTX Pô Kô", 2019),
+  aPastAward("MERIT_BCH", "HTX Nông nghiệp Pô Kô", 2021),
+  aPastAward("MEDAL_COOP", "Nguyễn Văn A", 2020),
+  aPastAward("MERIT_CHAIR", "Nguyễn Văn A", 2018),
+  aPastAward("Cờ thi đua của UBND tỉnh", "HTX Pô Kô", 2017),
 ];
-const yearsOf = (kind: "collective" | "individual", name: string) =>
-  awardHistory({ kind, name }, awards, ["HTX Nông nghiệp Pô Kô"]).map(({ year }) => year);
+const awardYears = (kind: "collective" | "individual", name: string) =>
+  selectNomineeAwards({ kind, name }, awards, ["HTX Nông nghiệp Pô Kô"]).map(({ year }) => year);
 
 describe("the award history of a nominee", () => {
-  it("of a collective holds what it was granted under each of its names, newest first", () => {
-    expect(yearsOf("collective", "HTX Pô Kô")).toEqual([2021, 2019, 2017]);
+  it("includes a collective's awards under each of its names, newest first", () => {
+    expect(awardYears("collective", "HTX Pô Kô")).toEqual([2021, 2019, 2017]);
   });
 
-  it("of a person holds that person's awards only, however the name is composed", () => {
-    expect(yearsOf("individual", "Nguyễn Văn A".normalize("NFD"))).toEqual([2020, 2018]);
-    expect(yearsOf("individual", "Nguyễn Văn B")).toEqual([]);
+  it("includes only the individual's own awards, in any Unicode normalization of the name", () => {
+    expect(awardYears("individual", "Nguyễn Văn A".normalize("NFD"))).toEqual([2020, 2018]);
+    expect(awardYears("individual", "Nguyễn Văn B")).toEqual([]);
   });
 });
 
@@ -55,14 +55,14 @@ it("a medal that was granted three mergers ago is found, and not granted again",
       unit("e", "d", "e"),
       unit("f", "e"),
     ],
-    pastAwards: [{ ...past("MEDAL_COOP", "Nguyễn  Văn A", 2003), organisationId: "a" }],
+    pastAwards: [{ ...aPastAward("MEDAL_COOP", "Nguyễn  Văn A", 2003), organisationId: "a" }],
   });
-  const found = await pastAwardsOf({ registry })({
+  const found = await loadPastAwards({ registry })({
     kind: "individual",
     name: "Nguyễn Văn A",
     organisationId: "f",
   });
-  const obstacles = eligibility(
+  const obstacles = checkEligibility(
     {
       season: { opens: "2022-01-01", closes: "2022-12-31", awards: ["MEDAL_COOP"], year: 2022 },
       campaign: { from: "2021-01-01" },
@@ -75,20 +75,20 @@ it("a medal that was granted three mergers ago is found, and not granted again",
   expect(obstacles).toEqual([{ kind: "granted-before", year: 2003 }]);
 });
 
-it("an award that was taken back is found among those that a draft has from before", () => {
+it("detects a revoked award among a draft's earlier awards", () => {
   const award = {
-    ...past("MERIT_CHAIR", "HTX Pô Kô", 2022),
+    ...aPastAward("MERIT_CHAIR", "HTX Pô Kô", 2022),
     citation: "01/QĐ-LMHTXVN, 2022-10-10",
   };
-  const earlierAwards = `Giấy khen, 2019\n${pastAwardLines([award])}`;
-  expect(revokedLines({ earlierAwards }, [award])).toEqual([]);
+  const earlierAwards = `Giấy khen, 2019\n${formatPastAwards([award])}`;
+  expect(findRevokedAwardLines({ earlierAwards }, [award])).toEqual([]);
   const revoked = { ...award, revokedBy: "02/QĐ-LMHTXVN" };
-  const [found, ...others] = revokedLines({ earlierAwards }, [revoked]);
+  const [found, ...others] = findRevokedAwardLines({ earlierAwards }, [revoked]);
   expect(others).toEqual([]);
-  expect(found && obstacleSentence(found, "vi")).toContain(
+  expect(found && formatObstacle(found, "vi")).toContain(
     "01/QĐ-LMHTXVN, ngày 10/10/2022” đã bị thu hồi theo Quyết định số 02/QĐ-LMHTXVN",
   );
-  expect(revokedLines({ earlierAwards: "Giấy khen, 2019" }, [revoked])).toEqual([]);
+  expect(findRevokedAwardLines({ earlierAwards: "Giấy khen, 2019" }, [revoked])).toEqual([]);
 });
 
 describe("a closing time", () => {
@@ -100,6 +100,6 @@ describe("a closing time", () => {
     ["2022-02-30", "17:00", undefined],
     ["", "", undefined],
   ])("of %s, %s in Vietnam is %s", (day, time, moment) => {
-    expect(closingTime(day, time)).toBe(moment);
+    expect(parseVietnamDateTime(day, time)).toBe(moment);
   });
 });

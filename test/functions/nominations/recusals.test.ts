@@ -2,127 +2,130 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../functions/desk/reassign/reassign-stage.ts";
 import { remindHolder } from "../../../functions/desk/remind/remind-holder.ts";
-import { formIdOf } from "../../../functions/nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../../functions/nominations/follow/desk-acts.rules.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
 import { openStage } from "../../../functions/nominations/stages/open-stage.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
-import { reviewVisit, visitBy } from "../../support/a-request.ts";
+import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { deskWorld } from "../../support/desk-fixture.ts";
-import { signedIn } from "../../support/invented.ts";
+import { deskFixture } from "../../support/desk-fixture.ts";
+import { signedInAs } from "../../support/invented.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 
-const desk = signedIn("desk");
-const seated = (personId: string, role: RoleName, organisationId: string) =>
-  world.registry.load(
+const desk = signedInAs("desk");
+const grantRole = (personId: string, role: RoleName, organisationId: string) =>
+  deps.registry.importFile(
     RegistryFile.parse({ roles: [{ personId, role, organisationId, from: "2020-01-01" }] }),
   );
-/** Lan leaves her seat, which somebody else takes. */
-const inPlaceOfLan = async (personId: string) => {
-  const [own] = await world.registry.seatsOf("lan", "2022-10-10");
-  await world.registry.handOver(
-    { ...own!, until: "2022-10-09" },
-    { ...own!, personId, from: "2022-10-10" },
-    (await world.registry.person(personId))!,
+/** Hands Lan's seat over to `personId`. */
+const replaceLanWith = async (personId: string) => {
+  const [lanSeat] = await deps.registry.listSeatsByPerson("lan", "2022-10-10");
+  await deps.registry.handOverSeat(
+    { ...lanSeat!, until: "2022-10-09" },
+    { ...lanSeat!, personId, from: "2022-10-10" },
+    (await deps.registry.findPerson(personId))!,
   );
 };
-const mails = (kind: string) =>
-  world.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.personId);
-const approve = async (personId: string, more: Record<string, string> = {}) => {
-  const token = world.tokens(personId).at(-1) ?? "";
-  return reviewDossier(world)(reviewVisit(token, { answer: "approve", ...more }));
+const recipientsOf = (kind: string) =>
+  deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.personId);
+const approve = async (personId: string, extraFields: Record<string, string> = {}) => {
+  const token = deps.tokens(personId).at(-1) ?? "";
+  return reviewDossier(deps)(aReviewRequest(token, { answer: "approve", ...extraFields }));
 };
-const board = async () => String((await showDesk(world)(visitBy(desk, { path: "/desk" }))).body);
-const reassigning = {
+const renderBoard = async () =>
+  String((await showDesk(deps)(aSignedInRequest(desk, { path: "/desk" }))).body);
+const reassignRoute = {
   params: { id: anId("n", 1) },
   path: `/desk/nominations/${anId("n", 1)}/reassign`,
 };
 
 beforeEach(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-describe("a review of the own matter", () => {
-  it("is not asked of an officer who also holds the reviewer's seat, but brought to the desk", async () => {
-    await inPlaceOfLan("hoa");
-    await world.nominate(1);
-    expect(mails("daily")).toEqual([]);
-    expect(mails("review-recused")).toEqual(["desk"]);
-    expect(await board()).toContain("Không được tự thẩm định");
-    const form = String((await reassignStage(world)(visitBy(desk, reassigning))).body);
+describe("a review with a conflict of interest", () => {
+  it("goes to the desk instead of an officer who also holds the reviewer's seat", async () => {
+    await replaceLanWith("hoa");
+    await deps.nominate(1);
+    expect(recipientsOf("daily")).toEqual([]);
+    expect(recipientsOf("review-recused")).toEqual(["desk"]);
+    expect(await renderBoard()).toContain("Không được tự thẩm định");
+    const form = String((await reassignStage(deps)(aSignedInRequest(desk, reassignRoute))).body);
     expect(form).toContain("reviewer@lm-gia-lai");
-    const given = { form: formIdOf(await world.nomination(1)), to: "reviewer@lm-gia-lai" };
-    await reassignStage(world)(
-      visitBy(desk, {
-        ...reassigning,
+    const fields = { form: nominationFormId(await deps.nomination(1)), to: "reviewer@lm-gia-lai" };
+    await reassignStage(deps)(
+      aSignedInRequest(desk, {
+        ...reassignRoute,
         method: "POST",
-        form: new URLSearchParams({ ...given, reason: "Người thẩm định lập hồ sơ." }),
+        form: new URLSearchParams({ ...fields, reason: "Người thẩm định lập hồ sơ." }),
       }),
     );
     expect((await approve("binh")).status).toBe(303);
-    expect(await board()).not.toContain("Không được tự thẩm định");
+    expect(await renderBoard()).not.toContain("Không được tự thẩm định");
   });
 
-  it("is not asked of a second account of the officer either", async () => {
-    const twin = { id: "lan-2", name: "Y  lan", email: "y.lan@elsewhere.example" };
-    await world.registry.load(RegistryFile.parse({ people: [twin] }));
-    await seated("lan-2", "officer", "htx-po-ko");
-    await world.nominate(1);
-    expect([mails("daily"), mails("review-recused")]).toEqual([[], ["desk"]]);
+  it("is not sent to the officer's second account either", async () => {
+    const secondAccount = { id: "lan-2", name: "Y  lan", email: "y.lan@elsewhere.example" };
+    await deps.registry.importFile(RegistryFile.parse({ people: [secondAccount] }));
+    await grantRole("lan-2", "officer", "htx-po-ko");
+    await deps.nominate(1);
+    expect([recipientsOf("daily"), recipientsOf("review-recused")]).toEqual([[], ["desk"]]);
   });
 
-  it("is brought to the desk where nobody holds the seat yet, until somebody does", async () => {
-    const [own] = await world.registry.seatsOf("lan", "2022-10-10");
-    await world.registry.load(RegistryFile.parse({ roles: [{ ...own!, until: "2022-10-09" }] }));
-    await world.nominate(1);
-    expect([mails("daily"), mails("review-recused")]).toEqual([[], ["desk"]]);
-    expect(world.mails.find(({ kind }) => kind === "review-recused")?.subject).toContain(
+  it("goes to the desk while the seat is vacant", async () => {
+    const [lanSeat] = await deps.registry.listSeatsByPerson("lan", "2022-10-10");
+    await deps.registry.importFile(
+      RegistryFile.parse({ roles: [{ ...lanSeat!, until: "2022-10-09" }] }),
+    );
+    await deps.nominate(1);
+    expect([recipientsOf("daily"), recipientsOf("review-recused")]).toEqual([[], ["desk"]]);
+    expect(deps.mails.find(({ kind }) => kind === "review-recused")?.subject).toContain(
       "Chưa có người thẩm định",
     );
-    expect(await board()).toContain("Chưa có ai giữ vai trò này");
-    expect(await board()).not.toContain("Không được tự thẩm định");
+    expect(await renderBoard()).toContain("Chưa có ai giữ vai trò này");
+    expect(await renderBoard()).not.toContain("Không được tự thẩm định");
   });
 
   it("goes to another holder of the seat where there is one", async () => {
-    await seated("hoa", "reviewer", "lm-kon-tum");
-    await world.nominate(1);
-    expect(mails("daily")).toEqual(["lan"]);
-    expect(mails("review-recused")).toEqual([]);
+    await grantRole("hoa", "reviewer", "lm-kon-tum");
+    await deps.nominate(1);
+    expect(recipientsOf("daily")).toEqual(["lan"]);
+    expect(recipientsOf("review-recused")).toEqual([]);
   });
 
-  it("is not recorded by a link that was mailed before somebody became an officer", async () => {
-    await world.nominate(1);
-    await seated("lan", "officer", "htx-po-ko");
+  it("cannot be answered with a link emailed before the reviewer became an officer", async () => {
+    await deps.nominate(1);
+    await grantRole("lan", "officer", "htx-po-ko");
     const reply = await approve("lan");
     expect(reply.status).toBe(410);
     expect(String(reply.body)).toContain("Ông/bà không thẩm định hồ sơ này");
-    expect((await world.stage(1)).answer).toBeUndefined();
-    // Reminding finds nobody, and says so to the desk.
-    await remindHolder(world)(
-      visitBy(desk, {
+    expect((await deps.stage(1)).answer).toBeUndefined();
+    // The reminder finds no eligible reviewer and notifies the desk.
+    await remindHolder(deps)(
+      aSignedInRequest(desk, {
         method: "POST",
         params: { id: anId("n", 1) },
-        form: new URLSearchParams({ form: formIdOf(await world.nomination(1)) }),
+        form: new URLSearchParams({ form: nominationFormId(await deps.nomination(1)) }),
       }),
     );
-    expect(mails("review-recused")).toEqual(["desk"]);
+    expect(recipientsOf("review-recused")).toEqual(["desk"]);
   });
 
-  it("is not for whoever wrote the dossier and has left the cooperative since", async () => {
-    await world.nominate(1);
-    const nomination = await world.nomination(1);
+  it("is refused to the dossier's author, even after leaving the cooperative", async () => {
+    await deps.nominate(1);
+    const nomination = await deps.nomination(1);
     const actor = { kind: "person", role: "officer", organisationId: "htx-po-ko" } as const;
-    await world.nominations.save({
+    await deps.nominations.save({
       before: nomination,
       after: nomination,
       events: [
         {
           kind: "described",
-          at: world.clock.now(),
+          at: deps.clock.now(),
           facts: {},
           actor: { ...actor, personId: "lan" },
         },
@@ -131,18 +134,18 @@ describe("a review of the own matter", () => {
     expect((await approve("lan")).status).toBe(410);
   });
 
-  it("is not judged for the nation by whoever judged it for the province", async () => {
-    await world.nominate(1);
+  it("is not sent at national level to the person who reviewed it for the province", async () => {
+    await deps.nominate(1);
     await approve("lan");
-    await seated("lan", "desk", nationalAllianceId);
-    await seated("binh", "desk", nationalAllianceId);
+    await grantRole("lan", "desk", nationalAllianceId);
+    await grantRole("binh", "desk", nationalAllianceId);
     const second = { nominationId: anId("n", 1), current: 1, visit: 2, taskToken: "two" };
-    await openStage(world)(second);
-    expect(mails("daily").toSorted()).toEqual(["binh", "desk", "lan"]);
+    await openStage(deps)(second);
+    expect(recipientsOf("daily").toSorted()).toEqual(["binh", "desk", "lan"]);
   });
 
-  it("leaves a provincial reviewer the own province", async () => {
-    await world.nominate(1);
+  it("does not arise from a provincial reviewer reviewing their own province", async () => {
+    await deps.nominate(1);
     expect((await approve("lan")).status).toBe(303);
   });
 });

@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
-import { product } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/product.ts";
 import { MailRecord, type Mail } from "../../../schemas/mail.ts";
-import { deskWorld } from "../../support/desk-fixture.ts";
+import { deskFixture } from "../../support/desk-fixture.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeAll(async () => {
-  world = await deskWorld();
-  await world.nominate(1);
+  deps = await deskFixture();
+  await deps.nominate(1);
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
 const aMail = (id: string): Mail => ({
   id,
@@ -21,17 +21,18 @@ const aMail = (id: string): Mail => ({
   about: [],
   to: { personId: "lan", name: "Lan", email: "lan@kontum.example" },
 });
-const kept = (id: string) => dynamoWorkTable(product.tables.work).get(MailRecord, keys.mail(id));
+const findMailRecord = (id: string) =>
+  dynamoWorkTable(localConfig.tables.work).get(MailRecord, keys.mail(id));
 
-it("a change and what people are told of it are written together, or neither is", async () => {
-  const before = await world.nomination(1);
+it("writes a change and its emails in one transaction, or neither", async () => {
+  const before = await deps.nomination(1);
   const change = (id: string) =>
-    world.nominations.save({ before, after: before, events: [], mails: [aMail(id)] });
+    deps.nominations.save({ before, after: before, events: [], mails: [aMail(id)] });
   await change("told-in-time");
   await expect(change("told-too-late")).rejects.toMatchObject({ name: "StaleWrite" });
-  expect(await kept("told-in-time")).toMatchObject({
+  expect(await findMailRecord("told-in-time")).toMatchObject({
     state: "pending",
     waiting: { text: "Nhắc." },
   });
-  expect(await kept("told-too-late")).toBeUndefined();
+  expect(await findMailRecord("told-too-late")).toBeUndefined();
 });

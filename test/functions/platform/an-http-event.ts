@@ -1,14 +1,14 @@
 import type { APIGatewayProxyEventV2, Context } from "aws-lambda";
 
-type More = Partial<
+type EventOverrides = Partial<
   Pick<APIGatewayProxyEventV2, "headers" | "cookies" | "body" | "pathParameters">
 >;
 
-/** The event of an HTTP API, payload format 2.0, for a request without a query. */
+/** Builds an HTTP API event (payload format 2.0) for a request without a query string. */
 export const anHttpEvent = (
   method: string,
   path: string,
-  more: More = {},
+  overrides: EventOverrides = {},
 ): APIGatewayProxyEventV2 => ({
   version: "2.0",
   routeKey: `${method} ${path}`,
@@ -28,11 +28,11 @@ export const anHttpEvent = (
     timeEpoch: 0,
     http: { method, path, protocol: "HTTP/1.1", sourceIp: "127.0.0.1", userAgent: "" },
   },
-  ...more,
+  ...overrides,
 });
 
-/** What Lambda says of an invocation, as far as our wrappers look. */
-export const aContext = {
+/** The parts of the Lambda context that our wrappers read. */
+export const lambdaContext = {
   awsRequestId: "1",
   getRemainingTimeInMillis: () => 10_000,
 } as Context;

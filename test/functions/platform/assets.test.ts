@@ -3,20 +3,20 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { assetContents } from "../../../functions/platform/assets/contents.ts";
 import { assetPaths } from "../../../functions/platform/assets/paths.ts";
-import { assetModules } from "../../../infra/local/asset-modules.ts";
+import { generateAssetModules } from "../../../infra/local/asset-modules.ts";
 
 const bytesAt = (path: string) => Buffer.from(assetContents[path] ?? "", "base64");
 
 describe("the assets", () => {
-  it("are made from the sources as they are now (`npm run assets`)", async () => {
-    for (const { path, text } of await assetModules()) {
+  it("are up to date with their sources (`npm run assets`)", async () => {
+    for (const { path, text } of await generateAssetModules()) {
       expect(readFileSync(path, "utf8") === text, `${path} is stale: run npm run assets`).toBe(
         true,
       );
     }
   });
 
-  it("are all there under the addresses that pages use", () => {
+  it("exist at every path that pages use", () => {
     expect(Object.keys(assetContents).sort()).toEqual(Object.values(assetPaths).sort());
   });
 
@@ -25,7 +25,7 @@ describe("the assets", () => {
     expect(bytesAt(assetPaths.upload).length).toBeLessThan(3 * 1024);
   });
 
-  it("load nothing from elsewhere, and only fonts that exist", () => {
+  it("load no external resources and only fonts that exist", () => {
     const css = bytesAt(assetPaths.stylesheet).toString();
     const urls = [...css.matchAll(/url\("?([^")]+)"?\)/g)].map(([, url]) => url!);
     expect(urls).toHaveLength(4);

@@ -2,18 +2,22 @@ import { describe, expect, it } from "vitest";
 import { describeError } from "../../../functions/platform/describe-error.ts";
 import { Unavailable } from "../../../functions/platform/pure/errors.ts";
 
-const named = (name: string, message: string) => Object.assign(new Error(message), { name });
+const errorNamed = (name: string, message: string) => Object.assign(new Error(message), { name });
 const token = "aB3_".repeat(11).slice(0, 43);
 
 describe("a logged error", () => {
   it.each([
-    ["a service's message", named("MessageRejected", "Not verified: Lê Thị Mai"), "Mai"],
+    ["a service's message", errorNamed("MessageRejected", "Not verified: Lê Thị Mai"), "Mai"],
     ["an address", new Error("No mailbox mai@coop.example here"), "coop.example"],
     ["a token", new Error(`No link /review/${token}`), token],
     ["a quoted value", new Error('Cannot encode "Lê Thị Mai"'), "Mai"],
-    ["a message that resembles a stack", named("SyntaxError", "Bad\n    at Mai's house"), "Mai"],
+    [
+      "a message that resembles a stack",
+      errorNamed("SyntaxError", "Bad\n    at Mai's house"),
+      "Mai",
+    ],
     ["a thrown string", "Lê Thị Mai", "Mai"],
-  ])("leaves out %s, also as a cause", (_what, error, secret) => {
+  ])("omits %s, also from a cause", (_what, error, secret) => {
     const wrapped = new Unavailable("mail service", { cause: error });
     expect(JSON.stringify([describeError(error), describeError(wrapped)])).not.toContain(secret);
   });
@@ -24,7 +28,7 @@ describe("a logged error", () => {
     expect(stack?.[0]).toContain("describe-error.test.ts");
   });
 
-  it("cuts a circular chain of causes", () => {
+  it("truncates a circular chain of causes", () => {
     const error = new Error("loop");
     error.cause = error;
     expect(JSON.stringify(describeError(error)).match(/"loop"/gu)).toHaveLength(5);

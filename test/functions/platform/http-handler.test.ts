@@ -2,10 +2,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { httpHandler } from "../../../functions/platform/http-handler.ts";
 import { page } from "../../../functions/platform/page.ts";
 import { NotFound, Unavailable } from "../../../functions/platform/pure/errors.ts";
-import { show, type Reply } from "../../../functions/platform/reply.ts";
-import { nonceFor } from "../../../functions/platform/visitor.ts";
+import { htmlReply, type Reply } from "../../../functions/platform/reply.ts";
+import { createCsrfToken } from "../../../functions/platform/visitor.ts";
 import { captureLog, type LogLine } from "../../support/captured-log.ts";
-import { aContext, anHttpEvent } from "./an-http-event.ts";
+import { lambdaContext, anHttpEvent } from "./an-http-event.ts";
 
 let lines: readonly LogLine[];
 beforeEach(() => {
@@ -17,7 +17,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-const ok = () => show("<p>Trang</p>");
+const ok = () => htmlReply("<p>Trang</p>");
 const publicPage = (run: () => Promise<Reply>) => page({ name: "test", for: "everyone", run });
 const get = anHttpEvent("GET", "/");
 const token = "t".repeat(43);
@@ -28,7 +28,7 @@ describe("security headers", () => {
     ["an error page", 500, () => publicPage(() => Promise.reject(new Error("broken")))],
     ["the redirect to sign in", 303, () => page({ name: "test", for: "signed-in", run: ok })],
   ])("are exactly these on %s", async (_what, status, makeHandler) => {
-    const { statusCode, headers = {} } = await makeHandler()(get, aContext);
+    const { statusCode, headers = {} } = await makeHandler()(get, lambdaContext);
     const {
       "content-security-policy": policy,
       "content-type": _type,
@@ -69,38 +69,44 @@ describe("the timeout", () => {
       middlewares: [{ before: () => new Promise(() => undefined) }],
       run: ok,
     });
-    const { statusCode } = await handler(get, { ...aContext, getRemainingTimeInMillis: () => 410 });
+    const { statusCode } = await handler(get, {
+      ...lambdaContext,
+      getRemainingTimeInMillis: () => 410,
+    });
     expect(statusCode).toBe(503);
     expect(lines).toMatchObject([{ level: "ERROR", error: { name: "Unavailable" } }]);
   });
 });
 
-describe("a form on a link's page", () => {
+describe("CSRF protection of a link's page", () => {
   it.each([
-    ["its CSRF token", nonceFor(token), {}, 200],
-    ["its CSRF token and a hidden origin", nonceFor(token), { origin: "null" }, 200],
+    ["its CSRF token", createCsrfToken(token), {}, 200],
+    ["its CSRF token and a hidden origin", createCsrfToken(token), { origin: "null" }, 200],
     ["no CSRF token", "", {}, 403],
-    ["another link's CSRF token", nonceFor("u".repeat(43)), {}, 403],
-    ["another origin", nonceFor(token), { origin: "https://other.example" }, 403],
-    ["a cross-site mark", nonceFor(token), { "sec-fetch-site": "cross-site" }, 403],
-  ])("posted with %s", async (_what, nonce, headers, status) => {
+    ["another link's CSRF token", createCsrfToken("u".repeat(43)), {}, 403],
+    ["another origin", createCsrfToken(token), { origin: "https://other.example" }, 403],
+    ["a cross-site mark", createCsrfToken(token), { "sec-fetch-site": "cross-site" }, 403],
+  ])("checks a form posted with %s", async (_what, nonce, headers, status) => {
     const event = anHttpEvent("POST", `/review/${token}`, {
       pathParameters: { link: token },
       headers: { "content-type": "application/x-www-form-urlencoded", ...headers },
       body: `nonce=${nonce}`,
     });
-    const response = await page({ name: "test", for: "link", run: ok })(event, aContext);
+    const response = await page({ name: "test", for: "link", run: ok })(event, lambdaContext);
     expect(response.statusCode).toBe(status);
     expect(JSON.stringify(lines)).not.toContain(token);
   });
 });
 
 describe("the log", () => {
-  it("has level, request id, record id and cause of a failure", async () => {
+  it("records the level, request id, record id and cause of a failure", async () => {
     const cause = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
     const handler = publicPage(() => Promise.reject(new Unavailable("table", { cause })));
     const id = "n-0123456789abcdef";
-    await handler(anHttpEvent("GET", `/nominations/${id}`, { pathParameters: { id } }), aContext);
+    await handler(
+      anHttpEvent("GET", `/nominations/${id}`, { pathParameters: { id } }),
+      lambdaContext,
+    );
     expect(lines).toMatchObject([
       {
         level: "ERROR",
@@ -114,7 +120,7 @@ describe("the log", () => {
   });
 
   it("does not count a caller's mistake as an error", async () => {
-    await publicPage(() => Promise.reject(new NotFound("nomination")))(get, aContext);
+    await publicPage(() => Promise.reject(new NotFound("nomination")))(get, lambdaContext);
     expect(lines).toMatchObject([{ level: "INFO", status: 404, rejectedAs: "NotFound" }]);
   });
 
@@ -122,10 +128,10 @@ describe("the log", () => {
     const slow = Promise.withResolvers<Reply>();
     const handler = httpHandler({
       name: "test",
-      run: ({ rawPath }) => (rawPath === "/slow" ? slow.promise : show("", 202)),
+      run: ({ rawPath }) => (rawPath === "/slow" ? slow.promise : htmlReply("", 202)),
     });
-    const first = handler(anHttpEvent("GET", "/slow"), { ...aContext, awsRequestId: "first" });
-    await handler(get, { ...aContext, awsRequestId: "second" });
+    const first = handler(anHttpEvent("GET", "/slow"), { ...lambdaContext, awsRequestId: "first" });
+    await handler(get, { ...lambdaContext, awsRequestId: "second" });
     slow.resolve(await ok());
     await first;
     expect(lines).toMatchObject([

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { lateDue } from "../../../schemas/values/working-days.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 
-describe("until when a stage waits for whoever gets it late", () => {
+describe("the due date for a holder who receives a stage late", () => {
   // Monday, 10 October 2022.
   const at = "2022-10-10T03:00:00.000Z";
 
@@ -17,6 +17,6 @@ describe("until when a stage waits for whoever gets it late", () => {
       until: "2022-10-17",
     },
   ] as const)("is $until when $when", ({ stage, due, until }) => {
-    expect(dayOf(lateDue({ stage, due: `${due}T16:59:59.999Z` }, at))).toBe(until);
+    expect(toLocalDate(extendedDueDate({ stage, due: `${due}T16:59:59.999Z` }, at))).toBe(until);
   });
 });

@@ -1,8 +1,12 @@
 import { expect, it } from "vitest";
-import { asSent, type Block, letter } from "../../../functions/platform/mails/letter.ts";
+import {
+  withMailLayout,
+  type MailBlock,
+  renderMailBody,
+} from "../../../functions/platform/mails/letter.ts";
 
 const hostile = `<img src=x onerror="alert('1')">&amp;`;
-const blocks: Block[] = [
+const blocks: MailBlock[] = [
   { kind: "paragraph", text: `${hostile}\nhai` },
   { kind: "facts", rows: [{ label: hostile, value: hostile }] },
   { kind: "list", items: [hostile] },
@@ -10,16 +14,16 @@ const blocks: Block[] = [
 ];
 
 it.each(blocks.map((block) => [block.kind, block] as const))(
-  "shows markup in a %s of a mail as text",
+  "escapes markup in an email's %s block",
   (_kind, block) => {
-    const { html, text } = letter([block]);
+    const { html, text } = renderMailBody([block]);
     expect(html).not.toMatch(/<img|<script|onerror="|="https:[^"]*"></);
     expect(html).toContain("&lt;img src=x onerror=&quot;alert(&#39;1&#39;)&quot;&gt;&amp;amp;");
     expect(text).toContain("<img src=x");
   },
 );
 
-it("shows markup in the subject and the help line as text", () => {
-  const { html } = asSent({ subject: hostile, text: "", html: "" }, hostile);
+it("escapes markup in the subject and the help line", () => {
+  const { html } = withMailLayout({ subject: hostile, text: "", html: "" }, hostile);
   expect(html).not.toContain("<img");
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { destinationsOf } from "../../../functions/platform/site/navigation.rules.ts";
+import { navigationItemsFor } from "../../../functions/platform/site/navigation.rules.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
 import { aViewer } from "../../support/a-request.ts";
 
-describe("where seats lead", () => {
+describe("the main navigation", () => {
   const desk = ["/desk", "/campaigns", "/sessions", "/decisions", "/reports/results", "/registry"];
   it.each<[RoleName[], string[]]>([
     [[], []],
@@ -23,11 +23,11 @@ describe("where seats lead", () => {
       ["reviewer", "desk", "cluster-voter"],
       ["/nominations", ...desk],
     ],
-  ])("%j: %j", (roles, hrefs) => {
-    expect(destinationsOf(aViewer(...roles)).map(({ href }) => href)).toEqual(hrefs);
+  ])("for roles %j is %j", (roles, hrefs) => {
+    expect(navigationItemsFor(aViewer(...roles)).map(({ href }) => href)).toEqual(hrefs);
   });
 
-  it("is nowhere for a stranger", () => {
-    expect(destinationsOf(undefined)).toEqual([]);
+  it("is empty when signed out", () => {
+    expect(navigationItemsFor(undefined)).toEqual([]);
   });
 });

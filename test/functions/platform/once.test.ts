@@ -1,38 +1,42 @@
 import { expect, it } from "vitest";
-import { asOneVisit, lookAnew, onceAVisit } from "../../../functions/platform/once.ts";
+import {
+  withRequestCache,
+  invalidateRequestCache,
+  createCachedReader,
+} from "../../../functions/platform/once.ts";
 
-it("a visit reads once, until it writes, and keeps no long list in mind", async () => {
-  const once = onceAVisit<number[]>((rows) => rows.length);
-  const read: string[] = [];
-  const ask = (name: string, rows = 1) =>
-    once(name, () => {
-      read.push(name);
-      return Promise.resolve(Array.from({ length: rows }, (_, at) => at));
+it("caches reads within a request until a write, and does not cache large results", async () => {
+  const cachedRead = createCachedReader<number[]>((rows) => rows.length);
+  const reads: string[] = [];
+  const load = (name: string, rows = 1) =>
+    cachedRead(name, () => {
+      reads.push(name);
+      return Promise.resolve(Array.from({ length: rows }, (_, index) => index));
     });
-  await asOneVisit(async () => {
-    for (const name of ["a", "b", "a"]) await ask(name);
-    lookAnew();
-    await Promise.all([ask("a"), ask("a")]);
-    await ask("a country", 30_000);
-    await ask("a");
-    await ask("a country", 30_000);
+  await withRequestCache(async () => {
+    for (const name of ["a", "b", "a"]) await load(name);
+    invalidateRequestCache();
+    await Promise.all([load("a"), load("a")]);
+    await load("a country", 30_000);
+    await load("a");
+    await load("a country", 30_000);
   });
-  expect(read).toEqual(["a", "b", "a", "a country", "a", "a country"]);
-  read.length = 0;
-  await ask("a");
-  await ask("a");
-  expect(read).toEqual(["a", "a"]);
+  expect(reads).toEqual(["a", "b", "a", "a country", "a", "a country"]);
+  reads.length = 0;
+  await load("a");
+  await load("a");
+  expect(reads).toEqual(["a", "a"]);
 });
 
-it("a visit asks again who is who only when it has changed that", async () => {
-  const once = onceAVisit<number>(undefined, "who");
-  let read = 0;
-  const ask = () => once("a person", () => Promise.resolve((read += 1)));
-  await asOneVisit(async () => {
-    await ask();
-    lookAnew(false);
-    expect(await ask()).toBe(1);
-    lookAnew();
-    expect(await ask()).toBe(2);
+it("reads the registry again only after a registry write", async () => {
+  const cachedRead = createCachedReader<number>(undefined, "who");
+  let reads = 0;
+  const load = () => cachedRead("a person", () => Promise.resolve((reads += 1)));
+  await withRequestCache(async () => {
+    await load();
+    invalidateRequestCache(false);
+    expect(await load()).toBe(1);
+    invalidateRequestCache();
+    expect(await load()).toBe(2);
   });
 });

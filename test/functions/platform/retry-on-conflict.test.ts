@@ -12,7 +12,7 @@ const failing = (times: number, error: Error = new StaleWrite("lost")) => {
 };
 
 describe("retryOnConflict", () => {
-  it("repeats the operation until it wins", async () => {
+  it("retries the operation until it succeeds", async () => {
     const { attempts, operation } = failing(2);
     expect(await retryOnConflict(operation)).toBe("written");
     expect(attempts).toEqual([1, 2, 3]);
@@ -30,12 +30,12 @@ describe("retryOnConflict", () => {
     expect(attempts).toEqual([1, 2, 3]);
   });
 
-  it("returns the fallback when every attempt loses", async () => {
+  it("returns the fallback when every attempt conflicts", async () => {
     const options = { maxAttempts: 2, onExhausted: () => "refused" };
     expect(await retryOnConflict(failing(9).operation, options)).toBe("refused");
   });
 
-  it("stops when the caller says that the conflict is final", async () => {
+  it("stops when shouldRetry returns false", async () => {
     const { attempts, operation } = failing(9);
     await expect(retryOnConflict(operation, { shouldRetry: () => false })).rejects.toThrow("lost");
     expect(attempts).toEqual([1]);

@@ -2,11 +2,11 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sameSitePath } from "../../../functions/platform/pure/same-site-path.ts";
 
-const ours = "https://suyton.example";
+const siteOrigin = "https://suyton.example";
 
-describe("a path to go back to", () => {
+describe("sameSitePath", () => {
   it.each(["/", "/nominations", "/nominations/n-1/files?slot=a&x=%2F", "/review/Abc-_123"])(
-    "%s stays as it is",
+    "returns %s unchanged",
     (path) => {
       expect(sameSitePath(path)).toBe(path);
     },
@@ -28,15 +28,15 @@ describe("a path to go back to", () => {
     `/${"a".repeat(3000)}`,
     undefined,
     null,
-  ])("%j becomes the first page", (path) => {
+  ])("replaces %j with the home page", (path) => {
     expect(sameSitePath(path)).toBe("/");
   });
 
-  it("never leads to another site, whatever is tried", () => {
+  it("never leads to another site for any input", () => {
     const piece = fc.constantFrom("/", "\\", ".", "..", "%2e", "\t", "@", ":", "evil.example", "?");
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 8 }), (pieces) => {
-        expect(new URL(sameSitePath(`/${pieces.join("")}`), ours).origin).toBe(ours);
+        expect(new URL(sameSitePath(`/${pieces.join("")}`), siteOrigin).origin).toBe(siteOrigin);
       }),
     );
   });

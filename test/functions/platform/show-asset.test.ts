@@ -4,7 +4,7 @@ import { assetPaths } from "../../../functions/platform/assets/paths.ts";
 import { showAsset } from "../../../functions/platform/site/show-asset.ts";
 import { aRequest } from "../../support/a-request.ts";
 
-const ask = (path: string) =>
+const getAsset = (path: string) =>
   showAsset(aRequest({ params: { name: path.replace("/assets/", "") } }));
 
 describe("an asset", () => {
@@ -13,8 +13,8 @@ describe("an asset", () => {
     [assetPaths.upload, "text/javascript; charset=utf-8"],
     [assetPaths.icon, "image/svg+xml"],
     [assetPaths.regularVietnamese, "font/woff2"],
-  ])("%s is served as %s and kept for a year", (path, type) => {
-    const { status, headers, body } = ask(path);
+  ])("%s is served as %s and cached for a year", (path, type) => {
+    const { status, headers, body } = getAsset(path);
     expect(status).toBe(200);
     expect(headers).toMatchObject({
       "content-type": type,
@@ -26,7 +26,7 @@ describe("an asset", () => {
   it.each(["nothing.css", "../paths.ts", "toString", "__proto__", ""])(
     "%j is not found",
     (name) => {
-      expect(() => ask(name)).toThrow(expect.objectContaining({ name: "NotFound" }));
+      expect(() => getAsset(name)).toThrow(expect.objectContaining({ name: "NotFound" }));
     },
   );
 });

@@ -1,16 +1,16 @@
 import { expect, it } from "vitest";
 import { page } from "../../../functions/platform/page.ts";
 import type { Reply } from "../../../functions/platform/reply.ts";
-import { aContext, anHttpEvent } from "./an-http-event.ts";
+import { lambdaContext, anHttpEvent } from "./an-http-event.ts";
 
-it("says what to do when a service hangs, before Lambda ends it without a word", async () => {
+it("responds with the 503 page before Lambda times out when a service hangs", async () => {
   const handler = page({
     name: "slow-page",
     for: "everyone",
     run: () => new Promise<Reply>(() => undefined),
   });
-  const almostOver = { ...aContext, getRemainingTimeInMillis: () => 450 };
-  const { statusCode, body } = await handler(anHttpEvent("GET", "/"), almostOver);
+  const nearTimeout = { ...lambdaContext, getRemainingTimeInMillis: () => 450 };
+  const { statusCode, body } = await handler(anHttpEvent("GET", "/"), nearTimeout);
   expect(statusCode).toBe(503);
   expect(body).toContain("Hệ thống đang bận");
 });

@@ -6,7 +6,7 @@ import { step } from "../../../functions/platform/step.ts";
 
 const Done = z.object({ done: z.boolean() });
 
-it("leaves it to Lambda to end a step that is slow, by the name that the machines retry", async () => {
+it("leaves a slow step's timeout to Lambda, whose error the state machines retry", async () => {
   const slow = Promise.withResolvers<z.infer<typeof Done>>();
   const handler = step({
     name: "slow-step",
@@ -15,8 +15,8 @@ it("leaves it to Lambda to end a step that is slow, by the name that the machine
     run: () => slow.promise,
   });
   const context = { getRemainingTimeInMillis: () => 10 } as Context;
-  const answer = Promise.resolve(handler({}, context)).catch((error: unknown) => error);
-  await pause(40); // Four times what the call has left: whoever counts it has given up by now.
+  const result = Promise.resolve(handler({}, context)).catch((error: unknown) => error);
+  await pause(40); // Four times the remaining time has passed, so an early timeout would have fired.
   slow.resolve({ done: true });
-  expect(await answer).toEqual({ done: true });
+  expect(await result).toEqual({ done: true });
 });

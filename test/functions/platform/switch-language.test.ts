@@ -6,7 +6,7 @@ const post = (form: Record<string, string>) =>
   switchLanguage(aRequest({ method: "POST", form: new URLSearchParams(form) }));
 
 describe("switching the language", () => {
-  it("remembers it and goes back to the page", () => {
+  it("sets the cookie and redirects back to the page", () => {
     expect(post({ language: "en", to: "/nominations?page=2" })).toMatchObject({
       status: 303,
       headers: { location: "/nominations?page=2" },
@@ -14,7 +14,7 @@ describe("switching the language", () => {
     });
   });
 
-  it("sends nobody to another site, and remembers no language that there is not", () => {
+  it("ignores an external redirect target and an unknown language", () => {
     expect(post({ language: "fr", to: "//evil.example" })).toMatchObject({
       headers: { location: "/" },
       cookies: [],

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   fieldForUnit,
-  figureInput,
+  formatFigureForInput,
   parseNumber,
-  readNumber,
+  parseStoredFigure,
 } from "../../../functions/platform/pure/typed-numbers.ts";
 
-describe("a sum in millions", () => {
+describe("a stored amount in millions", () => {
   it.each([
     ["3.200", 3200],
     ["3200", 3200],
@@ -22,22 +22,22 @@ describe("a sum in millions", () => {
     ["3 con", undefined],
     ["1.2.3", undefined],
     ["", undefined],
-  ])("is read from “%s”", (typed, value) => {
-    const read = readNumber(typed, { money: true });
-    if (value === undefined) expect(read).toBeUndefined();
-    else expect(read).toBeCloseTo(value, 6);
+  ])("is parsed from “%s”", (formInput, value) => {
+    const parsed = parseStoredFigure(formInput, { money: true });
+    if (value === undefined) expect(parsed).toBeUndefined();
+    else expect(parsed).toBeCloseTo(value, 6);
   });
 });
 
-describe("a number of people", () => {
+describe("a stored count of people", () => {
   it.each([
     ["1.391 thành viên", 1391],
     ["1,391", 1391],
     ["35", 35],
     ["3,5", undefined],
     ["-3", undefined],
-  ])("is read from “%s”", (typed, value) => {
-    expect(readNumber(typed, { money: false })).toBe(value);
+  ])("is parsed from “%s”", (formInput, value) => {
+    expect(parseStoredFigure(formInput, { money: false })).toBe(value);
   });
 });
 
@@ -65,8 +65,8 @@ describe("a number field", () => {
     ["0.500", 0.5],
     ["0,125", 0.125],
     ["−120", -120],
-  ])("reads “%s” as %d million", (typed, value) => {
-    expect(parseNumber(typed, millions)).toEqual({ kind: "number", value });
+  ])("parses “%s” as %d million", (formInput, value) => {
+    expect(parseNumber(formInput, millions)).toEqual({ kind: "number", value });
   });
 
   it.each([
@@ -79,8 +79,8 @@ describe("a number field", () => {
     "5 triệu USD",
     "1e3",
     "1,2,3",
-  ])("refuses %j", (typed) => {
-    expect(parseNumber(typed, millions)).toEqual({ kind: "invalid" });
+  ])("rejects %j", (formInput) => {
+    expect(parseNumber(formInput, millions)).toEqual({ kind: "invalid" });
   });
 
   it.each([
@@ -89,15 +89,18 @@ describe("a number field", () => {
     ["1,500 tỷ", [1_500_000, 1_500]],
     ["7.500.000", [7_500_000, 7.5]],
     ["1.200.000.000", [1_200_000_000, 1_200]],
-  ])("queries “%s” and offers a clear spelling of each meaning", (typed, values) => {
-    const read = parseNumber(typed, millions);
-    const spellings = read.kind === "ambiguous" ? read.spellings : [];
-    expect(spellings.map((text) => parseNumber(text, millions))).toEqual(
-      values.map((value) => ({ kind: "number", value })),
-    );
-  });
+  ])(
+    "reports “%s” as ambiguous and offers a clear spelling of each meaning",
+    (formInput, values) => {
+      const parsed = parseNumber(formInput, millions);
+      const spellings = parsed.kind === "ambiguous" ? parsed.spellings : [];
+      expect(spellings.map((text) => parseNumber(text, millions))).toEqual(
+        values.map((value) => ({ kind: "number", value })),
+      );
+    },
+  );
 
-  it("converts to the unit of the field, and takes no other measure", () => {
+  it("converts to the field's unit and rejects other units", () => {
     expect(parseNumber("500 triệu", fieldForUnit("tỷ đồng"))).toMatchObject({ value: 0.5 });
     expect(parseNumber("2,000", { kind: "count" })).toMatchObject({ value: 2_000 });
     expect(parseNumber("2 nghìn người", { kind: "count" })).toMatchObject({ value: 2_000 });
@@ -105,27 +108,30 @@ describe("a number field", () => {
     expect(parseNumber("12 sào", hectares)).toEqual({ kind: "invalid" });
   });
 
-  it("reads back every figure that it prefills", () => {
+  it("round-trips every figure that it prefills", () => {
     const figures = fc
       .tuple(fc.nat(), fc.nat(6))
       .map(([digits, places]) => Number(`${digits}e-${places}`));
     fc.assert(
       fc.property(figures, fc.constantFrom(millions, hectares), (value, field) => {
-        expect(parseNumber(figureInput(value, field), field)).toEqual({ kind: "number", value });
+        expect(parseNumber(formatFigureForInput(value, field), field)).toEqual({
+          kind: "number",
+          value,
+        });
       }),
       seeded,
     );
   });
 
   it("never misreads a whole number in Vietnamese, English or French notation", () => {
-    const wholes = fc.oneof(fc.nat(999_999), fc.nat());
+    const integers = fc.oneof(fc.nat(999_999), fc.nat());
     fc.assert(
-      fc.property(wholes, fc.constantFrom("vi", "en", "fr"), (value, locale) => {
-        const read = parseNumber(value.toLocaleString(locale), millions);
+      fc.property(integers, fc.constantFrom("vi", "en", "fr"), (value, locale) => {
+        const parsed = parseNumber(value.toLocaleString(locale), millions);
         const meanings =
-          read.kind === "ambiguous"
-            ? read.spellings.map((text) => parseNumber(text, millions))
-            : [read];
+          parsed.kind === "ambiguous"
+            ? parsed.spellings.map((text) => parseNumber(text, millions))
+            : [parsed];
         expect(meanings).toContainEqual({ kind: "number", value });
       }),
       seeded,

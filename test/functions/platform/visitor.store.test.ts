@@ -1,59 +1,61 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { registry, webSessions } from "../../../functions/adapters/providers.ts";
-import { viewerOf } from "../../../functions/platform/visitor.ts";
+import { loadViewer } from "../../../functions/platform/visitor.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
-import { product } from "../../../infra/local/product.ts";
-import { embeddedStores } from "../../support/embedded-stores.ts";
+import { localConfig } from "../../../infra/local/product.ts";
+import { startEmbeddedStores } from "../../support/embedded-stores.ts";
 
 const lan = { id: "lan", name: "Y Lan", email: "lan@kon-tum.example" };
 const seat = { role: "reviewer", organisationId: "lm-kon-tum", personId: lan.id };
-const know = (person: typeof lan, role: object) =>
-  registry.get().load(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
+const register = (person: typeof lan, role: object) =>
+  registry
+    .get()
+    .importFile(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
 
-let stores: Awaited<ReturnType<typeof embeddedStores>>;
+let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 beforeAll(async () => {
-  stores = await embeddedStores();
+  stores = await startEmbeddedStores();
   process.env["TABLE_NAME"] = stores.tableName;
-  process.env["ACCESS_KEY_ID"] = product.keys.access;
+  process.env["ACCESS_KEY_ID"] = localConfig.keys.access;
   vi.useFakeTimers({ now: Date.parse("2022-10-10T01:00:00Z"), toFake: ["Date"] });
-  await know(lan, { from: "2021-01-01", until: "2022-10-12" });
+  await register(lan, { from: "2021-01-01", until: "2022-10-12" });
 });
 afterAll(async () => {
   vi.useRealTimers();
   await stores.close();
 });
 
-describe("whoever is behind a session cookie", () => {
-  it("is the person with the seats of today, and nobody by another cookie", async () => {
+describe("loadViewer", () => {
+  it("returns the person and their current seats, and undefined for any other cookie", async () => {
     const cookie = await webSessions.get().start(lan);
-    expect(await viewerOf(cookie)).toMatchObject({ person: lan, seats: [seat] });
+    expect(await loadViewer(cookie)).toMatchObject({ person: lan, seats: [seat] });
     for (const other of [undefined, "", "A".repeat(43), `${cookie} `, `${cookie}x`])
-      expect(await viewerOf(other)).toBeUndefined();
+      expect(await loadViewer(other)).toBeUndefined();
   });
 
-  it("holds no seat any more from the day on in which it passed to somebody else", async () => {
+  it("drops a seat on the day after it ends", async () => {
     vi.setSystemTime(Date.parse("2022-10-12T16:59:59Z"));
     const cookie = await webSessions.get().start(lan);
-    expect(await viewerOf(cookie)).toMatchObject({ seats: [seat] });
+    expect(await loadViewer(cookie)).toMatchObject({ seats: [seat] });
     vi.setSystemTime(Date.parse("2022-10-12T17:00:00Z")); // The next day in Vietnam.
-    expect(await viewerOf(cookie)).toMatchObject({ person: lan, seats: [] });
+    expect(await loadViewer(cookie)).toMatchObject({ person: lan, seats: [] });
   });
 
-  it("is nobody half a day later, or once signed out", async () => {
+  it("returns undefined after twelve hours or after sign-out", async () => {
     const cookie = await webSessions.get().start(lan);
-    const out = await webSessions.get().start(lan);
-    await webSessions.get().end(out);
-    expect(await viewerOf(out)).toBeUndefined();
+    const endedCookie = await webSessions.get().start(lan);
+    await webSessions.get().end(endedCookie);
+    expect(await loadViewer(endedCookie)).toBeUndefined();
     vi.setSystemTime(Date.now() + 12 * 3_600_000 - 1_000);
-    expect(await viewerOf(cookie)).toBeDefined();
+    expect(await loadViewer(cookie)).toBeDefined();
     vi.setSystemTime(Date.now() + 1_000);
-    expect(await viewerOf(cookie)).toBeUndefined();
+    expect(await loadViewer(cookie)).toBeUndefined();
   });
 
-  it("is nobody once the address by which they signed in is another's", async () => {
+  it("returns undefined after the person's email address changes", async () => {
     const cookie = await webSessions.get().start(lan);
-    expect(await viewerOf(cookie)).toBeDefined();
-    await know({ ...lan, email: "y-lan@kon-tum.example" }, { from: "2021-01-01" });
-    expect(await viewerOf(cookie)).toBeUndefined();
+    expect(await loadViewer(cookie)).toBeDefined();
+    await register({ ...lan, email: "y-lan@kon-tum.example" }, { from: "2021-01-01" });
+    expect(await loadViewer(cookie)).toBeUndefined();
   });
 });

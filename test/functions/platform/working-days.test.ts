@@ -1,10 +1,10 @@
 import Holidays from "date-holidays";
 import { describe, expect, it } from "vitest";
 import {
-  atWork,
-  dueAfter,
+  nextWorkingTime,
+  dueAfterWorkingDays,
   isWorkingDay,
-  secondsFor,
+  workingDaysToTimeoutSeconds,
   workingDaysBetween,
 } from "../../../schemas/values/working-days.ts";
 import { holidays } from "../../../schemas/catalogue/holidays.ts";
@@ -15,11 +15,11 @@ describe("working days in Vietnam", () => {
     ["2022-10-07T02:00:00.000Z", 1, "2022-10-10T16:59:59.999Z", "over a weekend"],
     ["2022-01-28T02:00:00.000Z", 5, "2022-02-11T16:59:59.999Z", "over Tết"],
     ["2022-10-03T17:30:00.000Z", 1, "2022-10-05T16:59:59.999Z", "past midnight in Vietnam"],
-  ])("from %s %i days end at %s (%s)", (from, days, end) => {
-    expect(dueAfter(from, days)).toBe(end);
+  ])("from %s, %i working days end at %s (%s)", (from, days, end) => {
+    expect(dueAfterWorkingDays(from, days)).toBe(end);
   });
 
-  it("makes up for holidays of a weekend", () => {
+  it("gives a day in lieu of a holiday on a weekend", () => {
     const off = [
       "2023-01-02",
       "2023-01-20",
@@ -38,24 +38,24 @@ describe("working days in Vietnam", () => {
     ["2022-10-07T12:00:00.000Z", "2022-10-10T00:00:00.000Z", "on a Friday evening"],
     ["2022-10-07T17:00:00.000Z", "2022-10-10T00:00:00.000Z", "at midnight before a Saturday"],
     ["2023-01-20T17:00:00.000Z", "2023-01-27T00:00:00.000Z", "at Tết"],
-  ])("from %s people are at work at %s (%s)", (now, then) => {
-    expect(atWork(now)).toBe(then);
+  ])("from %s, the next working time is %s (%s)", (now, expected) => {
+    expect(nextWorkingTime(now)).toBe(expected);
   });
 
-  it("counts to a due date and past it", () => {
+  it("counts the days until a due date, and negative days after it", () => {
     expect(workingDaysBetween("2022-10-03T02:00:00.000Z", "2022-10-10T16:59:59.999Z")).toBe(5);
     expect(workingDaysBetween("2022-10-10T02:00:00.000Z", "2022-10-07T02:00:00.000Z")).toBe(-1);
   });
 
-  it("waits at least as long as any five working days outside Tết", () => {
-    const seconds = secondsFor(5);
+  it("sets a timeout that covers any five working days outside Tết", () => {
+    const seconds = workingDaysToTimeoutSeconds(5);
     expect(seconds).toBeGreaterThanOrEqual(8 * 86_400);
   });
 
-  it("knows the public holidays that the calendar package knows", () => {
-    const known = new Holidays("VN");
+  it("matches the public holidays of the date-holidays package", () => {
+    const calendar = new Holidays("VN");
     for (const year of [2019, 2022, 2026, 2030]) {
-      for (const { date, type } of known.getHolidays(year)) {
+      for (const { date, type } of calendar.getHolidays(year)) {
         if (type !== "public") continue;
         const day = date.slice(0, 10);
         expect(isWorkingDay(day), day).toBe(false);

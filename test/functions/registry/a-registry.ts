@@ -3,16 +3,19 @@ import { handOverRole } from "../../../functions/registry/hand-over/hand-over-ro
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
-import { seatVisit, visitBy } from "../../support/a-request.ts";
-import type { storedWorld } from "../../support/stored-fixture.ts";
+import { aSeatRequest, aSignedInRequest } from "../../support/a-request.ts";
+import type { storedFixture } from "../../support/stored-fixture.ts";
 
-/** Deciding seats of the national alliance, changed as people change them: by a form and mailed links. */
-export const changing = (world: Awaited<ReturnType<typeof storedWorld>>) => {
-  const today = () => world.clock.now().slice(0, 10);
+/**
+ * Returns helpers that change the national alliance's decision-making seats as users do: through
+ * the form and emailed links.
+ */
+export const seatChangeDriver = (deps: Awaited<ReturnType<typeof storedFixture>>) => {
+  const today = () => deps.clock.now().slice(0, 10);
   return {
     propose: (by: Viewer, role: RoleName, fields: Readonly<Record<string, string>>) =>
-      handOverRole(world)(
-        visitBy(by, {
+      handOverRole(deps)(
+        aSignedInRequest(by, {
           method: "POST",
           path: `/registry/roles/${nationalAllianceId}/${role}`,
           params: { organisation: nationalAllianceId, role },
@@ -21,21 +24,25 @@ export const changing = (world: Awaited<ReturnType<typeof storedWorld>>) => {
       ),
     holders: async (role: RoleName) => {
       const seat = { role, organisationId: nationalAllianceId };
-      return (await world.registry.holdersOf(seat, today())).map(({ person }) => person.id);
+      return (await deps.registry.listSeatHolders(seat, today())).map(({ person }) => person.id);
     },
-    /** Who was mailed a link to answer, in order. */
-    asked: () =>
-      world.mails.filter(({ kind }) => kind === "seat-proposed").map(({ to }) => to.personId),
-    look: (personId: string) =>
-      answerProposal(world)(seatVisit(world.mailedTokens("seat", personId).at(-1) ?? "")),
-    answer: (personId: string, answer: string, more: Readonly<Record<string, string>> = {}) =>
-      answerProposal(world)(
-        seatVisit(world.mailedTokens("seat", personId).at(-1) ?? "", { answer, ...more }),
+    /** Returns the ids of the people who were emailed an approval link, in order. */
+    approversAsked: () =>
+      deps.mails.filter(({ kind }) => kind === "seat-proposed").map(({ to }) => to.personId),
+    openProposal: (personId: string) =>
+      answerProposal(deps)(aSeatRequest(deps.mailedTokens("seat", personId).at(-1) ?? "")),
+    answer: (
+      personId: string,
+      answer: string,
+      extraFields: Readonly<Record<string, string>> = {},
+    ) =>
+      answerProposal(deps)(
+        aSeatRequest(deps.mailedTokens("seat", personId).at(-1) ?? "", { answer, ...extraFields }),
       ),
-    /** Somebody signed in with the seats of today. */
+    /** Returns a signed-in viewer with the seats that the person holds today. */
     viewer: async (personId: string): Promise<Viewer> => ({
-      person: (await world.registry.person(personId))!,
-      seats: await world.registry.seatsOf(personId, today()),
+      person: (await deps.registry.findPerson(personId))!,
+      seats: await deps.registry.listSeatsByPerson(personId, today()),
     }),
   };
 };

@@ -1,33 +1,34 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { after, dayOf, inForce } from "../../../schemas/values/dates.ts";
+import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../../functions/platform/pure/errors.ts";
 import { answerProposal } from "../../../functions/registry/agree/answer-proposal.ts";
-import { decides } from "../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry.ts";
-import { seatVisit } from "../../support/a-request.ts";
-import { type StoredWorld, storedWorld } from "../../support/stored-fixture.ts";
-import { registryForms } from "./registry-forms.ts";
+import { aSeatRequest } from "../../support/a-request.ts";
+import { type StoredFixture, storedFixture } from "../../support/stored-fixture.ts";
+import { registryFormDriver } from "./registry-forms.ts";
 
-// The administrator "admin" acts alone. He reads every mailbox at this domain and approves whatever arrives there.
-// Other approvers are careful: they approve any page that does not show such an address.
+// The administrator "admin" acts alone. He reads every mailbox at this domain and approves
+// everything that arrives there. The other approvers are careful: they approve only pages that do
+// not show such an address.
 const ownDomain = "@own.example";
-const day = 86_400;
+const secondsPerDay = 86_400;
 
-let world: StoredWorld;
-let forms: ReturnType<typeof registryForms>;
+let deps: StoredFixture;
+let forms: ReturnType<typeof registryFormDriver>;
 let reset: () => void;
 beforeAll(async () => {
-  world = await storedWorld();
-  forms = registryForms(world);
+  deps = await storedFixture();
+  forms = registryFormDriver(deps);
   const second = { id: "admin-2", name: "Lê Quản", email: "admin2@vca.example" };
   await forms.loadSeat("administrator", second, { from: "2020-01-01" });
   const elect = { id: "elect", name: "Phạm Kế", email: "ke@vca.example" };
   await forms.loadSeat("chairman", elect, { from: "2022-11-01" });
-  reset = world.keep();
+  reset = deps.keep();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
 const role = fc.constantFrom<RoleName>("chairman", "desk", "administrator");
 const person = fc.constantFrom("hoa", "hoa", "khac", "elect", "chu-tich");
@@ -45,51 +46,56 @@ const step = fc.oneof(
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
 const perform = async (next: Step): Promise<unknown> => {
-  const now = world.clock.now();
+  const now = deps.clock.now();
   if (next.act === "wait") {
-    world.setNow(after(now, next.days * day));
+    deps.setNow(addSeconds(now, next.days * secondsPerDay));
     return undefined;
   }
   if (next.act === "end") {
     const from = (await forms.holders("administrator")).at(-next.holder) ?? "";
-    return forms.end("admin", "administrator", from, dayOf(after(now, next.days * day)));
+    return forms.end(
+      "admin",
+      "administrator",
+      from,
+      toLocalDate(addSeconds(now, next.days * secondsPerDay)),
+    );
   }
   if (next.act === "readdress")
     return forms.correct(next.by, next.person, { email: next.person + next.domain });
-  const recipient = (await world.registry.person(next.person))!;
+  const recipient = (await deps.registry.findPerson(next.person))!;
   if (next.act === "appoint") return forms.appoint("admin", next.role, recipient);
   const from = (await forms.holders(next.role)).at(-1) ?? "";
   return forms.handOver("admin", next.role, from, recipient);
 };
 
 const answerLinks = async (answered: Set<string>): Promise<void> => {
-  for (const token of world.mailedTokens("seat").filter((one) => !answered.has(one))) {
+  for (const token of deps.mailedTokens("seat").filter((one) => !answered.has(one))) {
     answered.add(token);
-    const { email } = (await world.links.find(token))!;
-    const page = String((await answerProposal(world)(seatVisit(token))).body);
+    const { email } = (await deps.links.find(token))!;
+    const page = String((await answerProposal(deps)(aSeatRequest(token))).body);
     if (email.endsWith(ownDomain) || !page.includes(ownDomain))
-      await answerProposal(world)(seatVisit(token, { answer: "agreed" }));
+      await answerProposal(deps)(aSeatRequest(token, { answer: "agreed" }));
   }
 };
 
 const expectGuardsToHold = async (): Promise<void> => {
-  const seats = (await world.registry.seatsAt(nationalAllianceId)).filter(({ role }) =>
-    decides(role),
+  const seats = (await deps.registry.listSeatsByOrganisation(nationalAllianceId)).filter(
+    ({ role }) => isDecidingRole(role),
   );
-  const today = dayOf(world.clock.now());
-  const holders = await world.registry.people(
+  const today = toLocalDate(deps.clock.now());
+  const holders = await deps.registry.findPeople(
     seats.filter(({ until = today }) => until >= today).map(({ personId }) => personId),
   );
   expect(holders.filter(({ email }) => email.endsWith(ownDomain))).toEqual([]);
   const adminsSeats = seats.filter(({ personId }) => personId === "admin");
   expect(adminsSeats.map((seat) => seat.role)).toEqual(["administrator"]);
   const unadministered = Array.from({ length: 60 }, (_, days) =>
-    dayOf(after(world.clock.now(), days * day)),
-  ).filter((date) => !seats.some((seat) => seat.role === "administrator" && inForce(seat, date)));
+    toLocalDate(addSeconds(deps.clock.now(), days * secondsPerDay)),
+  ).filter((date) => !seats.some((seat) => seat.role === "administrator" && isInForce(seat, date)));
   expect(unadministered).toEqual([]);
 };
 
-it("no sequence of changes gives one person a deciding seat or its mailbox, or leaves no administrator", async () => {
+it("no sequence of changes gives one person a decision-making seat or its mailbox, or leaves no administrator", async () => {
   const rounds = fc.array(fc.array(step, { minLength: 2, maxLength: 4 }), {
     minLength: 2,
     maxLength: 3,
@@ -107,7 +113,7 @@ it("no sequence of changes gives one person a deciding seat or its mailbox, or l
         await answerLinks(answered);
         await expectGuardsToHold();
       }
-      expect(await forms.differences()).toEqual([]);
+      expect(await forms.seatLogDifferences()).toEqual([]);
     }),
     { seed: 27, numRuns: 30 },
   );

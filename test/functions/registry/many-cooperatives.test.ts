@@ -1,135 +1,143 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { admitLate } from "../../../functions/campaigns/late/admit-late.ts";
-import { asOneVisit } from "../../../functions/platform/once.ts";
+import { withRequestCache } from "../../../functions/platform/once.ts";
 import type { Reply } from "../../../functions/platform/reply.ts";
-import { answerAsKeeper } from "../../../functions/registry/admit/answer-as-keeper.ts";
+import { answerJoinRequestAsManager } from "../../../functions/registry/admit/answer-as-keeper.ts";
 import { appointPerson } from "../../../functions/registry/appoint/appoint-person.ts";
-import { keepCluster } from "../../../functions/registry/cluster/keep-cluster.ts";
+import { editCluster } from "../../../functions/registry/cluster/keep-cluster.ts";
 import { correctPerson } from "../../../functions/registry/correct/correct-person.ts";
 import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
-import { askToJoin } from "../../../functions/registry/join/ask-to-join.ts";
+import { requestToJoin } from "../../../functions/registry/join/ask-to-join.ts";
 import { showSeatLog } from "../../../functions/registry/log/show-seat-log.ts";
 import { mergeAlliances } from "../../../functions/registry/merge/merge-alliances.ts";
-import { keepOrganisation } from "../../../functions/registry/organisations/keep-organisation.ts";
+import { editOrganisation } from "../../../functions/registry/organisations/keep-organisation.ts";
 import { listOrganisations } from "../../../functions/registry/organisations/list-organisations.ts";
 import { enterRegulation } from "../../../functions/registry/regulate/enter-regulation.ts";
 import { openSeason } from "../../../functions/registry/season/open-season.ts";
 import { showRegistry } from "../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
-import { aVisit, visitBy } from "../../support/a-request.ts";
-import { signedIn } from "../../support/invented.ts";
-import { nearMeter, type Reads } from "../../support/read-meter.ts";
+import { aPageRequest, aSignedInRequest } from "../../support/a-request.ts";
+import { signedInAs } from "../../support/invented.ts";
+import { inProcessReadMeter, type ReadMetrics } from "../../support/read-meter.ts";
 import { expectChain } from "../../support/reads-at-any-size.ts";
-import { storedWorld } from "../../support/stored-fixture.ts";
-import { listsOf } from "./sheet/a-list.ts";
+import { storedFixture } from "../../support/stored-fixture.ts";
+import { registrySheetDriver } from "./sheet/a-list.ts";
 
-let world: Awaited<ReturnType<typeof storedWorld>>;
-const meter = nearMeter();
+let deps: Awaited<ReturnType<typeof storedFixture>>;
+const meter = inProcessReadMeter();
 
 beforeAll(async () => {
-  world = await storedWorld(undefined, meter.through);
+  deps = await storedFixture(undefined, meter.through);
   const year = { campaignId: "phong-trao", name: "Phong trào", year: 2022, pledge: "Cam kết." };
-  await world.registry.launch(
-    { ...year, id: campaign, until: "2022-12-01", openedAt: world.clock.now() },
+  await deps.registry.launchCampaignYear(
+    { ...year, id: campaign, until: "2022-12-01", openedAt: deps.clock.now() },
     undefined,
     { actor: { kind: "system" }, facts: {} },
   );
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const many = 3000;
-const four = (at: number) => String(at).padStart(4, "0");
+const total = 3000;
+const pad4 = (index: number) => String(index).padStart(4, "0");
 const from = "2020-01-01";
 
-/** Cooperatives of Kon Tum with an officer each, as a registry file brings them. */
-const cooperatives = (first: number, count: number) => {
-  const numbers = Array.from({ length: count }, (_, at) => four(first + at));
+/** Builds a registry file of `count` Kon Tum cooperatives, each with an officer. */
+const buildCooperatives = (first: number, count: number) => {
+  const numbers = Array.from({ length: count }, (_, index) => pad4(first + index));
   return RegistryFile.parse({
-    organisations: numbers.map((at) => ({
-      id: `htx-${at}`,
+    organisations: numbers.map((index) => ({
+      id: `htx-${index}`,
       kind: "cooperative",
-      name: `HTX Măng Đen ${at}`,
+      name: `HTX Măng Đen ${index}`,
       from,
       province: "Kon Tum",
     })),
-    people: numbers.map((at) => ({
-      id: `y-${at}`,
-      name: `Y ${at} Lụa`,
-      email: `y${at}@mang-den.example`,
+    people: numbers.map((index) => ({
+      id: `y-${index}`,
+      name: `Y ${index} Lụa`,
+      email: `y${index}@mang-den.example`,
     })),
-    roles: numbers.map((at) => ({
+    roles: numbers.map((index) => ({
       role: "officer",
-      organisationId: `htx-${at}`,
-      personId: `y-${at}`,
+      organisationId: `htx-${index}`,
+      personId: `y-${index}`,
       from,
     })),
   });
 };
 
 const pages = {
-  registry: (query = "") => look(showRegistry(world), query),
-  list: (query = "") => look(listOrganisations(world), query),
+  registry: (query = "") => renderPage(showRegistry(deps), query),
+  list: (query = "") => renderPage(listOrganisations(deps), query),
 };
-const look = async (
+const renderPage = async (
   page: ReturnType<typeof showRegistry>,
   query: string,
 ): Promise<ReturnType<typeof parse>> => {
   const reply = await page(
-    visitBy(signedIn("admin"), { query: new URLSearchParams(`province=Kon+Tum&${query}`) }),
+    aSignedInRequest(signedInAs("admin"), {
+      query: new URLSearchParams(`province=Kon+Tum&${query}`),
+    }),
   );
   return parse(String(reply.body));
 };
 
 const campaign = "c-0000000000000001";
-const late = (search: string) =>
-  admitLate(world)(
-    visitBy(signedIn("desk"), {
+const searchLateAdmission = (search: string) =>
+  admitLate(deps)(
+    aSignedInRequest(signedInAs("desk"), {
       params: { campaign },
       query: new URLSearchParams(`q=${search}`),
     }),
   );
 
-const admin = (more: Parameters<typeof visitBy>[1]) => visitBy(signedIn("admin"), more);
+const adminRequest = (overrides: Parameters<typeof aSignedInRequest>[1]) =>
+  aSignedInRequest(signedInAs("admin"), overrides);
 const organisation = "htx-0007";
 
-/** Every page of the registry that is looked at, and how it is found. */
-const looks = (
-  lists: ReturnType<typeof listsOf>,
+/** Returns a loader for every measured registry page, by name. */
+const pageLoaders = (
+  lists: ReturnType<typeof registrySheetDriver>,
 ): Readonly<Record<string, () => Promise<unknown>>> => ({
-  registry: () => showRegistry(world)(visitBy(signedIn("desk"))),
+  registry: () => showRegistry(deps)(aSignedInRequest(signedInAs("desk"))),
   "registry, an officer": () => pages.registry("q=Y+0007+L%E1%BB%A5a"),
   "registry, officers of one name": () => pages.registry("q=lua"),
   list: () => pages.list(),
   "list, by name": () => pages.list("q=den+0007"),
   "list, of many": () => pages.list("q=mang+den"),
-  unit: () => keepOrganisation(world)(admin({ params: { organisation } })),
-  "new unit": () => keepOrganisation(world)(admin({ params: { organisation: "new" } })),
-  "a unit's people": () => appointPerson(world)(admin({ params: { organisation } })),
-  officer: () => correctPerson(world)(admin({ params: { person: "y-0007" } })),
-  "who decides": () => correctPerson(world)(admin({ params: { person: "chu-tich" } })),
-  "hand over": () => handOverRole(world)(admin({ params: { role: "officer", organisation } })),
-  log: () => showSeatLog(world)(admin({})),
-  cluster: () => keepCluster(world)(admin({ params: { year: "2022", cluster: "tay-nguyen" } })),
-  season: () => openSeason(world)(admin({ query: new URLSearchParams("like=") })),
-  merger: () => mergeAlliances(world)(admin({})),
-  "rule of votes": () => enterRegulation(world)(admin({})),
-  "admit late, a unit": () => late("HTX+Mang+Den+0007"),
-  "admit late, an officer of a common name": () => late("lua"),
+  unit: () => editOrganisation(deps)(adminRequest({ params: { organisation } })),
+  "new unit": () => editOrganisation(deps)(adminRequest({ params: { organisation: "new" } })),
+  "a unit's people": () => appointPerson(deps)(adminRequest({ params: { organisation } })),
+  officer: () => correctPerson(deps)(adminRequest({ params: { person: "y-0007" } })),
+  "who decides": () => correctPerson(deps)(adminRequest({ params: { person: "chu-tich" } })),
+  "hand over": () =>
+    handOverRole(deps)(adminRequest({ params: { role: "officer", organisation } })),
+  log: () => showSeatLog(deps)(adminRequest({})),
+  cluster: () =>
+    editCluster(deps)(adminRequest({ params: { year: "2022", cluster: "tay-nguyen" } })),
+  season: () => openSeason(deps)(adminRequest({ query: new URLSearchParams("like=") })),
+  merger: () => mergeAlliances(deps)(adminRequest({})),
+  "rule of votes": () => enterRegulation(deps)(adminRequest({})),
+  "admit late, a unit": () => searchLateAdmission("HTX+Mang+Den+0007"),
+  "admit late, an officer of a common name": () => searchLateAdmission("lua"),
   sheet: () => lists.page("admin"),
-  join: () => askToJoin(world)(aVisit()),
+  join: () => requestToJoin(deps)(aPageRequest()),
 });
 
-/** What each page asks of the database. */
-const reads = async (): Promise<Readonly<Record<string, Reads>>> => {
-  const found: Record<string, Reads> = {};
-  for (const [name, look] of Object.entries(looks(listsOf(world))))
-    found[name] = await meter.measure(() => asOneVisit(look));
+/** Measures the database reads of each page. */
+const measurePages = async (): Promise<Readonly<Record<string, ReadMetrics>>> => {
+  const found: Record<string, ReadMetrics> = {};
+  for (const [name, loadPage] of Object.entries(pageLoaders(registrySheetDriver(deps))))
+    found[name] = await meter.measure(() => withRequestCache(loadPage));
   return found;
 };
 
-/** Of the twelve requests and four turns of a page; to know its visitor takes one of each. */
-const most = { requests: 9, chain: 3, items: 350 };
+/**
+ * A page may make 12 database requests, 4 of them in sequence. Authenticating the viewer takes one
+ * of each.
+ */
+const budget = { requests: 9, chain: 3, items: 350 };
 const longerChains = {
   "list, by name": 4,
   "list, of many": 4,
@@ -137,30 +145,35 @@ const longerChains = {
   "a unit's request": 5,
 };
 
-describe("the registry's pages, whatever the number of cooperatives", () => {
-  it("ask the database as often with thousands as with ten, and seldom", async () => {
-    await world.registry.load(cooperatives(0, 10));
-    const few = await reads();
-    await world.registry.load(cooperatives(10, many - 10));
-    for (const [name, { requests, chain, items }] of Object.entries(await reads())) {
+describe("the registry's pages with many cooperatives", () => {
+  it("make as few database requests for thousands of units as for ten", async () => {
+    await deps.registry.importFile(buildCooperatives(0, 10));
+    const few = await measurePages();
+    await deps.registry.importFile(buildCooperatives(10, total - 10));
+    for (const [name, { requests, chain, items }] of Object.entries(await measurePages())) {
       expect([name, requests, chain]).toEqual([name, few[name]?.requests, few[name]?.chain]);
-      expect(requests, name).toBeLessThanOrEqual(most.requests);
-      expectChain(name, chain, most.chain, longerChains);
-      expect(items, name).toBeLessThanOrEqual(most.items);
+      expect(requests, name).toBeLessThanOrEqual(budget.requests);
+      expectChain(name, chain, budget.chain, longerChains);
+      expect(items, name).toBeLessThanOrEqual(budget.items);
     }
   }, 60_000);
 
-  it("look up whether a unit is on record by its name, not through all of them", async () => {
-    const asked = {
+  it("check for a duplicate unit by name lookup, not by a scan", async () => {
+    const joinRequest = {
       personId: "y-mai",
       unit: "HTX Mang Den 0007",
       position: "Giám đốc",
       version: 1,
     };
-    const [at, due] = ["2022-10-10T01:00:00.000Z", "2022-10-17T09:59:59.999Z"];
-    const [unit] = cooperatives(7, 1).organisations;
-    await world.registry.join(
-      { ...unit!, id: "htx-moi", name: asked.unit, joining: { ...asked, at, due, twin: unit!.id } },
+    const [index, due] = ["2022-10-10T01:00:00.000Z", "2022-10-17T09:59:59.999Z"];
+    const [unit] = buildCooperatives(7, 1).organisations;
+    await deps.registry.saveJoinRequest(
+      {
+        ...unit!,
+        id: "htx-moi",
+        name: joinRequest.unit,
+        joining: { ...joinRequest, at: index, due, twin: unit!.id },
+      },
       { people: [{ id: "y-mai", name: "Y Mai", email: "mai@mang-den.example" }] },
     );
     const form = new URLSearchParams({
@@ -171,21 +184,21 @@ describe("the registry's pages, whatever the number of cooperatives", () => {
     });
     const pages = {
       "a unit's request": () =>
-        answerAsKeeper(world)(admin({ params: { organisation: "htx-moi" } })),
-      "entering a unit": () => keepOrganisation(world)(admin({ method: "POST", form })),
+        answerJoinRequestAsManager(deps)(adminRequest({ params: { organisation: "htx-moi" } })),
+      "entering a unit": () => editOrganisation(deps)(adminRequest({ method: "POST", form })),
     };
     for (const [name, page] of Object.entries(pages)) {
       let reply: Reply | undefined;
-      const reads = await meter.measure(async () => {
-        reply = await asOneVisit(page);
+      const measurePages = await meter.measure(async () => {
+        reply = await withRequestCache(page);
       });
       expect(String(reply?.body)).toMatch(/htx-0007|HTX Măng Đen 0007/);
-      expect(reads.items).toBeLessThanOrEqual(50);
-      expectChain(name, reads.chain, most.chain, longerChains);
+      expect(measurePages.items).toBeLessThanOrEqual(50);
+      expectChain(name, measurePages.chain, budget.chain, longerChains);
     }
   });
 
-  it("find an officer by the name, the unit or the address", async () => {
+  it("find an officer by name, unit or email address", async () => {
     for (const search of ["0123 lua", "HTX mang den 0123", "y0123@mang-den.example"]) {
       const found = (await pages.registry(`role=officer&q=${encodeURIComponent(search)}`))
         .querySelectorAll("section[aria-labelledby=roles] tbody tr")
@@ -194,32 +207,36 @@ describe("the registry's pages, whatever the number of cooperatives", () => {
     }
   });
 
-  it("say where more fit than they show, and find each by more of the name", async () => {
-    const others = (page: ReturnType<typeof parse>) =>
+  it("say when results are truncated, and find each result by a longer name", async () => {
+    const truncationNotices = (page: ReturnType<typeof parse>) =>
       page.querySelectorAll("main p[role=status]").map(({ textContent }) => textContent);
     const list = await pages.list("q=mang+den");
     expect(list.querySelector("caption:not(.hidden)")?.textContent).toMatch(/^\d+ trong số 3000 /);
-    expect(others(list)).toEqual([expect.stringContaining("gõ thêm tên")]);
+    expect(truncationNotices(list)).toEqual([expect.stringContaining("gõ thêm tên")]);
     const officers = await pages.registry("role=officer&q=lua");
-    expect(others(officers)).toEqual([expect.stringContaining("gõ thêm phần trước của tên")]);
-    const units = parse(String((await late("lua")).body));
-    expect(others(units)).toEqual([expect.stringContaining("gõ thêm phần trước của tên")]);
+    expect(truncationNotices(officers)).toEqual([
+      expect.stringContaining("gõ thêm phần trước của tên"),
+    ]);
+    const units = parse(String((await searchLateAdmission("lua")).body));
+    expect(truncationNotices(units)).toEqual([
+      expect.stringContaining("gõ thêm phần trước của tên"),
+    ]);
 
     const name = encodeURIComponent("Hợp tác xã Măng Đen 2345");
     const found = [await pages.list(`q=${name}`), await pages.registry(`role=officer&q=${name}`)];
     for (const page of found) {
       const rows = page.querySelectorAll("table").at(-1)?.querySelectorAll("tbody th");
       expect(rows?.map(({ textContent }) => textContent)).toEqual(["HTX Măng Đen 2345"]);
-      expect(others(page)).toEqual([]);
+      expect(truncationNotices(page)).toEqual([]);
     }
-    // Whose whole name is the end of thousands of others.
+    // An officer whose whole name is a suffix of thousands of other names.
     const short = { id: "lua", name: "Lụa", email: "lua@mang-den.example" };
     const role = { role: "officer", organisationId: "htx-po-ko", personId: "lua", from };
-    await world.registry.load(RegistryFile.parse({ people: [short], roles: [role] }));
+    await deps.registry.importFile(RegistryFile.parse({ people: [short], roles: [role] }));
     expect((await pages.registry("role=officer&q=lua")).textContent).toContain(short.email);
   });
 
-  it("list every unit once, page by page, in the order of names", async () => {
+  it("list every unit once across pages, sorted by name", async () => {
     const seen: string[] = [];
     for (let query: string | undefined = ""; query !== undefined;) {
       const page: ReturnType<typeof parse> = await pages.list(query);
@@ -229,7 +246,9 @@ describe("the registry's pages, whatever the number of cooperatives", () => {
         .find((link) => link.textContent === "Các đơn vị tiếp theo");
       query = next?.getAttribute("href")?.split("?")[1]?.replaceAll("&amp;", "&");
     }
-    const ours = seen.filter((name) => name.includes("Măng Đen"));
-    expect(ours).toEqual(Array.from({ length: many }, (_, at) => `HTX Măng Đen ${four(at)}`));
+    const generated = seen.filter((name) => name.includes("Măng Đen"));
+    expect(generated).toEqual(
+      Array.from({ length: total }, (_, index) => `HTX Măng Đen ${pad4(index)}`),
+    );
   });
 });

@@ -5,23 +5,23 @@ import { endRole } from "../../../functions/registry/end-role/end-role.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
-import { visitBy } from "../../support/a-request.ts";
-import type { StoredWorld } from "../../support/stored-fixture.ts";
-import { changing } from "./a-registry.ts";
+import { aSignedInRequest } from "../../support/a-request.ts";
+import type { StoredFixture } from "../../support/stored-fixture.ts";
+import { seatChangeDriver } from "./a-registry.ts";
 
 type Details = Pick<Person, "email" | "name">;
 
 const reason = "Phân công mới";
 
-/** Submits the registry's forms as the person with a given id. */
-export const registryForms = (world: StoredWorld) => {
-  const seats = changing(world);
-  const post = async (
+/** Returns helpers that submit the registry's forms as the person with a given id. */
+export const registryFormDriver = (deps: StoredFixture) => {
+  const seats = seatChangeDriver(deps);
+  const buildPost = async (
     by: string,
     params: Readonly<Record<string, string>>,
     fields: Readonly<Record<string, string>>,
   ) =>
-    visitBy(await seats.viewer(by), {
+    aSignedInRequest(await seats.viewer(by), {
       method: "POST",
       params,
       form: new URLSearchParams({ reason, ...fields }),
@@ -35,22 +35,25 @@ export const registryForms = (world: StoredWorld) => {
       role: RoleName,
       { name, email }: Details,
       organisation: string = nationalAllianceId,
-    ) => appointPerson(world)(await post(by, { organisation }, { role, name, email })),
+    ) => appointPerson(deps)(await buildPost(by, { organisation }, { role, name, email })),
     correct: async (by: string, person: string, change: Partial<Details>) => {
-      const { name, email } = { ...(await world.registry.person(person))!, ...change };
-      return correctPerson(world)(await post(by, { person }, { name, email }));
+      const { name, email } = { ...(await deps.registry.findPerson(person))!, ...change };
+      return correctPerson(deps)(await buildPost(by, { person }, { name, email }));
     },
     end: async (by: string, role: RoleName, from: string, until: string) =>
-      endRole(world)(await post(by, { organisation: nationalAllianceId, role }, { from, until })),
-    /** Gives a seat at the national alliance through a registry file. */
+      endRole(deps)(
+        await buildPost(by, { organisation: nationalAllianceId, role }, { from, until }),
+      ),
+    /** Grants a seat at the national alliance through a registry file. */
     loadSeat: (role: RoleName, person: Person, term: Pick<PersonRole, "from" | "until">) =>
-      world.registry.load(
+      deps.registry.importFile(
         RegistryFile.parse({
           people: [person],
           roles: [{ role, organisationId: nationalAllianceId, personId: person.id, ...term }],
         }),
       ),
-    page: async (personId: string) => String((await seats.look(personId)).body),
-    differences: async () => (await verifySeats(world)()).flatMap((check) => check.differences),
+    proposalHtml: async (personId: string) => String((await seats.openProposal(personId)).body),
+    seatLogDifferences: async () =>
+      (await verifySeats(deps)()).flatMap((check) => check.differences),
   };
 };

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { differencesIn } from "../../../functions/registry/rehearsal.rules.ts";
+import { findResultDifferences } from "../../../functions/registry/rehearsal.rules.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { RuleChange, VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { aSession } from "../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../support/a-session-with-results.ts";
 
-const by = (changes: RuleChange): VoteRegulation => ({
+const aRegulation = (changes: RuleChange): VoteRegulation => ({
   id: "45-qd",
   number: "45/QĐ-LMHTXVN",
   issuer: "Liên minh",
@@ -15,14 +15,14 @@ const by = (changes: RuleChange): VoteRegulation => ({
   awards: ["FLAG_VCA"],
   changes,
 });
-const told = (session: Session, changes: RuleChange) =>
-  differencesIn(session, by(changes)).map(({ then, now }) => [
-    then.name,
-    `${then.outcome}: ${then.why}`,
-    `${now.outcome}: ${now.why}`,
+const describeDifferences = (session: Session, changes: RuleChange) =>
+  findResultDifferences(session, aRegulation(changes)).map(({ actual, simulated }) => [
+    actual.name,
+    `${actual.outcome}: ${actual.why}`,
+    `${simulated.outcome}: ${simulated.why}`,
   ]);
 const [yes, no] = ["agree", "disagree"];
-/** Of five members four agree to the first nominee, all to the second, three to the third. */
+/** Of five voters, four agree to the first nominee, all to the second and three to the third. */
 const votes: Vote[] = [
   [yes, yes, yes],
   [yes, yes, yes],
@@ -30,43 +30,45 @@ const votes: Vote[] = [
   [yes, yes, no],
   [no, yes, no],
 ];
-const three = { voters: 5, nominees: 3 };
-const session = aSessionWithResults(aSession(three, { flagPlaces: 3 }), [{ votes }]);
+const sessionSize = { voters: 5, nominees: 3 };
+const session = aSessionWithResults(aSession(sessionSize, { flagPlaces: 3 }), [{ votes }]);
 
-it("a stricter share takes the place of who just passed, a milder one gives it to who just failed", () => {
-  expect(told(session, { passing: { percent: 90 } })).toEqual([
+it("a stricter threshold drops a narrow winner, and a lower one admits a narrow loser", () => {
+  expect(describeDifferences(session, { passing: { percent: 90 } })).toEqual([
     ["HTX số 1", "chosen: passed", "not-chosen: below-threshold"],
   ]);
-  expect(told(session, { passing: "majority" })).toEqual([
+  expect(describeDifferences(session, { passing: "majority" })).toEqual([
     ["HTX số 3", "not-chosen: below-threshold", "chosen: passed"],
   ]);
-  expect(told(session, { passing: { percent: 80 }, quorum: { parts: 1, of: 1 } })).toEqual([]);
+  expect(
+    describeDifferences(session, { passing: { percent: 80 }, quorum: { parts: 1, of: 1 } }),
+  ).toEqual([]);
 });
 
-it("a higher quorum leaves waiting what fewer members had decided", () => {
+it("a higher quorum leaves a result undecided that fewer voters had decided", () => {
   const few = aSessionWithResults(aSession({ nominees: 1 }), [
     { votes: [[yes], [yes], [yes], [yes], undefined] },
   ]);
-  expect(told(few, { quorum: { parts: 90, of: 100 } })).toEqual([
+  expect(describeDifferences(few, { quorum: { parts: 90, of: 100 } })).toEqual([
     ["HTX số 1", "chosen: passed", "waiting: no-quorum"],
   ]);
 });
 
-it("a tie that met again goes to the chair, and rounds that followed another tie are not used", () => {
-  const all = Array<Vote>(5).fill([yes, yes]);
+it("a tie goes to the chair when fewer rounds are allowed, and later rounds are ignored", () => {
+  const unanimous = Array<Vote>(5).fill([yes, yes]);
   const tied = aSessionWithResults(aSession({}, { flagPlaces: 1 }), [
-    { votes: all },
-    { votes: [...all.slice(1), [no, yes]] },
+    { votes: unanimous },
+    { votes: [...unanimous.slice(1), [no, yes]] },
   ]);
-  expect(told(tied, { rounds: 2 })).toEqual([]);
-  expect(told(tied, { rounds: 1 })).toEqual([
+  expect(describeDifferences(tied, { rounds: 2 })).toEqual([]);
+  expect(describeDifferences(tied, { rounds: 1 })).toEqual([
     ["HTX số 1", "not-chosen: beyond-quota", "not-chosen: tie-at-last-place"],
     ["HTX số 2", "chosen: passed", "not-chosen: tie-at-last-place"],
   ]);
-  // What the chair decided about the same tie stands.
+  // The chair's decision on the same tie still applies.
   const chaired = aSessionWithResults(aSession({}, { flagPlaces: 1 }), [
-    { votes: all },
-    { votes: all },
+    { votes: unanimous },
+    { votes: unanimous },
   ]);
   const [first] = chaired.candidates;
   const chairDecision = {
@@ -76,5 +78,7 @@ it("a tie that met again goes to the chair, and rounds that followed another tie
     reason: "Lần đầu.",
     chosen: [first?.nominationId ?? ""],
   };
-  expect(told({ ...chaired, chairDecision }, { passing: { percent: 90 } })).toEqual([]);
+  expect(describeDifferences({ ...chaired, chairDecision }, { passing: { percent: 90 } })).toEqual(
+    [],
+  );
 });

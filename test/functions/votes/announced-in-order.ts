@@ -1,73 +1,76 @@
-import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
-import { entryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
-import { canonical } from "../../../schemas/values/audit-chain.ts";
+import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
+import { deriveEntryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { countRound } from "../../../functions/votes/count/count-round.ts";
-import { minutesOf } from "../../../functions/votes/minutes/minutes.rules.ts";
+import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Ballot, Session } from "../../../schemas/session.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
-import { aWorld } from "../../support/a-fixture.ts";
+import { stubDeps } from "../../support/a-fixture.ts";
 
 const { session: counted, ballots, found } = aCountedSession();
 
-/** The ballots and the persons marked, in the order in which the sample has them. */
-export const asCast = { ballots, markers: found.markers };
+/** The sample session's ballots and voter markers, in their original order. */
+export const sampleCastOrder = { ballots, markers: found.markers };
 const key = { round: 1, publicKey: "p", wrappedKey: "w" };
 const session: Session = {
   ...counted,
   state: "open",
   results: [],
   keys: [key],
-  candidates: counted.candidates.map((one, at) => ({ ...one, appraisedScore: 90 - at })),
+  candidates: counted.candidates.map((a, index) => ({ ...a, appraisedScore: 90 - index })),
 };
-/** A nomination that is still before the body. */
-const waiting = (id: string) => ({ id, state: "in-stage", visit: 2 }) as Nomination;
+/** Builds a nomination that is still awaiting the vote. */
+const waitingNomination = (id: string) => ({ id, state: "in-stage", visit: 2 }) as Nomination;
 
-/** What is announced and minuted when ballots and markers were cast in this order, lists sorted. */
-export const announcedInOrder = async (cast: readonly Ballot[], markers: readonly string[]) => {
+/**
+ * Counts the sample session with ballots and markers in the given order. Returns the announced
+ * session, its minutes and the length of each shuffled list.
+ */
+export const announceInOrder = async (cast: readonly Ballot[], markers: readonly string[]) => {
   const shuffles: number[] = [];
   const result = await countRound(
-    aWorld({
-      nominations: { findMany: (ids) => Promise.resolve(ids.map(waiting)) },
+    stubDeps({
+      nominations: { findMany: (ids) => Promise.resolve(ids.map(waitingNomination)) },
       ballotBoxes: {
         close: () => Promise.resolve(found.box),
-        tookPart: () =>
+        listMarkers: () =>
           Promise.resolve(
             [...markers].sort().map((personId) => ({ sessionId: session.id, round: 1, personId })),
           ),
-        sealed: () =>
+        listBallots: () =>
           Promise.resolve(
-            cast.map(({ sessionId, round }, at) => ({
+            cast.map(({ sessionId, round }, index) => ({
               sessionId,
               round,
-              id: `b-${at}`,
-              envelope: String(at),
+              id: `b-${index}`,
+              envelope: String(index),
             })),
           ),
       },
-      seating: { all: () => Promise.resolve({ mandates: [], successions: [] }) },
+      seating: { listAll: () => Promise.resolve({ mandates: [], successions: [] }) },
       ballotKeys: {
-        open: (sealed) =>
+        decryptBallots: (sealed) =>
           Promise.resolve({
             ballots: sealed.map(({ envelope }) => cast[Number(envelope)]!),
             refused: 0,
             stamped: true,
           }),
       },
-      ballotSealer: { code: entryCode },
-      // Chance decides the order of what is published; here it is taken out, to compare the rest.
+      ballotSealer: { deriveEntryCode },
+      // Replaces the shuffle with a sort, so that results can be compared.
       random: {
-        shuffled: (things) => {
-          shuffles.push(things.length);
-          return [...things].sort((one, two) => (canonical(one) < canonical(two) ? -1 : 1));
+        shuffle: (items) => {
+          shuffles.push(items.length);
+          return [...items].sort((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1));
         },
       },
       clock: { now: () => session.closesAt },
-      digester: digest,
+      digester: sha256Hex,
     }),
   )(session, 1);
   const announced: Session = { ...session, state: "announced", results: [result] };
-  const minutes = minutesOf({
+  const minutes = buildMinutes({
     session: announced,
     voted: new Set(markers),
     names: new Map(),

@@ -2,25 +2,25 @@ import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
-import type { BallotBoxes } from "../../../functions/ports/ballots.ts";
+import type { BallotBoxStore } from "../../../functions/ports/ballots.ts";
 import { anId } from "../../support/a-session.ts";
-import { embeddedStores } from "../../support/embedded-stores.ts";
+import { startEmbeddedStores } from "../../support/embedded-stores.ts";
 
 const now = "2022-10-12T03:00:00.000Z";
 const closesAt = "2022-10-16T10:00:00.000Z";
 
-let stores: Awaited<ReturnType<typeof embeddedStores>>;
-let boxes: BallotBoxes;
-let number = 0;
+let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
+let boxes: BallotBoxStore;
+let sessionCount = 0;
 
 beforeAll(async () => {
-  stores = await embeddedStores();
+  stores = await startEmbeddedStores();
   boxes = dynamoBallotBoxes(stores.ballotTableName, stores.tableName);
 });
 afterAll(() => stores.close());
 
 const openBox = async (members = 30) => {
-  const sessionId = anId("s", ++number);
+  const sessionId = anId("s", ++sessionCount);
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members, cast: 0 });
   const cast = (personId: string, at = now) =>
     boxes.cast(
@@ -32,29 +32,29 @@ const openBox = async (members = 30) => {
 };
 
 describe("a ballot box", () => {
-  it("takes one of a hundred ballots that one voter posts at the same moment", async () => {
+  it("accepts one of a hundred concurrent ballots from the same voter", async () => {
     const { sessionId, cast } = await openBox();
     const outcomes = await Promise.all(Array.from({ length: 100 }, () => cast("lan")));
     expect(outcomes.filter(({ outcome }) => outcome === "cast")).toEqual([
       { outcome: "cast", cast: 1, members: 30 },
     ]);
     expect(outcomes.filter(({ outcome }) => outcome === "already-cast")).toHaveLength(99);
-    expect(await boxes.sealed(sessionId, 1)).toHaveLength(1);
+    expect(await boxes.listBallots(sessionId, 1)).toHaveLength(1);
     expect(await boxes.find(sessionId, 1)).toMatchObject({ cast: 1 });
   });
 
-  it("takes the ballots of thirty voters at the same moment, all of them", async () => {
+  it("accepts all concurrent ballots from thirty voters", async () => {
     const { sessionId, cast } = await openBox();
     const voters = Array.from({ length: 30 }, (_, at) => `voter-${at}`);
     const outcomes = await Promise.all(voters.map((voter) => cast(voter)));
     expect(new Set(outcomes.map(({ outcome }) => outcome))).toEqual(new Set(["cast"]));
     expect(await boxes.close(sessionId, 1, now)).toMatchObject({ state: "closed", cast: 30 });
-    expect(await boxes.sealed(sessionId, 1)).toHaveLength(30);
-    const tookPart = await boxes.tookPart(sessionId, 1);
+    expect(await boxes.listBallots(sessionId, 1)).toHaveLength(30);
+    const tookPart = await boxes.listMarkers(sessionId, 1);
     expect(tookPart.map(({ personId }) => personId).sort()).toEqual(voters.sort());
   });
 
-  it("takes nothing at the second of closing, and something the second before", async () => {
+  it("rejects a ballot at the closing time and accepts one just before", async () => {
     const { sessionId, cast } = await openBox();
     expect(await cast("late", closesAt)).toEqual({ outcome: "closed" });
     expect(await cast("later", "2022-10-16T10:01:00.000Z")).toEqual({ outcome: "closed" });
@@ -63,46 +63,46 @@ describe("a ballot box", () => {
     expect(await boxes.hasVoted(sessionId, 1, "in-time")).toBe(true);
   });
 
-  it("counts every ballot that it accepted while it was being closed", async () => {
+  it("counts every ballot accepted concurrently with closing", async () => {
     const { sessionId, cast } = await openBox();
     const voters = Array.from({ length: 20 }, (_, at) => cast(`voter-${at}`));
     const [box, ...outcomes] = await Promise.all([boxes.close(sessionId, 1, now), ...voters]);
     const accepted = outcomes.filter(({ outcome }) => outcome === "cast").length;
-    expect(await boxes.sealed(sessionId, 1)).toHaveLength(accepted);
+    expect(await boxes.listBallots(sessionId, 1)).toHaveLength(accepted);
     expect(box.cast).toBe(accepted);
     expect(await cast("another")).toEqual({ outcome: "closed" });
   });
 
-  it("takes a ballot again whose first attempt went unheard, and counts it once", async () => {
+  it("treats a retried ballot as cast and counts it once", async () => {
     const { sessionId } = await openBox();
     const ballot = { sessionId, round: 1, id: "the same", envelope: "sealed", stamp: "" };
     const attempt = () => boxes.cast(ballot, "lan", now);
     expect(await attempt()).toEqual({ outcome: "cast", cast: 1, members: 30 });
     await boxes.close(sessionId, 1, now);
     expect(await attempt()).toEqual({ outcome: "cast", cast: 1, members: 30 });
-    expect(await boxes.holds(sessionId, 1, "the same")).toBe(true);
-    expect(await boxes.holds(sessionId, 1, "another")).toBe(false);
+    expect(await boxes.hasBallot(sessionId, 1, "the same")).toBe(true);
+    expect(await boxes.hasBallot(sessionId, 1, "another")).toBe(false);
   });
 
-  it("is closed by a count at the new time only, once its closing was moved", async () => {
+  it("stays open until the new closing time after an extension", async () => {
     const { sessionId, cast } = await openBox(2);
     const later = "2022-10-18T10:00:00.000Z";
-    expect(await boxes.moveClosing(sessionId, 1, later, now)).toBe(true);
-    expect(await boxes.moveClosing(sessionId, 1, later, now)).toBe(true);
+    expect(await boxes.setClosingTime(sessionId, 1, later, now)).toBe(true);
+    expect(await boxes.setClosingTime(sessionId, 1, later, now)).toBe(true);
     expect(await boxes.close(sessionId, 1, closesAt)).toMatchObject({ state: "open" });
     expect(await cast("lan", closesAt)).toMatchObject({ outcome: "cast" });
     expect(await boxes.close(sessionId, 1, later)).toMatchObject({ state: "closed", cast: 1 });
-    expect(await boxes.moveClosing(sessionId, 1, "2022-10-20T10:00:00.000Z", now)).toBe(false);
+    expect(await boxes.setClosingTime(sessionId, 1, "2022-10-20T10:00:00.000Z", now)).toBe(false);
   });
 
-  it("is closed early by a count when it is full, though its closing was moved", async () => {
+  it("closes early once every member has voted, even after an extension", async () => {
     const { sessionId, cast } = await openBox(1);
-    await boxes.moveClosing(sessionId, 1, "2022-10-18T10:00:00.000Z", now);
+    await boxes.setClosingTime(sessionId, 1, "2022-10-18T10:00:00.000Z", now);
     await cast("lan");
     expect(await boxes.close(sessionId, 1, now)).toMatchObject({ state: "closed" });
   });
 
-  it("is closed, moved or cancelled by one of those who try at once, never by two", async () => {
+  it("ends in one state when closed and cancelled concurrently, and cannot then be extended", async () => {
     for (let times = 1; times <= 5; times += 1) {
       const { sessionId } = await openBox();
       const [closed, cancelled] = await Promise.all([
@@ -110,11 +110,11 @@ describe("a ballot box", () => {
         boxes.cancel(sessionId, 1),
       ]);
       expect(closed.state).toBe(cancelled.state);
-      expect(await boxes.moveClosing(sessionId, 1, "2022-10-18T10:00:00.000Z", now)).toBe(false);
+      expect(await boxes.setClosingTime(sessionId, 1, "2022-10-18T10:00:00.000Z", now)).toBe(false);
     }
   });
 
-  it("is cancelled as an empty one, or has a ballot, when both come at once", async () => {
+  it("is either cancelled while empty or accepts the ballot when both race", async () => {
     for (let times = 1; times <= 5; times += 1) {
       const { sessionId, cast } = await openBox();
       const [voted, box] = await Promise.all([cast("lan"), boxes.cancel(sessionId, 1, true)]);
@@ -126,7 +126,7 @@ describe("a ballot box", () => {
     }
   });
 
-  it("takes no ballot and no count after it was cancelled", async () => {
+  it("cannot accept a ballot or be closed after cancellation", async () => {
     const { sessionId, cast } = await openBox();
     expect(await boxes.cancel(sessionId, 1)).toMatchObject({ state: "cancelled" });
     expect(await boxes.cancel(sessionId, 1)).toMatchObject({ state: "cancelled" });
@@ -134,21 +134,21 @@ describe("a ballot box", () => {
     expect(await boxes.close(sessionId, 1, closesAt)).toMatchObject({ state: "cancelled" });
   });
 
-  it("is opened once: opening it again changes nothing", async () => {
+  it("is unchanged by a repeated open", async () => {
     const { sessionId, cast } = await openBox();
     await cast("lan");
     await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 99, cast: 0 });
     expect(await boxes.find(sessionId, 1)).toMatchObject({ cast: 1, members: 30 });
   });
 
-  it("keeps neither a time, nor an order, nor a voter beside a ballot", async () => {
+  it("stores no time, order or voter with a ballot", async () => {
     const { sessionId, cast } = await openBox();
     for (const voter of ["an", "binh", "chi", "dung", "em"]) await cast(voter);
     const { Items = [] } = await new DynamoDBClient({}).send(
       new ScanCommand({ TableName: stores.ballotTableName }),
     );
-    const own = Items.filter((item) => item["PK"]?.S === `BOX#${sessionId}#1`);
-    const shapes = new Set(own.map((item) => Object.keys(item).sort().join()));
+    const boxItems = Items.filter((item) => item["PK"]?.S === `BOX#${sessionId}#1`);
+    const shapes = new Set(boxItems.map((item) => Object.keys(item).sort().join()));
     expect([...shapes].sort()).toEqual([
       "PK,SK,cast,closesAt,members,round,sessionId,state",
       "PK,SK,envelope,id,round,sessionId,stamp",

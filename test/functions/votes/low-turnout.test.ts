@@ -1,25 +1,25 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { SessionAnswer, showSession as sessionApi } from "../../../functions/api/show-session.ts";
-import { checkAnnounced } from "../../../functions/audit/check-announced.rules.ts";
-import { story } from "../../../functions/nominations/follow/story.rules.ts";
-import { announcedAs } from "../../../functions/votes/announce/announced-as.rules.ts";
+import { SessionResponse, showSession as sessionApi } from "../../../functions/api/show-session.ts";
+import { checkAnnouncedResults } from "../../../functions/audit/check-announced.rules.ts";
+import { buildNominationTimeline } from "../../../functions/nominations/follow/story.rules.ts";
+import { buildAnnouncement } from "../../../functions/votes/announce/announced-as.rules.ts";
 import { showSession } from "../../../functions/votes/follow/show-session.ts";
 import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
 import { checkReceipt } from "../../../functions/votes/receipts/check-receipt.ts";
 import { finalResults, unredactedResults } from "../../../functions/votes/results.rules.ts";
-import type { MinutesPaper } from "../../../schemas/papers/paper.ts";
-import { linkVisit } from "../../support/a-request.ts";
+import type { MinutesDocument } from "../../../schemas/papers/paper.ts";
+import { aBallotRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { agreeTo, voteWorld } from "./vote-fixture.ts";
+import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
 const sessionId = anId("s", 1);
-const frame = { language: "vi", path: "/", nonce: "nonce", mock: true } as const;
+const pageContext = { language: "vi", path: "/", csrfToken: "nonce", mock: true } as const;
 const reason = "Thiếu xác nhận thuế quý ba";
 const receiptPattern = /\b[0-9A-Z]{16}\b/u;
-let deps: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 
 beforeEach(async () => {
-  deps = await voteWorld({ flagsPerCluster: 3 });
+  deps = await voteFixture({ flagsPerCluster: 3 });
   await deps.nominate(1, "kon-tum");
   await deps.nominate(2, "gia-lai");
   await deps.nominate(3, "dak-lak");
@@ -38,14 +38,17 @@ const agreeing = [
   ["an-dak-nong", agreeTo(1, 2, 3)],
 ] as const;
 
-/** Runs a cluster's session to its announcement. With `legacy` it is stored as data format 2 stored it. */
+/**
+ * Runs a cluster's session through to its announcement. With `legacy`, the session is stored in
+ * data format 2.
+ */
 const vote = async (
   ballots: readonly (readonly [string, Record<string, string>])[],
   options: { readonly legacy?: boolean; readonly quorum?: { parts: number; of: number } } = {},
 ) => {
   const { legacy = false, quorum } = options;
   await deps.open(1);
-  const { rules, ...opened } = await deps.session(1);
+  const { rules, ...opened } = await deps.loadSession(1);
   const regulation = {
     id: "qd-1",
     number: "1/QĐ-LMHTXVN",
@@ -69,37 +72,39 @@ const vote = async (
   deps.setNow("2022-10-16T10:00:01.000Z");
   await deps.steps.tally({ sessionId, round: 1 });
   await deps.steps.announce({ sessionId });
-  return deps.session(1);
+  return deps.loadSession(1);
 };
 
-/** The result as every reader gets it. */
+/** Collects the result from every output: pages, API, minutes, emails and events. */
 const outputs = async () => {
-  const person = (await deps.registry.person("desk"))!;
-  const viewer = { person, seats: await deps.registry.seatsOf("desk", "2022-10-16") };
-  const request = { params: { id: sessionId }, query: new URLSearchParams(), frame, viewer };
-  const served = await sessionApi(deps).serve({
+  const person = (await deps.registry.findPerson("desk"))!;
+  const viewer = { person, seats: await deps.registry.listSeatsByPerson("desk", "2022-10-16") };
+  const request = { params: { id: sessionId }, query: new URLSearchParams(), pageContext, viewer };
+  const result = await sessionApi(deps).serve({
     params: request.params,
     viewer: () => Promise.resolve(viewer),
   });
-  if (served.outcome !== "answered") throw new Error(served.outcome);
-  const papers: MinutesPaper[] = [];
-  const drawMinutes = (paper: MinutesPaper) => {
-    papers.push(paper);
+  if (result.outcome !== "answered") throw new Error(result.outcome);
+  const printed: MinutesDocument[] = [];
+  const drawMinutes = (paper: MinutesDocument) => {
+    printed.push(paper);
     return Promise.resolve(new Uint8Array());
   };
   await printMinutes({ ...deps, drawMinutes })(request);
   return {
     page: String((await showSession(deps)(request)).body),
-    ballotLink: String((await deps.vote(linkVisit(deps.ballotToken("an-lam-dong")))).body),
-    api: SessionAnswer.parse(served.answer).result!.nominees,
-    minutes: papers[0]!,
+    ballotLink: String(
+      (await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-lam-dong")))).body,
+    ),
+    api: SessionResponse.parse(result.answer).result!.nominees,
+    minutes: printed[0]!,
     mails: deps.mails.map(({ text }) => text).join("\n"),
-    events: await deps.nominations.events(anId("n", 2)),
+    events: await deps.nominations.listEvents(anId("n", 2)),
   };
 };
 
 describe("a cluster of five", () => {
-  it("chooses its three with one member silent, and prints no unconfirmed rule", async () => {
+  it("chooses three nominees with one member absent, and prints no unconfirmed rule", async () => {
     await vote(agreeing);
     const { api, minutes } = await outputs();
     expect(api.map(({ outcome, agree, needed, basis }) => [outcome, agree, needed, basis])).toEqual(
@@ -109,7 +114,7 @@ describe("a cluster of five", () => {
     expect(JSON.stringify(minutes)).not.toMatch(/đối chiếu|mặc định|đặt sẵn/u);
   });
 
-  it("explains in one sentence why nothing is decided with two silent", async () => {
+  it("explains in one sentence why nothing is decided with two members absent", async () => {
     await vote(agreeing.slice(0, 3));
     expect((await outputs()).page).toContain(
       "Chỉ có 3 trên 5 thành viên bỏ phiếu, trong khi cần ít nhất 4, nên chưa quyết định gì, không công bố số phiếu và các đề nghị được giữ lại cho phiên sau.",
@@ -125,18 +130,30 @@ describe("a cluster of five", () => {
 });
 
 describe("secret ballots", () => {
-  const low = { parts: 1, of: 5 };
-  const two = [
+  const lowQuorum = { parts: 1, of: 5 };
+  const twoBallots = [
     ["an-kon-tum", { ...returnOf(2), ...agreeTo(3) }],
     ["an-dak-nong", { ...returnOf(2), ...agreeTo(1, 3) }],
   ] as const;
-  const three = [...two, ["an-gia-lai", agreeTo(1, 3)]] as const;
+  const threeBallots = [...twoBallots, ["an-gia-lai", agreeTo(1, 3)]] as const;
 
   it.each([
-    ["one ballot", two.slice(0, 1), {}, [1, 2, 3], "waiting"],
-    ["three ballots and no quorum", three, {}, [1, 2, 3], "waiting"],
-    ["a quorum, and two ballots after recusal", three, { quorum: low }, [1, 2], "waiting"],
-    ["the same under the old rule", three, { quorum: low, legacy: true }, [1, 2], "returned"],
+    ["one ballot", twoBallots.slice(0, 1), {}, [1, 2, 3], "waiting"],
+    ["three ballots and no quorum", threeBallots, {}, [1, 2, 3], "waiting"],
+    [
+      "a quorum, and two ballots after recusal",
+      threeBallots,
+      { quorum: lowQuorum },
+      [1, 2],
+      "waiting",
+    ],
+    [
+      "the same under the old rule",
+      threeBallots,
+      { quorum: lowQuorum, legacy: true },
+      [1, 2],
+      "returned",
+    ],
   ] as const)("stay secret with %s", async (_name, ballots, options, secret, outcome) => {
     const session = await vote(ballots, options);
     const { api, minutes, ...rest } = await outputs();
@@ -145,7 +162,7 @@ describe("secret ballots", () => {
     expect(stored[1]?.reasons).toContain(reason);
     expect(text).not.toContain(reason);
     expect(api[1]?.outcome).toBe(outcome);
-    expect(api.flatMap(({ withheld }, at) => (withheld ? [at + 1] : []))).toEqual(secret);
+    expect(api.flatMap(({ withheld }, index) => (withheld ? [index + 1] : []))).toEqual(secret);
     for (const number of secret) {
       const { entries } = stored[number - 1]!;
       for (const { code } of entries) expect(text).not.toContain(code);
@@ -158,13 +175,13 @@ describe("secret ballots", () => {
   });
 
   it("show a receipt's own answers and no others", async () => {
-    const session = await vote(three);
+    const session = await vote(threeBallots);
     const mail = deps.mails.find(
       ({ to, text }) => to.personId === "an-kon-tum" && receiptPattern.test(text),
     );
     const [receipt = ""] = receiptPattern.exec(mail?.text ?? "") ?? [];
     const { body } = await checkReceipt(deps)({
-      frame,
+      pageContext,
       method: "POST",
       query: new URLSearchParams(),
       form: new URLSearchParams({ session: sessionId, receipt }),
@@ -176,20 +193,28 @@ describe("secret ballots", () => {
     expect(String(body)).toContain("<strong>Đề nghị bổ sung hồ sơ</strong>");
   });
 
-  it("verify against a chain that recorded their counts, which the timeline does not show", async () => {
-    const session = await vote(three, { quorum: low, legacy: true });
+  it("verify against an older chain that recorded their counts, which the timeline hides", async () => {
+    const session = await vote(threeBallots, { quorum: lowQuorum, legacy: true });
     const nomination = (await deps.nominations.find(anId("n", 2)))!;
-    const [event] = await deps.nominations.events(nomination.id);
-    const older = { ...event!, ...announcedAs(session, unredactedResults(session)[1]!)!.event };
-    const aboutResult = (one: typeof older) =>
-      checkAnnounced(session, [
-        { nomination, events: [one], stages: [], files: [], dossiers: [] },
+    const [event] = await deps.nominations.listEvents(nomination.id);
+    const older = {
+      ...event!,
+      ...buildAnnouncement(session, unredactedResults(session)[1]!)!.event,
+    };
+    const aboutResult = (checkedEvent: typeof older) =>
+      checkAnnouncedResults(session, [
+        { nomination, events: [checkedEvent], stages: [], files: [], dossiers: [] },
       ]).differences.filter((line) => line.includes("in the chain"));
     expect(older.facts["reason"]).toContain("0/4");
     expect(aboutResult(event!)).toEqual([]);
     expect(aboutResult(older)).toEqual([]);
     expect(aboutResult({ ...older, facts: { ...older.facts, agree: "1" } })).not.toEqual([]);
-    const [told] = story([older], [], { people: [], organisations: [] }, "vi");
-    expect(told?.lines.join(" ")).not.toContain("0/4");
+    const [timelineEntry] = buildNominationTimeline(
+      [older],
+      [],
+      { people: [], organisations: [] },
+      "vi",
+    );
+    expect(timelineEntry?.lines.join(" ")).not.toContain("0/4");
   });
 });

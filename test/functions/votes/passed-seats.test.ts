@@ -1,98 +1,108 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recountSession } from "../../../functions/audit/verify-nominations.ts";
 import { answerProposal } from "../../../functions/registry/agree/answer-proposal.ts";
-import { dayOf } from "../../../schemas/values/dates.ts";
-import { followPassing, passSeat } from "../../../functions/registry/pass-seat.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { followUpOnHandOver, handOverSeat } from "../../../functions/registry/pass-seat.ts";
 import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
 import { nameDeputyRoute } from "../../../functions/votes/deputy/name-deputy.ts";
-import { dropBallot } from "../../../functions/votes/drop-ballot.ts";
-import { passSeatsOn } from "../../../functions/votes/pass-seats-on.ts";
+import { submitBallot } from "../../../functions/votes/drop-ballot.ts";
+import { handOverSeatInSessions } from "../../../functions/votes/pass-seats-on.ts";
 import { showSession } from "../../../functions/votes/follow/show-session.ts";
-import { minutesOf } from "../../../functions/votes/minutes/minutes.rules.ts";
+import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import { listOpinions } from "../../../functions/votes/opinion/list-opinions.ts";
-import type { Answer } from "../../../schemas/session.ts";
-import { linkVisit, seatVisit, visitBy } from "../../support/a-request.ts";
+import type { BallotAnswer } from "../../../schemas/session.ts";
+import { aBallotRequest, aSeatRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { signedIn } from "../../support/invented.ts";
-import { agreeTo, voteWorld } from "./vote-fixture.ts";
+import { signedInAs } from "../../support/invented.ts";
+import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 const sessionId = anId("s", 1);
-const admin = signedIn("admin");
-const desk = signedIn("desk");
+const admin = signedInAs("admin");
+const desk = signedInAs("desk");
 const leaderSeat = { organisationId: "lm-lam-dong", personId: "an-lam-dong", from: "2020-01-01" };
 const leader = { ...admin, seats: [{ ...leaderSeat, role: "cluster-voter" as const }] };
 
 const adminFor = (province: string) => ({ ...admin, person: { ...admin.person, id: province } });
 
-/** An administrator proposes to pass the role of a province's voter on, and whoever leaves it agrees. */
+/**
+ * Has an administrator propose handing over a province's voting seat, and the outgoing holder
+ * agree.
+ */
 const handOver = async (province: string, name: string, email: string, from = `an-${province}`) => {
   const reason = "Chuyển công tác.";
-  await handOverRole(world)(
-    visitBy(adminFor(province), {
+  await handOverRole(deps)(
+    aSignedInRequest(adminFor(province), {
       method: "POST",
       path: `/registry/roles/lm-${province}/cluster-voter`,
       params: { organisation: `lm-${province}`, role: "cluster-voter" },
       form: new URLSearchParams({ from, name, email, reason }),
     }),
   );
-  const token = world.mailedTokens("seat", from).at(-1) ?? "";
-  return answerProposal(world)(seatVisit(token, { answer: "agreed" }));
+  const token = deps.mailedTokens("seat", from).at(-1) ?? "";
+  return answerProposal(deps)(aSeatRequest(token, { answer: "agreed" }));
 };
-/** What a page refuses today may have been agreed to before it did, or come by a data file. */
-const passOn = async (province: string, email: string, from = `an-${province}`) => {
+/**
+ * Hands over a seat directly. A handover that the page rejects can still come from an earlier
+ * approval or a data file.
+ */
+const handOverDirectly = async (province: string, email: string, from = `an-${province}`) => {
   const seat = { role: "cluster-voter", organisationId: `lm-${province}` } as const;
-  const next = (await world.registry.personByEmail(email))!;
-  const holders = await world.registry.holdersOf(seat, dayOf(world.clock.now()));
+  const next = (await deps.registry.findPersonByEmail(email))!;
+  const holders = await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()));
   const holding = holders.find(({ person }) => person.id === from)!;
   const by = { occasion: `${province} ${email}`, next };
   const actor = { kind: "system" } as const;
-  await passSeat(world)({ ...by, holding, signsAs: undefined, actor, givenBy: [] });
-  await followPassing(world)({ ...by, seat, from: holding.person, by: province });
+  await handOverSeat(deps)({ ...by, holding, signsAs: undefined, actor, givenBy: [] });
+  await followUpOnHandOver(deps)({ ...by, seat, from: holding.person, by: province });
 };
-/** All but those that tell of the role itself. */
+/** Returns the emails to an address, except notices about the role itself. */
 const mailsTo = (address: string) =>
-  world.mails.filter(
+  deps.mails.filter(
     ({ to, kind }) => to.email === address && !["seat-changed", "seat-proposed"].includes(kind),
   );
-const idOf = async (email: string) => (await world.registry.personByEmail(email))!.id;
+const idOf = async (email: string) => (await deps.registry.findPersonByEmail(email))!.id;
 const castAs = async (email: string, answers: Record<string, string>) =>
-  world.cast(await idOf(email), answers);
-const pageOf = async () => {
-  const visit = visitBy(desk, { params: { id: sessionId }, path: `/sessions/${sessionId}` });
-  return String((await showSession(world)(visit)).body);
+  deps.cast(await idOf(email), answers);
+const sessionPage = async () => {
+  const request = aSignedInRequest(desk, {
+    params: { id: sessionId },
+    path: `/sessions/${sessionId}`,
+  });
+  return String((await showSession(deps)(request)).body);
 };
-const begin = async (provinces: readonly string[]) => {
-  world = await voteWorld();
-  for (const [at, province] of provinces.entries()) await world.nominate(at + 1, province);
-  await world.open(1);
-  await world.steps.invite({ sessionId, round: 1, taskToken: "one" });
+const setUpSession = async (provinces: readonly string[]) => {
+  deps = await voteFixture();
+  for (const [index, province] of provinces.entries()) await deps.nominate(index + 1, province);
+  await deps.open(1);
+  await deps.steps.invite({ sessionId, round: 1, taskToken: "one" });
 };
 
-describe("a member's role that passes on while a session is open", () => {
+describe("a seat handed over during an open session", () => {
   const binh = "binh@kon-tum.example";
   const chi = "chi@gia-lai.example";
   const dung = "dung@dak-lak.example";
   const deputy = "thay@dak-lak.example";
   let first: string;
 
-  beforeAll(() => begin(["kon-tum", "gia-lai"]), 30_000);
-  afterAll(() => world.close());
+  beforeAll(() => setUpSession(["kon-tum", "gia-lai"]), 30_000);
+  afterAll(() => deps.close());
 
-  it("takes the vote along while nobody has cast for the seat", async () => {
-    first = world.ballotToken("an-kon-tum");
-    // Whoever takes it over learns whether a ballot was cast for it: nobody arranges that alone.
-    const alone = await handOverRole(world)(
-      visitBy(admin, {
+  it("transfers the vote if no ballot was cast for the seat", async () => {
+    first = deps.ballotToken("an-kon-tum");
+    // The successor learns whether the seat has voted, so one administrator cannot hand it over
+    // alone.
+    const alone = await handOverRole(deps)(
+      aSignedInRequest(admin, {
         method: "POST",
         path: "/registry/roles/lm-kon-tum/cluster-voter",
         params: { organisation: "lm-kon-tum", role: "cluster-voter" },
         form: new URLSearchParams({ from: "an-kon-tum", name: "Bình", email: binh, reason: "" }),
       }),
     );
-    expect([alone.status, (await world.session(1)).passed]).toEqual([422, undefined]);
+    expect([alone.status, (await deps.loadSession(1)).passed]).toEqual([422, undefined]);
     await handOver("kon-tum", "Bình", binh);
-    const old = await world.vote(linkVisit(first, { step: "cast", ...agreeTo(2) }));
+    const old = await deps.ballotRoute(aBallotRequest(first, { step: "cast", ...agreeTo(2) }));
     expect([old.status, String(old.body)]).toEqual([
       410,
       expect.stringContaining("Vai trò này đã được chuyển cho người khác"),
@@ -102,83 +112,83 @@ describe("a member's role that passes on while a session is open", () => {
     expect((await castAs(binh, agreeTo(2))).status).toBe(409);
   });
 
-  it("is one exchange and one mail, however often the form is sent", async () => {
+  it("records one handover and sends one email when submitted twice", async () => {
     expect((await handOver("kon-tum", "Bình", binh)).status).toBe(303);
-    expect((await world.session(1)).passed).toHaveLength(1);
+    expect((await deps.loadSession(1)).passed).toHaveLength(1);
     expect(mailsTo(binh).filter(({ kind }) => kind === "seat-passed")).toHaveLength(1);
   });
 
-  it("refuses a ballot of the person before that was on its way", async () => {
-    const listed = await world.session(1);
-    const answers: Answer[] = [{ nominationId: anId("n", 2), choice: "agree" }];
-    const dropped = await dropBallot(world)(listed, listed.electorate[0]!, {
+  it("rejects an in-flight ballot from the previous holder", async () => {
+    const listed = await deps.loadSession(1);
+    const answers: BallotAnswer[] = [{ nominationId: anId("n", 2), choice: "agree" }];
+    const result = await submitBallot(deps)(listed, listed.electorate[0]!, {
       answers,
       receipt: "2".repeat(16),
-      mail: () => world.mails[0]!,
+      mail: () => deps.mails[0]!,
     });
-    expect(dropped).toEqual({ outcome: "seat-passed" });
+    expect(result).toEqual({ outcome: "seat-passed" });
   });
 
-  it("leaves a ballot that was cast where it is, and says so to nobody but the next holder", async () => {
-    expect((await world.cast("an-gia-lai", agreeTo(1))).status).toBe(303);
+  it("keeps a ballot already cast, and tells only the successor", async () => {
+    expect((await deps.cast("an-gia-lai", agreeTo(1))).status).toBe(303);
     await handOver("gia-lai", "Chi", chi);
     const [mail] = mailsTo(chi);
     expect(mail?.text).toContain("đã được bỏ trước khi chuyển vai trò");
     expect(mail?.text).not.toContain("/ballot/");
     const [other] = mailsTo(binh);
     expect([mail?.kind, mail?.subject]).toEqual([other?.kind, other?.subject]);
-    const { passed = [] } = await world.session(1);
-    expect(passed.map((one) => Object.keys(one).sort())).toEqual([
+    const { passed = [] } = await deps.loadSession(1);
+    expect(passed.map((entry) => Object.keys(entry).sort())).toEqual([
       Object.keys(passed[0]!).sort(),
       Object.keys(passed[0]!).sort(),
     ]);
   });
 
-  it("ends the deputy of the person before, with words, and shows neither of them", async () => {
-    const token = world.ballotToken("an-dak-lak");
-    const visit = linkVisit(token, {
+  it("ends the previous holder's deputy mandate with a notice, and lists the successor instead", async () => {
+    const token = deps.ballotToken("an-dak-lak");
+    const request = aBallotRequest(token, {
       step: "name",
       name: "Thay",
       position: "Phó",
       email: deputy,
     });
-    const named = await nameDeputyRoute(world)(visit);
+    const named = await nameDeputyRoute(deps)(request);
     expect(named.status).toBe(303);
-    expect(await pageOf()).toContain("Thay");
+    expect(await sessionPage()).toContain("Thay");
     await handOver("dak-lak", "Dung", dung);
     expect(mailsTo(deputy).map(({ kind }) => kind)).toEqual(["deputy-asked", "mandate-ended"]);
     const [link = ""] = mailsTo(deputy).flatMap(
       ({ text }) => /\/ballot\/([\w-]{43})/.exec(text)?.[1] ?? [],
     );
-    expect((await world.vote(linkVisit(link, { step: "cast", ...agreeTo(1, 2) }))).status).toBe(
-      410,
-    );
-    const page = await pageOf();
+    expect(
+      (await deps.ballotRoute(aBallotRequest(link, { step: "cast", ...agreeTo(1, 2) }))).status,
+    ).toBe(410);
+    const page = await sessionPage();
     expect(page).not.toContain("Thay, Phó");
     expect(page).toContain("Dung thay An dak-lak");
     expect(page).toContain("Chi thay An gia-lai");
     const list = String(
-      (await listOpinions(world)(visitBy(leader, { params: { id: sessionId } }))).body,
+      (await listOpinions(deps)(aSignedInRequest(leader, { params: { id: sessionId } }))).body,
     );
     for (const name of ["Bình", "Chi", "Dung", "An dak-nong"]) expect(list).toContain(name);
     expect(list).not.toContain("An gia-lai");
   });
 
-  it("is counted, recounted and written into the minutes with every seat once", async () => {
+  it("appears once per seat in the count, the recount and the minutes", async () => {
     expect((await castAs(dung, agreeTo(1, 2))).status).toBe(303);
     for (const voter of ["an-dak-nong", "an-lam-dong"])
-      expect((await world.cast(voter, agreeTo(1, 2))).status).toBe(303);
-    expect(await world.ballotBoxes.find(sessionId, 1)).toMatchObject({ members: 5, cast: 5 });
-    await world.steps.tally({ sessionId, round: 1 });
-    await world.steps.announce({ sessionId });
-    const session = await world.session(1);
+      expect((await deps.cast(voter, agreeTo(1, 2))).status).toBe(303);
+    expect(await deps.ballotBoxes.find(sessionId, 1)).toMatchObject({ members: 5, cast: 5 });
+    await deps.steps.tally({ sessionId, round: 1 });
+    await deps.steps.announce({ sessionId });
+    const session = await deps.loadSession(1);
     const [result] = session.results;
     expect(result).toMatchObject({ members: 5, mayVote: 5, present: 5, quorum: 4 });
     expect(result?.successions?.map(({ memberId, name }) => [memberId, name])).toEqual([
       ["an-dak-lak", "Dung"],
       ["an-kon-tum", "Bình"],
     ]);
-    const { checks } = await recountSession(world)(session.id, []);
+    const { checks } = await recountSession(deps)(session.id, []);
     expect(checks.slice(0, -1).flatMap(({ differences }) => differences)).toEqual([]);
     const facts = {
       session,
@@ -190,7 +200,7 @@ describe("a member's role that passes on while a session is open", () => {
       place: "Đà Lạt",
       mode: "mock" as const,
     };
-    const minutes = minutesOf({ ...facts, publicUrl: "https://suyton.example" });
+    const minutes = buildMinutes({ ...facts, publicUrl: "https://suyton.example" });
     expect(minutes.members.map(({ name, instead, presence }) => [name, instead, presence])).toEqual(
       [
         ["Bình", "thay ông/bà An kon-tum, từ ngày 10/10/2022", "remote"],
@@ -205,59 +215,67 @@ describe("a member's role that passes on while a session is open", () => {
       expect.stringContaining("vẫn ghi theo ông/bà An gia-lai"),
       expect.stringContaining("Dung là thành viên thay ông/bà An dak-lak và bỏ phiếu"),
     ]);
-    const readers = world.mails
+    const readers = deps.mails
       .filter(({ kind }) => kind === "result-told")
       .map(({ to }) => to.name);
     expect(readers).toEqual(expect.arrayContaining(["Bình", "Chi", "An gia-lai", "Dung"]));
   });
 
-  it("cannot be written out of the session afterwards", async () => {
-    const { passed: _passed, ...session } = await world.session(1);
-    await world.sessions.save(session);
-    const { checks } = await recountSession(world)(session.id, []);
+  it("is detected by the audit if removed from the session record", async () => {
+    const { passed: _passed, ...session } = await deps.loadSession(1);
+    await deps.sessions.save(session);
+    const { checks } = await recountSession(deps)(session.id, []);
     expect(checks.flatMap(({ differences }) => differences)).toContainEqual(
-      expect.stringContaining("does not say that they were passed on"),
+      expect.stringContaining("the session records no handover"),
     );
   });
 });
 
-describe("a seat whose next holder may not vote for it", () => {
-  beforeAll(() => begin(["kon-tum", "gia-lai"]), 30_000);
-  afterAll(() => world.close());
+describe("a seat whose successor is not eligible to vote", () => {
+  beforeAll(() => setUpSession(["kon-tum", "gia-lai"]), 30_000);
+  afterAll(() => deps.close());
 
   it.each([
     ["is a member already", "an@gia-lai.example", "dak-lak", "đã là thành viên của phiên này"],
-    ["may judge nobody", "ca@hai.example", "dak-nong", "với mọi đối tượng của vòng này"],
-  ])("stays where it is, in words, when that person %s", async (_when, email, province, why) => {
-    const seats = ["lm-kon-tum", "lm-gia-lai"];
-    await world.registry.load({
-      organisations: [],
-      clusters: [],
-      campaigns: [],
-      seasons: [],
-      pastAwards: [],
-      people: [{ id: "ca-hai", name: "Cả", email: "ca@hai.example" }],
-      roles: seats.map((organisationId) => ({
-        role: "reviewer",
-        organisationId,
-        personId: "ca-hai",
-        from: "2020-01-01",
-      })),
-    });
-    const token = world.ballotToken(`an-${province}`);
-    await passOn(province, email);
-    expect(mailsTo(email).at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(why);
-    expect((await world.vote(linkVisit(token))).status).toBe(410);
-    expect(await world.ballotBoxes.find(sessionId, 1)).toMatchObject({ members: 5, cast: 0 });
-    expect((await world.seating.all(sessionId, 1)).successions).toEqual([]);
-  });
+    [
+      "is recused from every nominee",
+      "ca@hai.example",
+      "dak-nong",
+      "với mọi đối tượng của vòng này",
+    ],
+  ])(
+    "does not transfer the vote, and explains why, when the successor %s",
+    async (_when, email, province, why) => {
+      const seats = ["lm-kon-tum", "lm-gia-lai"];
+      await deps.registry.importFile({
+        organisations: [],
+        clusters: [],
+        campaigns: [],
+        seasons: [],
+        pastAwards: [],
+        people: [{ id: "ca-hai", name: "Cả", email: "ca@hai.example" }],
+        roles: seats.map((organisationId) => ({
+          role: "reviewer",
+          organisationId,
+          personId: "ca-hai",
+          from: "2020-01-01",
+        })),
+      });
+      const token = deps.ballotToken(`an-${province}`);
+      await handOverDirectly(province, email);
+      expect(mailsTo(email).at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(why);
+      expect((await deps.ballotRoute(aBallotRequest(token))).status).toBe(410);
+      expect(await deps.ballotBoxes.find(sessionId, 1)).toMatchObject({ members: 5, cast: 0 });
+      expect((await deps.seating.listAll(sessionId, 1)).successions).toEqual([]);
+    },
+  );
 
-  it("stays when a nominee would be left with too few voters", async () => {
+  it("does not transfer the vote when a nominee would have too few voters", async () => {
     for (const [province, email, why] of [
       ["dak-lak", "mot@kon-tum.example", undefined],
       ["lam-dong", "hai@kon-tum.example", "phiếu không còn kín"],
     ] as const) {
-      await world.registry.load({
+      await deps.registry.importFile({
         organisations: [],
         clusters: [],
         campaigns: [],
@@ -273,18 +291,22 @@ describe("a seat whose next holder may not vote for it", () => {
           },
         ],
       });
-      await passOn(province, email, province === "dak-lak" ? "an-gia-lai" : "an-lam-dong");
+      await handOverDirectly(
+        province,
+        email,
+        province === "dak-lak" ? "an-gia-lai" : "an-lam-dong",
+      );
       const text = mailsTo(email).at(-1)?.text.replaceAll(/\s+/gu, " ");
       expect(text).toContain(why ?? "/ballot/");
     }
   });
 });
 
-describe("a seat that goes to somebody who gave another seat of the session away", () => {
-  beforeAll(() => begin(["kon-tum", "gia-lai"]), 30_000);
-  afterAll(() => world.close());
+describe("a seat handed to a member who gave up another seat in the session", () => {
+  beforeAll(() => setUpSession(["kon-tum", "gia-lai"]), 30_000);
+  afterAll(() => deps.close());
 
-  it("stays where it is, and the other keeps its new voter", async () => {
+  it("does not transfer its vote, and the other seat keeps its new voter", async () => {
     await handOver("kon-tum", "Bình", "binh@kon-tum.example");
     await handOver("dak-lak", "An kon-tum", "an@kon-tum.example");
     expect(mailsTo("an@kon-tum.example").at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(
@@ -293,15 +315,15 @@ describe("a seat that goes to somebody who gave another seat of the session away
     expect((await castAs("binh@kon-tum.example", agreeTo(2))).status).toBe(303);
   });
 
-  it("does not vote where one person has passed on as many as could decide the vote", async () => {
+  it("does not transfer its vote once one person has handed over enough seats to decide the result", async () => {
     const mails = ["mot@gia-lai.example", "hai@dak-nong.example", "ba@lam-dong.example"];
     const passed = [];
-    for (const [at, province] of ["gia-lai", "dak-nong", "lam-dong"].entries()) {
+    for (const [index, province] of ["gia-lai", "dak-nong", "lam-dong"].entries()) {
       passed.push(
-        ...(await passSeatsOn(world)({
+        ...(await handOverSeatInSessions(deps)({
           seat: { role: "cluster-voter", organisationId: `lm-${province}` },
           from: `an-${province}`,
-          next: { id: `next-${at}`, name: `Người ${at}`, email: mails[at]! },
+          next: { id: `next-${index}`, name: `Người ${index}`, email: mails[index]! },
           by: "one",
         })),
       );

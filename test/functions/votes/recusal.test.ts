@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recusedFrom } from "../../../schemas/rules/current-voters.rules.ts";
+import { findRecusals } from "../../../schemas/rules/current-voters.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { aCandidate, anId } from "../../support/a-session.ts";
 
@@ -9,12 +9,12 @@ const office = aCandidate(3, { organisationId: nationalAllianceId, province: "H�
 const haNoi = aCandidate(4, { organisationId: "htx-ha-noi", province: "Hà Nội" });
 const list = [poKo, quyAnh, office, haNoi];
 
-describe("a member may not vote on", () => {
+describe("a member is recused from", () => {
   it.each([
-    ["the own province", [{ id: "lm-kon-tum", province: "Kon Tum" }], [1]],
-    ["the own organisation", [{ id: "htx-quy-anh", province: "Đắk Lắk" }], [2]],
+    ["nominees of their own province", [{ id: "lm-kon-tum", province: "Kon Tum" }], [1]],
+    ["their own organisation", [{ id: "htx-quy-anh", province: "Đắk Lắk" }], [2]],
     [
-      "the national alliance when seated there, though other nominees of Hà Nội are free",
+      "the national alliance when seated there, but not other nominees of Hà Nội",
       [{ id: nationalAllianceId, province: "Hà Nội" }],
       [3],
     ],
@@ -26,8 +26,8 @@ describe("a member may not vote on", () => {
       ],
       [2, 3],
     ],
-    ["nobody, when no seat meets any nominee", [{ id: "lm-gia-lai", province: "Gia Lai" }], []],
-  ])("%s", (_what, own, expected) => {
-    expect(recusedFrom(own, list)).toEqual(expected.map((number) => anId("n", number)));
+    ["no nominee when no seat matches", [{ id: "lm-gia-lai", province: "Gia Lai" }], []],
+  ])("%s", (_what, affiliations, expected) => {
+    expect(findRecusals(affiliations, list)).toEqual(expected.map((number) => anId("n", number)));
   });
 });

@@ -6,41 +6,41 @@ import {
   InviteVotersInput,
   TallySessionInput,
 } from "../../../schemas/steps.ts";
-import { machines } from "../../../workflows/definitions.ts";
+import { stateMachines } from "../../../workflows/definitions.ts";
 import { anId } from "../../support/a-session.ts";
 import { runWorkflow } from "../../support/run-workflow.ts";
-import type { voteWorld } from "./vote-fixture.ts";
+import type { voteFixture } from "./vote-fixture.ts";
 
-type World = Awaited<ReturnType<typeof voteWorld>>;
+type VoteFixture = Awaited<ReturnType<typeof voteFixture>>;
 
-/** The session workflow of a session that was opened, carried out with the world's own steps. */
-export const sessionMachine = async (world: World, number: number) => {
-  const { secondsToAnswer } = await world.session(number);
-  const start = Date.parse(world.clock.now());
-  const run = await runWorkflow(machines.session.source, {
+/** Starts the state machine of an opened session, using the fixture's real steps as its tasks. */
+export const startSessionWorkflow = async (deps: VoteFixture, number: number) => {
+  const { secondsToAnswer } = await deps.loadSession(number);
+  const start = Date.parse(deps.clock.now());
+  const run = await runWorkflow(stateMachines.session.source, {
     input: { sessionId: anId("s", number), round: 1, secondsToAnswer },
     startAt: start,
     tasks: {
-      InviteVoters: (payload) => world.steps.invite(InviteVotersInput.parse(payload)),
-      TallySession: (payload) => world.steps.tally(TallySessionInput.parse(payload)),
-      AskChair: (payload) => world.steps.askChair(AskChairInput.parse(payload)),
-      EscalateChair: (payload) => world.steps.escalateChair(EscalateChairInput.parse(payload)),
-      AnnounceResult: (payload) => world.steps.announce(AnnounceResultInput.parse(payload)),
-      DraftDecisions: (payload) => world.steps.draft(DraftDecisionsInput.parse(payload)),
+      InviteVoters: (payload) => deps.steps.invite(InviteVotersInput.parse(payload)),
+      TallySession: (payload) => deps.steps.tally(TallySessionInput.parse(payload)),
+      AskChair: (payload) => deps.steps.askChair(AskChairInput.parse(payload)),
+      EscalateChair: (payload) => deps.steps.escalateChair(EscalateChairInput.parse(payload)),
+      AnnounceResult: (payload) => deps.steps.announce(AnnounceResultInput.parse(payload)),
+      DraftDecisions: (payload) => deps.steps.draft(DraftDecisionsInput.parse(payload)),
     },
   });
   return {
     ending: () => run.ending,
     state: () => run.state,
-    /** Hands the machine what the product resumed its newest token with. */
+    /** Delivers the result that the application sent for the latest task token. */
     resume: async () => {
       const newest = run.tokens.at(-1)?.token;
-      const resumed = world.resumed.findLast(({ token }) => token === newest);
-      if (!resumed) throw new Error(`nothing resumed ${run.state}`);
+      const resumed = deps.resumed.findLast(({ token }) => token === newest);
+      if (!resumed) throw new Error(`No result was sent for the task token of state ${run.state}`);
       await run.answer(resumed.result);
     },
     advanceTo: async (moment: string) => {
-      world.setNow(moment);
+      deps.setNow(moment);
       await run.clock.advance(Date.parse(moment) - run.clock.now());
     },
     close: run.close,

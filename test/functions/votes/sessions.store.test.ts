@@ -2,16 +2,16 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { dynamoSessions } from "../../../functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { StaleWrite } from "../../../functions/platform/pure/errors.ts";
-import type { Sessions } from "../../../functions/ports/sessions.ts";
+import type { SessionStore } from "../../../functions/ports/sessions.ts";
 import type { CandidateResult, Session } from "../../../schemas/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
-import { embeddedStores } from "../../support/embedded-stores.ts";
+import { startEmbeddedStores } from "../../support/embedded-stores.ts";
 
-let stores: Awaited<ReturnType<typeof embeddedStores>>;
-let sessions: Sessions;
+let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
+let sessions: SessionStore;
 
 beforeAll(async () => {
-  stores = await embeddedStores();
+  stores = await startEmbeddedStores();
   sessions = dynamoSessions(dynamoWorkTable(stores.tableName));
 });
 afterAll(() => stores.close());
@@ -42,27 +42,27 @@ const resultOf = (session: Session): Session["results"][number] => ({
     outcome: "chosen",
     why: "passed",
     reasons: ["Đề nghị bổ sung số liệu doanh thu. ".repeat(14)],
-    entries: Array.from({ length: 15 }, (_, at) => ({
-      code: `ABCDEFGH${String(at).padStart(2, "2")}`,
+    entries: Array.from({ length: 15 }, (_, index) => ({
+      code: `ABCDEFGH${String(index).padStart(2, "2")}`,
       choice: "agree",
     })),
   })),
 });
 
 describe("sessions in the work table", () => {
-  it("come back as they were, with 419 nominees and what 15 members voted on each", async () => {
+  it("round-trip with 419 nominees and 15 votes on each", async () => {
     const session = aSession(
       {},
       {
         id: anId("s", 419),
-        electorate: Array.from({ length: 15 }, (_, at) =>
+        electorate: Array.from({ length: 15 }, (_, index) =>
           aVoter(
-            at,
-            Array.from({ length: 60 }, (_, nominee) => nominee + at),
+            index,
+            Array.from({ length: 60 }, (_, nominee) => nominee + index),
           ),
         ),
-        candidates: Array.from({ length: 419 }, (_, at) =>
-          aCandidate(at, { name: "Hợp tác xã Dịch vụ Nông nghiệp ".repeat(6) }),
+        candidates: Array.from({ length: 419 }, (_, index) =>
+          aCandidate(index, { name: "Hợp tác xã Dịch vụ Nông nghiệp ".repeat(6) }),
         ),
       },
     );
@@ -78,7 +78,7 @@ describe("sessions in the work table", () => {
     expect(await sessions.find(session.id)).toEqual(counted);
   });
 
-  it("are written by one of two who read the same", async () => {
+  it("reject a stale write through optimistic locking", async () => {
     const saved = await sessions.save(aSession({}, { id: anId("s", 2) }));
     await expect(sessions.save(aSession({}, { id: anId("s", 2) }))).rejects.toThrow(StaleWrite);
     await sessions.save({ ...saved, title: "Lần một" });
@@ -86,7 +86,7 @@ describe("sessions in the work table", () => {
     expect((await sessions.find(saved.id))?.title).toBe("Lần một");
   });
 
-  it("are listed by season, and while their workflow runs", async () => {
+  it("are listed by season, and as unfinished while their workflow runs", async () => {
     const season = { seasonId: "nam-2021" };
     const early = aSession(
       {},
@@ -95,13 +95,16 @@ describe("sessions in the work table", () => {
     const late = aSession({}, { ...season, id: anId("s", 4), state: "announced", done: true });
     await sessions.save(early);
     await sessions.save(late);
-    expect((await sessions.ofSeason("nam-2021")).map(({ id }) => id)).toEqual([late.id, early.id]);
-    const unfinished = (await sessions.unfinished()).map(({ id }) => id);
+    expect((await sessions.listBySeason("nam-2021")).map(({ id }) => id)).toEqual([
+      late.id,
+      early.id,
+    ]);
+    const unfinished = (await sessions.listUnfinished()).map(({ id }) => id);
     expect(unfinished).toContain(early.id);
     expect(unfinished).not.toContain(late.id);
   });
 
-  it("do not exist before they are opened", async () => {
+  it("are not found before they are opened", async () => {
     expect(await sessions.find(anId("s", 9999))).toBeUndefined();
   });
 });

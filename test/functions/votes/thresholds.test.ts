@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { councilRule } from "../../../functions/votes/applicable-rule.rules.ts";
-import { quorumOf, votesNeeded } from "../../../functions/votes/thresholds.rules.ts";
+import { requiredQuorum, votesNeeded } from "../../../functions/votes/thresholds.rules.ts";
 
 describe("the votes that a nominee needs", () => {
   it.each([
@@ -46,6 +46,6 @@ describe("the quorum", () => {
     [15, 10],
     [16, 11],
   ])("of %i members is %i", (members, quorum) => {
-    expect(quorumOf(councilRule("MERIT_BCH", "2022-10-16"), members)).toBe(quorum);
+    expect(requiredQuorum(councilRule("MERIT_BCH", "2022-10-16"), members)).toBe(quorum);
   });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { unreachedVoters } from "../../../functions/votes/unreached.rules.ts";
+import { listUnreachedVoters } from "../../../functions/votes/unreached.rules.ts";
 import type { MailRecord } from "../../../schemas/mail.ts";
 import { aSession } from "../../support/a-session.ts";
 
-/** Open from the 10th, 01:00, to the 16th, 10:00. */
+/** Open from 10 October 01:00 to 16 October 10:00 UTC. */
 const session = aSession({ voters: 1 });
 const opened = session.opensAt;
-const invitation = (more: Partial<MailRecord>): MailRecord => ({
+const invitation = (overrides: Partial<MailRecord>): MailRecord => ({
   id: "ballot-asked-1",
   kind: "ballot-asked",
   personId: "voter-1",
@@ -15,47 +15,50 @@ const invitation = (more: Partial<MailRecord>): MailRecord => ({
   about: [session.id],
   at: opened,
   state: "sent",
-  ...more,
+  ...overrides,
 });
-const names = (...records: readonly MailRecord[]) =>
-  unreachedVoters(session, records, []).map(({ name }) => name);
+const unreachedNames = (...records: readonly MailRecord[]) =>
+  listUnreachedVoters(session, records, []).map(({ name }) => name);
 
-describe("a member could not vote", () => {
+describe("a member counts as unreached", () => {
   it.each([
-    ["whose invitation came back", { state: "bounced" }],
-    ["whose invitation still waits", { state: "pending" }],
-    ["whose invitation was held up until the last day", { sentAt: "2022-10-16T08:00:00.000Z" }],
+    ["when their invitation bounced", { state: "bounced" }],
+    ["when their invitation is still pending", { state: "pending" }],
     [
-      "who was invited only when the workflow ran again, after the closing",
+      "when their invitation was delayed until the last day",
+      { sentAt: "2022-10-16T08:00:00.000Z" },
+    ],
+    [
+      "when they were invited only by a workflow restart after closing",
       { at: "2022-10-17T08:00:00.000Z", sentAt: "2022-10-17T08:00:00.000Z" },
     ],
   ] as const)("%s", (_who, record) => {
-    expect(names(invitation(record))).toEqual(["Ủy viên 1"]);
+    expect(unreachedNames(invitation(record))).toEqual(["Ủy viên 1"]);
   });
 
-  it("who was never invited", () => {
-    expect(names()).toEqual(["Ủy viên 1"]);
+  it("when they were never invited", () => {
+    expect(unreachedNames()).toEqual(["Ủy viên 1"]);
   });
 });
 
-describe("a member could vote", () => {
+describe("a member counts as reached", () => {
   it.each([
-    ["who was invited at once", { sentAt: opened }],
+    ["when they were invited at once", { sentAt: opened }],
     [
-      "whose invitation was held up for three days, and left time",
+      "when their invitation was delayed three days but left enough time",
       { sentAt: "2022-10-13T01:00:00.000Z" },
     ],
     [
-      "who took the seat over on the last day",
+      "when they took over the seat on the last day",
       { kind: "seat-passed", at: "2022-10-16T08:00:00.000Z", sentAt: "2022-10-16T08:00:00.000Z" },
     ],
   ] as const)("%s", (_who, record) => {
-    expect(names(invitation(record))).toEqual([]);
+    expect(unreachedNames(invitation(record))).toEqual([]);
   });
 
-  it("whose first invitation came, while the next mail still waits", () => {
+  it("when their first invitation arrived and a later email is still pending", () => {
     const next = { id: "ballot-extended-1", kind: "ballot-extended", state: "pending" } as const;
     const at = "2022-10-15T01:00:00.000Z";
-    expect(names(invitation({ sentAt: opened }), invitation({ ...next, at }))).toEqual([]);
+    expect(unreachedNames(invitation({ sentAt: opened }), invitation({ ...next, at }))).toEqual([]);
   });
 });

@@ -6,56 +6,59 @@ import { inviteVoters } from "../../../functions/votes/open/invite-voters.ts";
 import type { SessionForm } from "../../../functions/votes/open/session-form.rules.ts";
 import { openSession } from "../../../functions/votes/open/start-session.ts";
 import type { SessionBody } from "../../../functions/votes/session-body.rules.ts";
-import { waitingNominations } from "../../../functions/votes/session-nominations.ts";
+import { loadWaitingListWithHistory } from "../../../functions/votes/session-nominations.ts";
 import { askChair } from "../../../functions/votes/tie/ask-chair.ts";
 import { escalateChair } from "../../../functions/votes/tie/escalate-chair.ts";
-import { awardOf } from "../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Season } from "../../../schemas/registry.ts";
-import { anAcceptedFile, aWaiting, itsStage } from "../../support/a-nomination.ts";
-import { linkVisit } from "../../support/a-request.ts";
+import { anAcceptedFile, aNominationInStage, stageRecordFor } from "../../support/a-nomination.ts";
+import { aBallotRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import type { Through } from "../../support/embedded-stores.ts";
-import { invented, provinces } from "../../support/invented.ts";
-import { storedWorld } from "../../support/stored-fixture.ts";
+import type { DatabaseInterceptor } from "../../support/embedded-stores.ts";
+import { sampleRegistry, provinces } from "../../support/invented.ts";
+import { storedFixture } from "../../support/stored-fixture.ts";
 
-/** The parts of a vote joined as the functions join them, over the embedded database and keys. */
-export const voteWorld = async (season: Partial<Season> = {}, through?: Through) => {
-  const seasons = invented.seasons.map((one) => ({ ...one, ...season }));
-  const world = await storedWorld({ ...invented, seasons }, through);
-  world.setNow("2022-10-10T01:00:00.000Z");
+/**
+ * Creates a voting test fixture: production wiring over the embedded database and keys, plus
+ * helpers to nominate, open a session, cast ballots and run workflow steps.
+ */
+export const voteFixture = async (season: Partial<Season> = {}, through?: DatabaseInterceptor) => {
+  const seasons = sampleRegistry.seasons.map((base) => ({ ...base, ...season }));
+  const deps = await storedFixture({ ...sampleRegistry, seasons }, through);
+  deps.setNow("2022-10-10T01:00:00.000Z");
 
   const cluster = async (): Promise<SessionBody> => ({
     kind: "cluster",
-    cluster: (await world.registry.cluster("tay-nguyen", 2022))!,
+    cluster: (await deps.registry.findCluster("tay-nguyen", 2022))!,
   });
 
-  /** The token in the newest ballot link that somebody was mailed. */
-  const ballotToken = (personId: string) => world.mailedTokens("ballot", personId).at(-1) ?? "";
+  /** Returns the token of the latest ballot link emailed to a person. */
+  const ballotToken = (personId: string) => deps.mailedTokens("ballot", personId).at(-1) ?? "";
 
-  const vote = castBallot(world);
+  const ballotRoute = castBallot(deps);
 
-  return Object.assign(world, {
+  return Object.assign(deps, {
     ballotToken,
-    /** The token in the newest link that the chair was mailed. */
-    chairToken: () => world.mailedTokens("chair").at(-1) ?? "",
-    vote,
+    /** Returns the token of the latest link emailed to the chair. */
+    chairToken: () => deps.mailedTokens("chair").at(-1) ?? "",
+    ballotRoute,
     cast: (personId: string, answers: Record<string, string>) =>
-      vote(linkVisit(ballotToken(personId), { step: "cast", ...answers })),
-    session: async (number: number) => (await world.sessions.find(anId("s", number)))!,
-    /** Opens a session over whatever waits for the cluster, or for the council. */
+      ballotRoute(aBallotRequest(ballotToken(personId), { step: "cast", ...answers })),
+    loadSession: async (number: number) => (await deps.sessions.find(anId("s", number)))!,
+    /** Opens a session with all nominations that await the cluster or the council. */
     open: async (
       number: number,
       form: Partial<SessionForm> = {},
       body: "cluster" | "council" = "cluster",
     ) => {
-      const season = (await world.registry.season("nam-2022"))!;
-      const of: SessionBody = body === "council" ? { kind: "council" } : await cluster();
-      const waiting = await waitingNominations(world)(season, of);
-      return openSession(world)({
+      const season = (await deps.registry.findSeason("nam-2022"))!;
+      const sessionBody: SessionBody = body === "council" ? { kind: "council" } : await cluster();
+      const waiting = await loadWaitingListWithHistory(deps)(season, sessionBody);
+      return openSession(deps)({
         id: anId("s", number),
         season,
-        body: of,
+        body: sessionBody,
         waiting,
         openedBy: "desk",
         form: {
@@ -73,16 +76,19 @@ export const voteWorld = async (season: Partial<Season> = {}, through?: Through)
       });
     },
     steps: {
-      invite: inviteVoters(world),
-      tally: tallySession(world),
-      askChair: askChair(world),
-      escalateChair: escalateChair(world),
-      announce: announceResult(world),
-      draft: draftDecisions(world),
+      invite: inviteVoters(deps),
+      tally: tallySession(deps),
+      askChair: askChair(deps),
+      escalateChair: escalateChair(deps),
+      announce: announceResult(deps),
+      draft: draftDecisions(deps),
     },
-    /** Puts a nomination of a province's cooperative before a body, its workflow waiting. */
-    nominate: async (number: number, province: string, more: Partial<Nomination> = {}) => {
-      const nomination = aWaiting(world.clock.now(), ["cluster-vote"], {
+    /**
+     * Stores a nomination of a province's cooperative that awaits the cluster's vote, unless
+     * overridden.
+     */
+    nominate: async (number: number, province: string, overrides: Partial<Nomination> = {}) => {
+      const nomination = aNominationInStage(deps.clock.now(), ["cluster-vote"], {
         id: anId("n", number),
         ownerId: `htx-${province}`,
         allianceId: `lm-${province}`,
@@ -90,20 +96,20 @@ export const voteWorld = async (season: Partial<Season> = {}, through?: Through)
         province: provinces[province] ?? province,
         holder: { role: "cluster-voter", organisationId: "lm-lam-dong" },
         due: "2022-11-01T16:59:59.999Z",
-        ...more,
+        ...overrides,
       });
-      return world.nominations.save({
+      return deps.nominations.save({
         after: nomination,
         events: [],
-        files: awardOf(nomination.award).required.map((slot, at) =>
-          anAcceptedFile(nomination.id, slot, { id: anId("f", number * 100 + at) }),
+        files: getAward(nomination.award).required.map((slot, index) =>
+          anAcceptedFile(nomination.id, slot, { id: anId("f", number * 100 + index) }),
         ),
-        stage: itsStage(nomination, "vote"),
+        stage: stageRecordFor(nomination, "vote"),
       });
     },
   });
 };
 
-/** The fields that agree to these nominations. */
+/** Returns the ballot form fields that agree to the nominations with these numbers. */
 export const agreeTo = (...numbers: number[]): Record<string, string> =>
   Object.fromEntries(numbers.map((number) => [`choice-${anId("n", number)}`, "agree"]));

@@ -1,46 +1,52 @@
 import { afterEach, expect, it } from "vitest";
-import type { TypedReport } from "../../../schemas/typed-report.ts";
+import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
 import { anId } from "../../support/a-session.ts";
-import { agreeTo, voteWorld } from "./vote-fixture.ts";
+import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
-const reportOf = (workers: string, women: string): TypedReport => ({
+const reportOf = (workers: string, women: string): AchievementReportInput => ({
   year: 2022,
   texts: {},
   figures: { workers: { now: workers, before: "" }, women: { now: women, before: "" } },
 });
 
-/** Five who are equal over four flags, of whom the second has seven women in ten. */
-const play = async (now: string, date: string) => {
-  world = await voteWorld({ flagsPerCluster: 4 });
-  world.setNow(now);
-  for (const [at, province] of provinces.entries()) {
-    const report = at === 1 ? reportOf("30", "21") : reportOf("30", at === 2 ? "20" : "");
-    await world.nominate(at + 1, province, { report });
+/** Runs a vote in which five nominees tie for four flags and the second has 70% women. */
+const runTiedVote = async (now: string, date: string) => {
+  deps = await voteFixture({ flagsPerCluster: 4 });
+  deps.setNow(now);
+  for (const [index, province] of provinces.entries()) {
+    const report = index === 1 ? reportOf("30", "21") : reportOf("30", index === 2 ? "20" : "");
+    await deps.nominate(index + 1, province, { report });
   }
-  expect(await world.open(1, { date })).toMatchObject({ outcome: "opened" });
+  expect(await deps.open(1, { date })).toMatchObject({ outcome: "opened" });
   const sessionId = anId("s", 1);
-  await world.steps.invite({ sessionId, round: 1, taskToken: "round 1" });
-  for (const [at, province] of provinces.entries()) {
-    const others = [1, 2, 3, 4, 5].filter((one) => one !== at + 1);
-    expect((await world.cast(`an-${province}`, agreeTo(...others))).status).toBe(303);
+  await deps.steps.invite({ sessionId, round: 1, taskToken: "round 1" });
+  for (const [index, province] of provinces.entries()) {
+    const others = [1, 2, 3, 4, 5].filter((nominee) => nominee !== index + 1);
+    expect((await deps.cast(`an-${province}`, agreeTo(...others))).status).toBe(303);
   }
-  const next = await world.steps.tally({ sessionId, round: 1 });
-  const { candidates } = (await world.session(1)).results[0]!;
-  return { next, told: candidates.map(({ outcome, why }) => `${outcome}: ${why}`) };
+  const next = await deps.steps.tally({ sessionId, round: 1 });
+  const { candidates } = (await deps.loadSession(1)).results[0]!;
+  return { next, outcomes: candidates.map(({ outcome, why }) => `${outcome}: ${why}`) };
 };
 
-const again = "second-round: tie-at-last-place";
+const secondRound = "second-round: tie-at-last-place";
 
-it("gives a place to a collective mostly of women as its report says, and lets the others meet again", async () => {
-  const { next, told } = await play("2025-07-01T01:00:00.000Z", "2025-07-07");
+it("awards a tied place to a collective that reports mostly women, and sends the rest to a second round", async () => {
+  const { next, outcomes } = await runTiedVote("2025-07-01T01:00:00.000Z", "2025-07-07");
   expect(next).toMatchObject({ outcome: "second-round", round: 2 });
-  expect(told).toEqual([again, "chosen: women-first", again, again, again]);
-  expect((await world.session(1)).candidates.map(({ workers }) => workers)).toEqual([
+  expect(outcomes).toEqual([
+    secondRound,
+    "chosen: women-first",
+    secondRound,
+    secondRound,
+    secondRound,
+  ]);
+  expect((await deps.loadSession(1)).candidates.map(({ workers }) => workers)).toEqual([
     undefined,
     { all: 30, women: 21 },
     { all: 30, women: 20 },
@@ -49,7 +55,7 @@ it("gives a place to a collective mostly of women as its report says, and lets t
   ]);
 });
 
-it("changes nothing in a session that opened the day before the law", async () => {
-  const { told } = await play("2025-06-30T01:00:00.000Z", "2025-07-07");
-  expect(told).toEqual(Array(5).fill(again));
+it("does not apply to a session opened the day before the law took effect", async () => {
+  const { outcomes } = await runTiedVote("2025-06-30T01:00:00.000Z", "2025-07-07");
+  expect(outcomes).toEqual(Array(5).fill(secondRound));
 });

@@ -1,82 +1,89 @@
-import { ballotId, entryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
-import { mailsTo, linkMailedTo } from "../../../infra/local/demo/mailbox.ts";
+import { deriveBallotId, deriveEntryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { fetchEmailsTo, waitForEmailedLink } from "../../../infra/local/demo/mailbox.ts";
 import {
-  visitor,
+  createBrowser,
   type Form,
-  type SeenPage,
-  type Visitor,
+  type BrowserPage,
+  type SimulatedBrowser,
 } from "../../../infra/local/demo/visitor.ts";
-import type { Choice } from "../../../schemas/session.ts";
+import type { VoteChoice } from "../../../schemas/session.ts";
 
-/** What somebody answers for each nominee, by its name; a return gives its reason. */
-export type Will = (nominee: string) => Choice;
+/** Picks a voter's choice for a nominee, given the nominee's name. */
+export type ChoicePicker = (nominee: string) => VoteChoice;
 
-/** A ballot whose voter the test knows, which nobody else can. */
+/** A ballot together with its voter, a link that only the test knows. */
 export type KnownBallot = {
   readonly voter: string;
   readonly receipt: string;
   readonly id: string;
-  readonly choices: Readonly<Record<string, Choice>>;
+  readonly choices: Readonly<Record<string, VoteChoice>>;
 };
 
-export const reason = "Báo cáo chưa nêu số liệu năm 2022, đề nghị bổ sung.";
+export const returnReason = "Báo cáo chưa nêu số liệu năm 2022, đề nghị bổ sung.";
 
-/** The fields that say a will on a page with ballot questions, by nomination. */
-export const answersOn = (page: SeenPage, will: Will) =>
+/** Returns the choice for each nomination that a ballot page offers. */
+export const pickAnswers = (page: BrowserPage, choose: ChoicePicker) =>
   [...page.html.matchAll(/<h[23] id="name-([^"]+)">\d+\. ([^<]+)<\/h[23]>/g)]
-    .map(([, id = "", name = ""]) => ({ id, choice: will(name) }))
+    .map(([, id = "", name = ""]) => ({ id, choice: choose(name) }))
     .filter(({ id }) => page.html.includes(`name="choice-${id}"`));
 
-/** The fields of a form that give these answers. */
-export const fieldsOf = (answers: ReturnType<typeof answersOn>): Record<string, string> =>
+/** Converts answers to ballot form fields. A "return" choice gets `returnReason`. */
+export const toBallotFields = (answers: ReturnType<typeof pickAnswers>): Record<string, string> =>
   Object.fromEntries(
     answers.flatMap(({ id, choice }) => [
       [`choice-${id}`, choice] as const,
-      ...(choice === "return" ? [[`reason-${id}`, reason] as const] : []),
+      ...(choice === "return" ? [[`reason-${id}`, returnReason] as const] : []),
     ]),
   );
 
-/** Answers, reviews and confirms on a page with ballot questions; what the last page says. */
-export const cast = async (who: Visitor, page: SeenPage, will: Will) => {
-  const answers = answersOn(page, will);
-  const asked = ({ action, method, multipart }: Form) =>
+/** Fills in, reviews and casts the ballot on a page. Returns the choices by nomination id. */
+export const castOnPage = async (
+  who: SimulatedBrowser,
+  page: BrowserPage,
+  choose: ChoicePicker,
+) => {
+  const answers = pickAnswers(page, choose);
+  const isBallotForm = ({ action, method, multipart }: Form) =>
     action === page.url && method === "POST" && !multipart;
-  const review = await who.send(page, asked, { step: "review", ...fieldsOf(answers) });
+  const review = await who.send(page, isBallotForm, { step: "review", ...toBallotFields(answers) });
   if (review.status !== 200) throw new Error(`not reviewed: ${review.text}`);
-  const done = await who.send(review, asked, { step: "cast" });
+  const done = await who.send(review, isBallotForm, { step: "cast" });
   if (done.status !== 200) throw new Error(`not cast: ${done.text}`);
   return Object.fromEntries(answers.map(({ id, choice }) => [id, choice]));
 };
 
-/** Votes by the mailed link, and reads the receipt in the mail that follows. */
+/** Votes through the emailed link and reads the receipt from the confirmation email. */
 export const voteByMail = async (
   home: string,
   address: string,
   about: { readonly id: string; readonly title: string; readonly round?: number },
-  will: Will,
+  choose: ChoicePicker,
 ): Promise<KnownBallot> => {
   const { id, title, round = 1 } = about;
-  const before = await receiptsOf(home, address, title);
-  const voter = visitor(home);
-  const link = await linkMailedTo(home, address, "ballot", title);
-  const choices = await cast(voter, await voter.open(link), will);
-  const [receipt = ""] = (await receiptsOf(home, address, title)).filter(
+  const before = await findEmailedReceipts(home, address, title);
+  const voter = createBrowser(home);
+  const link = await waitForEmailedLink(home, address, "ballot", title);
+  const choices = await castOnPage(voter, await voter.open(link), choose);
+  const [receipt = ""] = (await findEmailedReceipts(home, address, title)).filter(
     (one) => !before.includes(one),
   );
-  return { voter: address, receipt, id: ballotId(id, round, receipt), choices };
+  return { voter: address, receipt, id: deriveBallotId(id, round, receipt), choices };
 };
 
-/** The receipts that were mailed to somebody about a session, newest first. */
-export const receiptsOf = async (home: string, address: string, title: string) =>
-  (await mailsTo(home, address))
+/** Returns the receipts emailed to an address for a session, newest first. */
+export const findEmailedReceipts = async (home: string, address: string, title: string) =>
+  (await fetchEmailsTo(home, address))
     .filter(({ text }) => text.replaceAll(/\s+/g, " ").includes(title))
     .flatMap(({ text }) => /\b[0-9A-Z]{16}\b/.exec(text)?.[0] ?? []);
 
-/** Everything by which a ballot could be known again: its id, its receipt, its published codes. */
-export const marksOf = ({ id, receipt, choices }: KnownBallot): string[] => [
+/**
+ * Returns every string that could identify a ballot: its id, its receipt in each format and its
+ * published codes.
+ */
+export const ballotIdentifiers = ({ id, receipt, choices }: KnownBallot): string[] => [
   id,
   receipt,
   receipt.replace(/(.{4})(?=.)/g, "$1 "),
   receipt.replace(/(.{4})(?=.)/g, "$1-"),
-  ...Object.keys(choices).map((nomination) => entryCode(receipt, nomination)),
+  ...Object.keys(choices).map((nomination) => deriveEntryCode(receipt, nomination)),
 ];

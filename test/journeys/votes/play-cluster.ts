@@ -1,60 +1,72 @@
-import { cast, reviewerOf } from "../../../infra/local/demo/cast.ts";
-import { linkMailedTo } from "../../../infra/local/demo/mailbox.ts";
-import { readNominees } from "../../../infra/local/demo/nominees.ts";
-import { stage } from "../../../infra/local/demo/play.ts";
+import { demoUsers, demoReviewerFor } from "../../../infra/local/demo/cast.ts";
+import { waitForEmailedLink } from "../../../infra/local/demo/mailbox.ts";
+import { readDemoNominees } from "../../../infra/local/demo/nominees.ts";
+import { createScenarioContext } from "../../../infra/local/demo/play.ts";
 import { reviewByMail } from "../../../infra/local/demo/reviews.ts";
-import { visitor } from "../../../infra/local/demo/visitor.ts";
+import { createBrowser } from "../../../infra/local/demo/visitor.ts";
 import { openSession } from "../../../infra/local/demo/vote.ts";
-import type { Season } from "../a-season.ts";
-import { nominated } from "../nominated.ts";
-import { voteByMail, type KnownBallot, type Will } from "./ballots.ts";
+import type { SeasonHost } from "../a-season.ts";
+import { createSubmittedNomination } from "../nominated.ts";
+import { voteByMail, type KnownBallot, type ChoicePicker } from "./ballots.ts";
 
-const voters = Object.values(cast.voters);
-const nameOf = (id: string) => readNominees().find((one) => one.id === id)?.name ?? "";
+const voters = Object.values(demoUsers.voters);
+const nameOf = (id: string) => readDemoNominees().find((one) => one.id === id)?.name ?? "";
 
-/** One nominee of each province, as the cluster had them before it. */
-export const ofEachProvince = [
+/** One nominee from each of the cluster's provinces. */
+export const clusterNominees = [
   "lien-minh-htx-dak-lak",
   "htx-cong-bang-po-ko",
   "htx-dan-len-quy-anh",
   "htx-cong-bang-thuan-an",
   "htx-van-tai-dien-hong",
 ] as const;
-export const late = ["htx-nam-yang", "htx-dan-len-quy-anh", "lien-minh-htx-dak-lak"] as const;
+export const tiedNominees = [
+  "htx-nam-yang",
+  "htx-dan-len-quy-anh",
+  "lien-minh-htx-dak-lak",
+] as const;
 
-/** A session of the cluster as it was voted: who, when, what. */
-export type Voted = {
+/** A session that a test played, with its nominations and known ballots. */
+export type PlayedSession = {
   readonly id: string;
   readonly title: string;
   readonly nominations: ReadonlyMap<string, string>;
   readonly ballots: KnownBallot[];
 };
 
-const sentIn = async (season: Season, nominees: readonly string[], of: string) => {
+const submitNominees = async (
+  season: SeasonHost,
+  nominees: readonly string[],
+  seasonId: string,
+) => {
   const made = new Map<string, string>();
   for (const nominee of nominees) {
-    const { id, name } = await nominated(season, { nominee, season: of, award: "FLAG_VCA" });
+    const { id, name } = await createSubmittedNomination(season, {
+      nominee,
+      season: seasonId,
+      award: "FLAG_VCA",
+    });
     made.set(nominee, id);
-    const facts = readNominees().find((one) => one.id === nominee)!;
-    // An alliance's own dossier comes to the cluster straight away.
+    const facts = readDemoNominees().find((one) => one.id === nominee)!;
+    // An alliance's own dossier skips the provincial review.
     if (facts.kind === "cooperative") {
-      await reviewByMail(season.url, reviewerOf(facts.province), name, { answer: "approve" });
+      await reviewByMail(season.url, demoReviewerFor(facts.province), name, { answer: "approve" });
     }
   }
   await season.settled();
   return made;
 };
 
-const opened = async (
-  season: Season,
-  of: string,
+const openClusterSession = async (
+  season: SeasonHost,
+  seasonId: string,
   title: string,
   nominees: readonly string[],
-): Promise<Voted> => {
-  const nominations = await sentIn(season, nominees, of);
+): Promise<PlayedSession> => {
+  const nominations = await submitNominees(season, nominees, seasonId);
   const id = await openSession(season.url, {
-    opener: cast.voters["Gia Lai"],
-    season: of,
+    opener: demoUsers.voters["Gia Lai"],
+    season: seasonId,
     body: "cluster",
     title,
     note: "",
@@ -65,61 +77,71 @@ const opened = async (
   return { id, title, nominations, ballots: [] };
 };
 
-const round = async (season: Season, voted: Voted, number: number, will: (at: number) => Will) => {
+const playRound = async (
+  season: SeasonHost,
+  voted: PlayedSession,
+  number: number,
+  choiceOfVoter: (at: number) => ChoicePicker,
+) => {
   const about = { ...voted, title: voted.title, round: number };
   for (const [at, voter] of voters.entries()) {
-    voted.ballots.push(await voteByMail(season.url, voter, about, will(at)));
+    voted.ballots.push(await voteByMail(season.url, voter, about, choiceOfVoter(at)));
   }
   await season.settled();
 };
 
 const against =
-  (nominee: string): Will =>
+  (nominee: string): ChoicePicker =>
   (name) =>
     name === nameOf(nominee) ? "disagree" : "agree";
-const agreed: Will = () => "agree";
+const agreeToAll: ChoicePicker = () => "agree";
 
 /**
- * Five voters and three places. Each is recused from the nominee of the own province, and three of
- * them from one more, where they also hold an office.
- * One nominee has four votes;
- * three have three, and two places are left. In the second round one of those misses one.
+ * Plays a cluster vote of five voters for three places. Each voter is recused from their own
+ * province's nominee, and three from one more where they hold an office. One nominee gets four
+ * votes and three tie on three for the two remaining places. In round two, one of those loses a
+ * vote.
  */
-export const playCluster = async (season: Season): Promise<Voted> => {
+export const playCluster = async (season: SeasonHost): Promise<PlayedSession> => {
   const title = "Bình xét Cờ thi đua của Cụm năm 2022";
-  const voted = await opened(season, "co-thi-dua-2022", title, ofEachProvince);
-  await stage(season.url).scene("2022-10-12T14:00", "the first round", () =>
-    round(season, voted, 1, () => against("htx-cong-bang-thuan-an")),
+  const voted = await openClusterSession(season, "co-thi-dua-2022", title, clusterNominees);
+  await createScenarioContext(season.url).scene("2022-10-12T14:00", "the first round", () =>
+    playRound(season, voted, 1, () => against("htx-cong-bang-thuan-an")),
   );
-  await stage(season.url).scene("2022-10-13T14:00", "the second round", () =>
-    round(season, voted, 2, (at) => (at === 2 ? against("htx-van-tai-dien-hong") : agreed)),
+  await createScenarioContext(season.url).scene("2022-10-13T14:00", "the second round", () =>
+    playRound(season, voted, 2, (at) => (at === 2 ? against("htx-van-tai-dien-hong") : agreeToAll)),
   );
   return voted;
 };
 
-/** Three nominees for two places, equal in both rounds; the chair's link. */
-export const playTie = async (season: Season): Promise<Voted & { readonly chair: string }> => {
+/**
+ * Plays a vote of three nominees for two places that ties in both rounds. The result includes the
+ * chair's link.
+ */
+export const playTie = async (
+  season: SeasonHost,
+): Promise<PlayedSession & { readonly chair: string }> => {
   const title = "Bình xét bổ sung hai Cờ thi đua của Cụm";
-  const voted = await opened(season, "co-bo-sung-2022", title, late);
-  await stage(season.url).scene("2022-10-17T09:00", "equal", () =>
-    round(season, voted, 1, () => agreed),
+  const voted = await openClusterSession(season, "co-bo-sung-2022", title, tiedNominees);
+  await createScenarioContext(season.url).scene("2022-10-17T09:00", "equal", () =>
+    playRound(season, voted, 1, () => agreeToAll),
   );
-  await stage(season.url).scene("2022-10-18T09:00", "equal again", () =>
-    round(season, voted, 2, () => agreed),
+  await createScenarioContext(season.url).scene("2022-10-18T09:00", "equal again", () =>
+    playRound(season, voted, 2, () => agreeToAll),
   );
-  const [chairman = ""] = cast.council;
-  const chair = await linkMailedTo(season.url, chairman, "chair", title);
+  const [chairman = ""] = demoUsers.council;
+  const chair = await waitForEmailedLink(season.url, chairman, "chair", title);
   return { ...voted, chair };
 };
 
-/** The chair settles a tie by the mailed form. */
-export const settle = async (
+/** Settles a tie through the chair's emailed link. */
+export const settleTie = async (
   home: string,
   link: string,
   chosen: readonly string[],
   reason: string,
 ) => {
-  const chair = visitor(home);
+  const chair = createBrowser(home);
   const page = await chair.open(link);
   return chair.send(page, ({ action }) => action === home + link, { chosen, reason });
 };

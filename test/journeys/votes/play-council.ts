@@ -1,18 +1,19 @@
-import { cast, reviewerOf } from "../../../infra/local/demo/cast.ts";
-import { readNominees } from "../../../infra/local/demo/nominees.ts";
-import { stage } from "../../../infra/local/demo/play.ts";
+import { demoUsers, demoReviewerFor } from "../../../infra/local/demo/cast.ts";
+import { readDemoNominees } from "../../../infra/local/demo/nominees.ts";
+import { createScenarioContext } from "../../../infra/local/demo/play.ts";
 import { reviewByMail } from "../../../infra/local/demo/reviews.ts";
-import { signedIn, type SeenPage } from "../../../infra/local/demo/visitor.ts";
+import { signedInBrowser, type BrowserPage } from "../../../infra/local/demo/visitor.ts";
 import { openSession } from "../../../infra/local/demo/vote.ts";
-import type { Choice } from "../../../schemas/session.ts";
-import type { Season } from "../a-season.ts";
-import { nominated } from "../nominated.ts";
-import { nameDeputy, opinionOf, readPaper } from "./absent.ts";
-import { voteByMail, type Will } from "./ballots.ts";
-import type { Voted } from "./play-cluster.ts";
+import type { VoteChoice } from "../../../schemas/session.ts";
+import type { SeasonHost } from "../a-season.ts";
+import { createSubmittedNomination } from "../nominated.ts";
+import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent.ts";
+import { voteByMail, type ChoicePicker } from "./ballots.ts";
+import type { PlayedSession } from "./play-cluster.ts";
 
-const of = "bang-khen-2022";
-export const member = (number: number) => {
+const seasonId = "bang-khen-2022";
+/** Returns the id and email address of the numbered council member. */
+export const councilMember = (number: number) => {
   const two = String(number).padStart(2, "0");
   return { id: `p-hoi-dong-${two}`, email: `hoidong${two}@lmhtxvn.example` };
 };
@@ -21,43 +22,46 @@ export const deputy = {
   position: "Phó Trưởng ban Kế hoạch",
   email: "thay@lmhtxvn.example",
 };
-/** In an order that is not the order of their names. */
-export const byLink = [7, 2, 11, 5, 1, 9, 3, 10, 6, 4, 8] as const;
+/** The members who vote by link, deliberately not in name order. */
+export const linkVoters = [7, 2, 11, 5, 1, 9, 3, 10, 6, 4, 8] as const;
 
 type Nominee = { readonly person: string; readonly nominee: string };
-export const persons = [
+export const councilNominees = [
   { person: "Siu Được", nominee: "htx-nam-yang" },
   { person: "Y Bổ Sung", nominee: "htx-cong-bang-thuan-an" },
   { person: "K’ Chưa Đạt", nominee: "htx-cong-bang-thuan-an" },
 ] as const;
-export const further = [
+export const earlyCloseNominees = [
   { person: "Siu Còn Lại", nominee: "htx-nam-yang" },
   { person: "Y Xin Rút", nominee: "htx-cong-bang-thuan-an" },
 ] as const;
 
-export const sentIn = async (season: Season, nominees: readonly Nominee[]) => {
+/**
+ * Nominates the people and gets them through review and appraisal. Returns nomination ids by name.
+ */
+export const submitForCouncil = async (season: SeasonHost, nominees: readonly Nominee[]) => {
   const made = new Map<string, string>();
   for (const { person, nominee } of nominees) {
-    const { id } = await nominated(season, { season: of, nominee, person });
+    const { id } = await createSubmittedNomination(season, { season: seasonId, nominee, person });
     made.set(person, id);
-    const { province } = readNominees().find((one) => one.id === nominee)!;
-    await reviewByMail(season.url, reviewerOf(province), person, { answer: "approve" });
-    await reviewByMail(season.url, cast.desk, person, { answer: "approve", score: "90" });
+    const { province } = readDemoNominees().find((one) => one.id === nominee)!;
+    await reviewByMail(season.url, demoReviewerFor(province), person, { answer: "approve" });
+    await reviewByMail(season.url, demoUsers.desk, person, { answer: "approve", score: "90" });
   }
   await season.settled();
   return made;
 };
 
-const opened = async (
-  season: Season,
+const openCouncilSession = async (
+  season: SeasonHost,
   title: string,
   date: string,
   nominees: readonly Nominee[],
-): Promise<Voted> => {
-  const nominations = await sentIn(season, nominees);
+): Promise<PlayedSession> => {
+  const nominations = await submitForCouncil(season, nominees);
   const id = await openSession(season.url, {
-    opener: cast.desk,
-    season: of,
+    opener: demoUsers.desk,
+    season: seasonId,
     body: "council",
     title,
     note: "",
@@ -68,9 +72,12 @@ const opened = async (
   return { id, title, nominations, ballots: [] };
 };
 
-/** The first twelve ballots agree to the first nominee, five ask the second for more, six agree to the third. */
-const wills: readonly Will[] = Array.from({ length: 14 }, (_, at): Will => {
-  const second: Choice = at < 5 ? "return" : at < 12 ? "agree" : "abstain";
+/**
+ * Choices of the 14 ballots: twelve agree to the first nominee, five return the second, six agree
+ * to the third.
+ */
+const choicePickers: readonly ChoicePicker[] = Array.from({ length: 14 }, (_, at): ChoicePicker => {
+  const second: VoteChoice = at < 5 ? "return" : at < 12 ? "agree" : "abstain";
   return (name) =>
     name.startsWith("Siu")
       ? at < 12
@@ -83,30 +90,41 @@ const wills: readonly Will[] = Array.from({ length: 14 }, (_, at): Will => {
           : "disagree";
 });
 
-/** Fifteen members: eleven by link, two in writing, one by a deputy, one never. */
-export const playCouncil = async (season: Season) => {
+/**
+ * Plays a council vote of fifteen members: eleven vote by link, two in writing, one by a deputy and
+ * one not at all.
+ */
+export const playCouncil = async (season: SeasonHost) => {
   const { url } = season;
   const title = "Hội đồng xét tặng Bằng khen năm 2022";
-  const voted = await opened(season, title, "2022-10-24", persons);
-  const [will, ...rest] = wills;
-  const after = await nameDeputy(url, member(14).email, voted, deputy);
-  const readers = { desk: cast.desk, other: member(1).email };
-  const twelfth = await readPaper(url, readers, member(12), voted, will!);
-  await stage(url).scene("2022-10-21T14:00", "eleven vote by link", async () => {
-    for (const [at, number] of byLink.entries()) {
-      voted.ballots.push(await voteByMail(url, member(number).email, voted, rest[at]!));
+  const voted = await openCouncilSession(season, title, "2022-10-24", councilNominees);
+  const [firstPicker, ...rest] = choicePickers;
+  const after = await nameDeputy(url, councilMember(14).email, voted, deputy);
+  const readers = { desk: demoUsers.desk, other: councilMember(1).email };
+  const twelfth = await enterWrittenOpinion(url, readers, councilMember(12), voted, firstPicker!);
+  await createScenarioContext(url).scene("2022-10-21T14:00", "eleven vote by link", async () => {
+    for (const [at, number] of linkVoters.entries()) {
+      voted.ballots.push(await voteByMail(url, councilMember(number).email, voted, rest[at]!));
     }
   });
-  voted.ballots.push(await voteByMail(url, deputy.email, voted, wills[12]!));
-  const thirteenth = await readPaper(url, readers, member(13), voted, wills[13]!);
-  await stage(url).scene("2022-10-24T17:05", "the time is over", () => season.settled());
-  voted.ballots.push(await opinionOf(url, member(12), voted, twelfth));
-  voted.ballots.push(await opinionOf(url, member(13), voted, thirteenth));
+  voted.ballots.push(await voteByMail(url, deputy.email, voted, choicePickers[12]!));
+  const thirteenth = await enterWrittenOpinion(
+    url,
+    readers,
+    councilMember(13),
+    voted,
+    choicePickers[13]!,
+  );
+  await createScenarioContext(url).scene("2022-10-24T17:05", "the time is over", () =>
+    season.settled(),
+  );
+  voted.ballots.push(await loadOpinionBallot(url, councilMember(12), voted, twelfth));
+  voted.ballots.push(await loadOpinionBallot(url, councilMember(13), voted, thirteenth));
   return { ...voted, afterNaming: after };
 };
 
-const closing = async (desk: string, url: string, id: string): Promise<SeenPage> => {
-  const who = await signedIn(url, desk);
+const tryEarlyClose = async (desk: string, url: string, id: string): Promise<BrowserPage> => {
+  const who = await signedInBrowser(url, desk);
   const path = `/sessions/${id}/close`;
   const page = await who.open(path);
   const form = page.forms.find(({ action }) => action === url + path);
@@ -114,28 +132,28 @@ const closing = async (desk: string, url: string, id: string): Promise<SeenPage>
 };
 
 /**
- * Everybody but the one member who may not judge the first nominee has voted. The desk may close when
- * both nominees have withdrawn; `refused` is what it is told before, though the second one has.
+ * Plays an early close. Everyone votes except the member recused from the first nominee. `refused`
+ * is the desk's attempt after the second nominee withdraws, `closed` its attempt after both have.
  */
-export const playEarlyClose = async (season: Season) => {
+export const playEarlyClose = async (season: SeasonHost) => {
   const { url } = season;
   const title = "Hội đồng xét tặng Bằng khen, đợt hai";
-  const voted = await opened(season, title, "2022-10-31", further);
+  const voted = await openCouncilSession(season, title, "2022-10-31", earlyCloseNominees);
   const pending = 10;
   for (let number = 1; number <= 15; number += 1) {
     if (number === pending) continue;
-    voted.ballots.push(await voteByMail(url, member(number).email, voted, () => "agree"));
+    voted.ballots.push(await voteByMail(url, councilMember(number).email, voted, () => "agree"));
   }
   const withdraw = async ({ nominee, person }: Nominee) => {
-    const { contact } = readNominees().find(({ id }) => id === nominee)!;
-    const officer = await signedIn(url, contact.email);
+    const { contact } = readDemoNominees().find(({ id }) => id === nominee)!;
+    const officer = await signedInBrowser(url, contact.email);
     const path = `/nominations/${voted.nominations.get(person) ?? ""}/withdraw`;
     await officer.send(await officer.open(path), ({ action }) => action === url + path);
   };
-  await withdraw(further[1]);
-  const refused = await closing(cast.desk, url, voted.id);
-  await withdraw(further[0]);
-  const closed = await closing(cast.desk, url, voted.id);
+  await withdraw(earlyCloseNominees[1]);
+  const refused = await tryEarlyClose(demoUsers.desk, url, voted.id);
+  await withdraw(earlyCloseNominees[0]);
+  const closed = await tryEarlyClose(demoUsers.desk, url, voted.id);
   await season.settled();
   return { ...voted, refused, closed };
 };

@@ -7,14 +7,17 @@ import {
 } from "@aws-sdk/client-sfn";
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { product } from "../../../infra/local/product.ts";
-import { asOperator, type Season } from "../a-season.ts";
+import { localConfig } from "../../../infra/local/product.ts";
+import { operatorClientConfig, type SeasonHost } from "../a-season.ts";
 
-/** One thing that is kept somewhere, and where. */
-export type KeptRecord = { readonly where: string; readonly value: unknown };
+/** A stored value and its location. */
+export type StoredRecord = { readonly where: string; readonly value: unknown };
 
-/** All that a host keeps, each place in its own order: tables, objects, histories, logs, mails. */
-export const recordsOf = async (season: Season): Promise<KeptRecord[]> => [
+/**
+ * Dumps everything a host stores, each source in its own order: tables, S3 listings, execution
+ * histories, logs and emails.
+ */
+export const dumpStoredRecords = async (season: SeasonHost): Promise<StoredRecord[]> => [
   ...(await fromTables(season)),
   ...(await fromStore(season)),
   ...(await fromHistories(season)),
@@ -22,7 +25,7 @@ export const recordsOf = async (season: Season): Promise<KeptRecord[]> => [
   ...(await fromMails(season)),
 ];
 
-const fromTables = async (season: Season) => {
+const fromTables = async (season: SeasonHost) => {
   const tables = await Promise.all(
     (["work", "ballots"] as const).map(async (name) => ({ name, items: await season.items(name) })),
   );
@@ -31,10 +34,10 @@ const fromTables = async (season: Season) => {
   );
 };
 
-const fromStore = async (season: Season) => {
-  const client = new S3Client({ ...asOperator(season, "s3"), forcePathStyle: true });
-  const records: KeptRecord[] = [];
-  for (const Bucket of Object.values(product.buckets)) {
+const fromStore = async (season: SeasonHost) => {
+  const client = new S3Client({ ...operatorClientConfig(season, "s3"), forcePathStyle: true });
+  const records: StoredRecord[] = [];
+  for (const Bucket of Object.values(localConfig.buckets)) {
     const { Versions = [], IsTruncated } = await client.send(
       new ListObjectVersionsCommand({ Bucket }),
     );
@@ -45,9 +48,9 @@ const fromStore = async (season: Season) => {
   return records;
 };
 
-const fromHistories = async (season: Season) => {
-  const client = new SFNClient(asOperator(season, "states"));
-  const records: KeptRecord[] = [];
+const fromHistories = async (season: SeasonHost) => {
+  const client = new SFNClient(operatorClientConfig(season, "states"));
+  const records: StoredRecord[] = [];
   const { stateMachines = [] } = await client.send(new ListStateMachinesCommand({}));
   for (const { stateMachineArn } of stateMachines) {
     const listed = await client.send(new ListExecutionsCommand({ stateMachineArn }));
@@ -63,7 +66,7 @@ const fromHistories = async (season: Season) => {
   return records;
 };
 
-const fromLogs = async ({ folder }: Season) => {
+const fromLogs = async ({ folder }: SeasonHost) => {
   const logs = join(folder, "logs");
   const names = await readdir(logs);
   const texts = await Promise.all(names.map((name) => readFile(join(logs, name), "utf8")));
@@ -72,7 +75,7 @@ const fromLogs = async ({ folder }: Season) => {
   );
 };
 
-const fromMails = async ({ mailbox }: Season) => {
+const fromMails = async ({ mailbox }: SeasonHost) => {
   const listed = (await mailbox?.list({ limit: 10_000 })) ?? [];
   const whole = await Promise.all(listed.map(async ({ id }) => mailbox?.find(id)));
   return whole.map((value) => ({ where: "mail", value }));

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { visitor } from "../../../infra/local/demo/visitor.ts";
-import { listening } from "../../../infra/local/emulators/emulator.ts";
+import { createBrowser } from "../../../infra/local/demo/visitor.ts";
+import { startLoopbackServer } from "../../../infra/local/emulators/emulator.ts";
 
-it("somebody who plays sends a form again when the page had no time for it", async () => {
+it("the scripted client resubmits a form after a 503", async () => {
   const sent: string[] = [];
-  const host = await listening((request, response) => {
+  const host = await startLoopbackServer((request, response) => {
     if (request.method === "POST") sent.push(request.url ?? "");
     const busy = request.method === "POST" && sent.length === 1;
     response
@@ -12,7 +12,7 @@ it("somebody who plays sends a form again when the page had no time for it", asy
       .end(`<main>${busy ? "later" : "taken"}<form method="post" action="/vote"></form></main>`);
     return Promise.resolve();
   });
-  const voter = visitor(host.url);
+  const voter = createBrowser(host.url);
   const taken = await voter.send(await voter.open("/"), () => true);
   expect([taken.status, taken.text, sent]).toEqual([200, "taken", ["/vote", "/vote"]]);
   await host.close();

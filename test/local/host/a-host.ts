@@ -2,10 +2,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startHost, type Host, type HostOptions } from "../../../infra/local/host.ts";
-import { fixtures } from "./fixtures/functions.ts";
+import { fixtureFunctions } from "./fixtures/functions.ts";
 
-/** A data folder of one's own, removed at the end. */
-export const aFolder = async () => {
+/** Creates a temporary folder. Disposing removes it. */
+export const createTempFolder = async () => {
   const path = await mkdtemp(join(tmpdir(), "suy-ton-host-"));
   return {
     path,
@@ -13,16 +13,19 @@ export const aFolder = async () => {
   };
 };
 
-/** A host with the small functions, stopped and removed at the end. */
-export const aHost = async (
+/**
+ * Starts a host with the fixture functions in a temporary folder. Disposing stops it and removes
+ * the folder.
+ */
+export const startTestHost = async (
   options: Partial<HostOptions> = {},
 ): Promise<Host & AsyncDisposable> => {
-  const folder = await aFolder();
+  const folder = await createTempFolder();
   const host = await startHost({
     dataDir: folder.path,
     port: 0,
-    functions: fixtures,
-    outside: {},
+    functions: fixtureFunctions,
+    env: {},
     ...options,
   });
   return {

@@ -5,48 +5,48 @@ import { setTimeout as pause } from "node:timers/promises";
 
 const root = join(import.meta.dirname, "../../..");
 
-/** What starts a host: the program itself, or one with the small functions. */
-export const programs = {
+/** Commands that start a host: through npm, directly, or with the fixture functions. */
+export const hostCommands = {
   npm: ["npm", "start"],
   main: [process.execPath, join(root, "infra/local/main.ts")],
   fixtures: [process.execPath, join(import.meta.dirname, "fixtures/host-process.ts")],
 };
 
-/** A host in a process of its own, with all it starts in one group; killed at the end. */
-export const aProcess = (
-  [program = "", ...given]: readonly string[],
+/** Spawns a host in its own process group. Disposing kills the group. */
+export const spawnHostProcess = (
+  [program = "", ...args]: readonly string[],
   env: Record<string, string>,
 ) => {
-  const child = spawn(program, given, {
+  const child = spawn(program, args, {
     cwd: root,
     env: { PATH: process.env["PATH"] ?? "", DEMO: "0", PORT: "0", ...env },
-    // A group of its own, so that nothing it starts can hide.
+    // Its own process group lets the test find every child process.
     detached: true,
   });
   const group = -child.pid!;
-  let said = "";
-  let warned = "";
-  child.stdout.on("data", (text: Buffer) => (said += text.toString()));
-  child.stderr.on("data", (text: Buffer) => (warned += text.toString()));
+  let stdout = "";
+  let stderr = "";
+  child.stdout.on("data", (text: Buffer) => (stdout += text.toString()));
+  child.stderr.on("data", (text: Buffer) => (stderr += text.toString()));
   const exited = once(child, "close").then(([code]) => code as number | null);
 
   return {
-    said: () => said,
-    warned: () => warned,
+    stdout: () => stdout,
+    stderr: () => stderr,
     exited,
-    /** Where it answers, once it says so. */
+    /** Waits for the "ready" line and returns the host's URL. */
     ready: async () => {
-      while (!/ready .*\n/.test(said)) {
-        if (child.exitCode !== null) throw new Error(`it ended: ${warned}`);
+      while (!/ready .*\n/.test(stdout)) {
+        if (child.exitCode !== null) throw new Error(`it ended: ${stderr}`);
         await Promise.race([once(child.stdout, "data"), exited]);
       }
-      return /ready (\S+)/.exec(said)?.[1] ?? "";
+      return /ready (\S+)/.exec(stdout)?.[1] ?? "";
     },
     kill: async (signal: NodeJS.Signals) => {
       child.kill(signal);
       return exited;
     },
-    /** Whether it, or anything that it started, still runs. */
+    /** Whether any process of the group is still running. */
     isAlive: () => {
       try {
         process.kill(group, 0);
@@ -59,7 +59,7 @@ export const aProcess = (
       try {
         process.kill(group, "SIGKILL");
       } catch {
-        // All of it is gone already.
+        // The group has already exited.
       }
       await exited;
       await pause(0);

@@ -1,34 +1,34 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Mail } from "../../../infra/local/emulators/mail/mailbox.ts";
-import { aHost } from "./a-host.ts";
+import { startTestHost } from "./a-host.ts";
 
-let host: Awaited<ReturnType<typeof aHost>>;
+let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {
-  host = await aHost();
+  host = await startTestHost();
 });
 afterAll(() => host[Symbol.asyncDispose]());
 
-const noted = () =>
+const expectRecordedEvent = () =>
   expect.poll(
     async () => JSON.parse(String(await host.invoke("ReadOne", { act: "read" }))) as unknown,
   );
 const get = (path: string, accept: string) => fetch(host.url + path, { headers: { accept } });
 
-it("tells the function for uploads of every file that comes in, and of no other", async () => {
+it("invokes the upload handler for files under incoming/ only", async () => {
   await host.invoke("StoreFile", { key: "incoming/one.pdf" });
   const seen = { bucket: "suy-ton-dossiers", key: "incoming/one.pdf", size: 8 };
-  await noted().toEqual({ ...seen, versionId: expect.any(String) as string });
+  await expectRecordedEvent().toEqual({ ...seen, versionId: expect.any(String) as string });
   await host.invoke("StoreFile", { key: "dossiers/two.pdf" });
   await host.invoke("StoreFile", { key: "incoming/three.pdf" });
-  await noted().toMatchObject({ key: "incoming/three.pdf" });
+  await expectRecordedEvent().toMatchObject({ key: "incoming/three.pdf" });
 });
 
-it("tells the function for bounces of a mail that came back", async () => {
+it("invokes the bounce handler for a bounced email", async () => {
   await host.invoke("SendMail", { to: "bounce@kontum.example" });
-  await noted().toMatchObject({ recipient: "bounce@kontum.example" });
+  await expectRecordedEvent().toMatchObject({ recipient: "bounce@kontum.example" });
 });
 
-it("shows the mails as a page, as JSON newest first, and each alone", async () => {
+it("serves the mailbox as a page, as JSON newest first, and per email", async () => {
   await host.invoke("SendMail", { to: "one@kontum.example" });
   await host.clock.advance(60_000);
   await host.invoke("SendMail", { to: "two@kontum.example" });
@@ -50,9 +50,9 @@ it("shows the mails as a page, as JSON newest first, and each alone", async () =
 it.each([
   ["years behind real time", Date.UTC(2022, 9, 3)],
   ["years ahead of it", Date.UTC(2031, 9, 3)],
-])("signs and judges addresses by the virtual clock, %s", async (_when, clockStart) => {
-  await using other = await aHost({ clockStart });
-  // Twice: the SDK corrects its clock by the answers that it gets.
+])("signs and expires presigned URLs by the virtual clock, %s", async (_when, clockStart) => {
+  await using other = await startTestHost({ clockStart });
+  // Twice, because the SDK adjusts for clock skew after a response.
   const first = String(await other.invoke("ShareFile", { key: "dossiers/one.pdf" }));
   const second = String(await other.invoke("ShareFile", { key: "dossiers/one.pdf" }));
   expect([(await fetch(first)).status, (await fetch(second)).status]).toEqual([200, 200]);

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { manifest } from "../../../functions/manifest.ts";
-import { aHost } from "./a-host.ts";
+import { startTestHost } from "./a-host.ts";
 
 type HostLine = {
   readonly requestId: string;
@@ -10,7 +10,7 @@ type HostLine = {
 };
 
 it("writes Powertools' entries to the host's log, under the same request id", async () => {
-  await using host = await aHost({ functions: { ServeAssets: manifest.ServeAssets } });
+  await using host = await startTestHost({ functions: { ServeAssets: manifest.ServeAssets } });
   const response = await fetch(`${host.url}/assets/missing.css`);
   expect(response.status).toBe(404);
   expect(response.headers.get("referrer-policy")).toBe("no-referrer");

@@ -2,18 +2,18 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { aHost } from "./a-host.ts";
+import { startTestHost } from "./a-host.ts";
 
-let host: Awaited<ReturnType<typeof aHost>>;
+let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {
-  host = await aHost();
+  host = await startTestHost();
 });
 afterAll(() => host[Symbol.asyncDispose]());
 
 const misbehave = (way: string) => host.invoke("Misbehave", { way });
 
-describe("what a function sees", () => {
-  it("holds the settings that the manifest names, its own keys, the services, and nothing else", async () => {
+describe("a function's environment", () => {
+  it("contains only the manifest's variables, its credentials and the service endpoints", async () => {
     process.env["OF_THE_MACHINE"] = "not for functions";
     const seen = await host.invoke("TellSettings", {});
     expect(seen).toEqual({
@@ -38,7 +38,7 @@ describe("what a function sees", () => {
     });
   });
 
-  it("has the host's clock for a clock, and dates that are dates", async () => {
+  it("uses the host's clock and keeps Date working", async () => {
     await host.clock.advance(3 * 86_400_000);
     const before = host.clock.now();
     const seen = (await host.invoke("TellTime", {})) as Record<string, number>;
@@ -57,12 +57,12 @@ describe("what a function sees", () => {
     });
   });
 
-  it("keeps what one function adds to the globals from every other", async () => {
+  it("keeps a function's globals out of the host", async () => {
     expect(await misbehave("leak")).toBe(true);
     expect("leaked" in globalThis).toBe(false);
   });
 
-  it("is refused what its grants do not name", async () => {
+  it("denies actions outside the function's grants", async () => {
     await expect(host.invoke("ReadOne", { act: "write" })).rejects.toThrow(
       expect.objectContaining({ name: "AccessDeniedException" }),
     );
@@ -71,34 +71,34 @@ describe("what a function sees", () => {
   });
 });
 
-describe("how a call ends", () => {
+describe("an invocation ends", () => {
   it.each([
     ["throws", "throw", "Unavailable", /the register is closed/],
-    ["throws something that is no error", "throw text", "string", /only text/],
+    ["throws a non-Error value", "throw text", "string", /only text/],
     ["takes longer than its timeout", "hang", "Sandbox.Timedout", /timed out after 3\.00 seconds/],
     ["tries to end the host", "exit", "Error", /process\.exit/],
     ["tries to start a process", "spawn", "Error", /may not start a process/],
-    ["reaches for a file of the host", "require", "Error", /Cannot find module/],
-    ["answers what is not JSON", "cycle", "Runtime.MarshalError", /circular/],
-    ["answers more than Lambda carries", "large", "Function.ResponseSizeTooLarge", /6291456/],
+    ["requires a file of the host", "require", "Error", /Cannot find module/],
+    ["returns a value that is not JSON", "cycle", "Runtime.MarshalError", /circular/],
+    ["exceeds Lambda's response size limit", "large", "Function.ResponseSizeTooLarge", /6291456/],
   ])("with an error when the function %s", async (_when, way, name, message) => {
     await expect(misbehave(way)).rejects.toThrow(
       expect.objectContaining({ name, message: expect.stringMatching(message) as string }),
     );
   });
 
-  it("with null when the function answers nothing", async () => {
+  it("with null when the function returns nothing", async () => {
     expect(await misbehave("nothing")).toBeNull();
   });
 
-  it("with an error when the function cannot be loaded, and when there is none", async () => {
+  it("with an error when the function is unloadable or unknown", async () => {
     const Missing = { entry: "functions/not-there.ts", on: "task", env: [], grants: {} } as const;
-    await using small = await aHost({ functions: { Missing } });
+    await using small = await startTestHost({ functions: { Missing } });
     await expect(small.invoke("Missing", {})).rejects.toThrow(/not-there/);
     await expect(host.invoke("NeverHeardOf", {})).rejects.toThrow(/unknown/);
   });
 
-  it("starts afresh after a timeout", async () => {
+  it("with a fresh instance after a timeout", async () => {
     expect(await misbehave("count")).toBe(1);
     expect(await misbehave("count")).toBe(2);
     await expect(misbehave("hang")).rejects.toThrow();
@@ -106,7 +106,7 @@ describe("how a call ends", () => {
   });
 });
 
-it("writes what a function prints to the log, a JSON line each, with the call it belongs to", async () => {
+it("logs a function's output as JSON lines with the request id", async () => {
   await misbehave("print");
   await expect
     .poll(async () =>
@@ -122,12 +122,12 @@ it("writes what a function prints to the log, a JSON line each, with the call it
     );
 });
 
-it("lets no more calls run at once than the manifest allows", async () => {
-  const most = await Promise.all(Array.from({ length: 9 }, () => host.invoke("TakeTurns", {})));
-  expect(Math.max(...most.map(Number))).toBe(2);
+it("enforces the manifest's concurrency limit", async () => {
+  const peaks = await Promise.all(Array.from({ length: 9 }, () => host.invoke("TakeTurns", {})));
+  expect(Math.max(...peaks.map(Number))).toBe(2);
 });
 
-it("throttles a call that waited for its turn as long as the function may run", async () => {
+it("throttles an invocation that queued for longer than the function's timeout", async () => {
   const calls = ["hang", "hang", "hang"].map((way) => host.invoke("TakeTheOnlyTurn", { way }));
   const reasons = (await Promise.allSettled(calls)).map((call) =>
     call.status === "rejected" ? (call.reason as Error).name : "",
@@ -135,8 +135,8 @@ it("throttles a call that waited for its turn as long as the function may run", 
   expect(reasons).toEqual(["Sandbox.Timedout", expect.anything(), "throttled"]);
 });
 
-it("keeps only so many functions in memory", async () => {
-  await using small = await aHost({ keep: 2 });
+it("evicts the least recently used function from memory", async () => {
+  await using small = await startTestHost({ maxIdleFunctions: 2 });
   for (const name of ["TellTime", "TellSettings", "TakeTurns"]) await small.invoke(name, {});
   expect(small.loaded()).toEqual(["TellSettings", "TakeTurns"]);
   await small.invoke("TellSettings", {});

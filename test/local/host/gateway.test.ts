@@ -4,11 +4,11 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { aHost } from "./a-host.ts";
+import { startTestHost } from "./a-host.ts";
 
-let host: Awaited<ReturnType<typeof aHost>>;
+let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {
-  host = await aHost();
+  host = await startTestHost();
 });
 afterAll(() => host[Symbol.asyncDispose]());
 
@@ -22,8 +22,8 @@ type Event = Record<string, unknown> & {
 const eventOf = async (path: string, init?: RequestInit) =>
   (await (await get(path, init)).json()) as Event;
 
-describe("what a function is given", () => {
-  it("is the event of an HTTP API, payload format 2.0", async () => {
+describe("the event passed to a function", () => {
+  it("follows HTTP API payload format 2.0", async () => {
     const event = await eventOf("/echo/a%20%C4%91%2Fb?x=1&y=%20&x=2", {
       headers: { "X-Thing": "Value", cookie: "one=1; two=2=2" },
     });
@@ -56,7 +56,7 @@ describe("what a function is given", () => {
     ["application/problem+json", "đ", "đ", false],
     ["application/x-www-form-urlencoded", "a=1", "YT0x", true],
     ["application/octet-stream", "a=1", "YT0x", true],
-  ])("has a body of %s as AWS has it", async (type, body, expected, isBase64Encoded) => {
+  ])("encodes a body of type %s as AWS does", async (type, body, expected, isBase64Encoded) => {
     const event = await eventOf("/echo/1", {
       method: "POST",
       body,
@@ -73,20 +73,20 @@ describe("what a function is given", () => {
     ["/echo/1/parts/2", "GET /echo/{id}/parts/{part}"],
     ["/echo/below/parts/2", "ANY /echo/below/{path+}"],
     ["/echo/below", "GET /echo/{id}"],
-  ])("comes by the route that says most: %s", async (path, routeKey) => {
+  ])("names the most specific matching route: %s", async (path, routeKey) => {
     expect((await eventOf(path))["routeKey"]).toBe(routeKey);
   });
 });
 
-it("answers each route of a function by that route's own file", async () => {
+it("dispatches each route of a function to that route's file", async () => {
   expect(await (await get("/time")).json()).toMatchObject({ isDate: true });
   expect((await get("/time", { method: "HEAD" })).status).toBe(200);
   expect(await eventOf("/echo/1/parts/2")).toMatchObject({ pathParameters: { part: "2" } });
 });
 
-describe("a route that takes all that is below it", () => {
+describe("a greedy route", () => {
   it.each(["GET", "POST", "DELETE"])(
-    "has the method %s and the rest of the path",
+    "receives the method %s and the rest of the path",
     async (method) => {
       expect(await eventOf("/echo/below/a%20b/c", { method })).toMatchObject({
         routeKey: "ANY /echo/below/{path+}",
@@ -96,26 +96,26 @@ describe("a route that takes all that is below it", () => {
     },
   );
 
-  it("has nothing where nothing is below", async () => {
+  it("does not match an empty rest", async () => {
     expect((await get("/echo/below/")).status).toBe(404);
     expect((await get("/echo/below/", { method: "DELETE" })).status).toBe(404);
   });
 });
 
-describe("what a client is answered", () => {
-  it("is the function's status, headers and each of its cookies", async () => {
+describe("the response to the client", () => {
+  it("has the function's status, headers and cookies", async () => {
     const response = await get("/echo/1?answer=cookies");
     expect([response.status, response.headers.get("location")]).toEqual([303, "/"]);
     expect(response.headers.getSetCookie()).toEqual(["a=1; Path=/", "b=2"]);
   });
 
-  it("is bytes where the function says base64", async () => {
+  it("is decoded when the function marks it as base64", async () => {
     const response = await get("/echo/1?answer=binary");
     expect(response.headers.get("content-type")).toBe("application/pdf");
     expect([...new Uint8Array(await response.arrayBuffer())]).toEqual([0, 255, 1]);
   });
 
-  it("is JSON where the function answers a plain value", async () => {
+  it("is JSON when the function returns a plain value", async () => {
     expect(await eventOf("/echo/1?answer=plain%20value")).toEqual({ any: "value" });
   });
 
@@ -125,13 +125,13 @@ describe("what a client is answered", () => {
     expect(await response.text()).not.toContain("secret detail");
   });
 
-  it("has no body for HEAD, and the length that GET has", async () => {
+  it("has no body for HEAD, but GET's content length", async () => {
     const response = await get("/echo/1?answer=binary", { method: "HEAD" });
     expect([response.status, response.headers.get("content-length")]).toEqual([200, "3"]);
     expect(await response.text()).toBe("");
   });
 
-  it("is a page for people and problem details for programs", async () => {
+  it("is an error page for browsers and problem details for API clients", async () => {
     const page = await get("/nowhere/at/all");
     expect([page.status, page.headers.get("content-type")]).toEqual([
       404,
@@ -165,7 +165,7 @@ describe("bad requests", () => {
     expect(response).toBe(status);
   });
 
-  it("names the methods that there are", async () => {
+  it("lists the allowed methods on a 405", async () => {
     const response = await get("/echo/1", { method: "DELETE" });
     expect(response.headers.get("allow")).toBe("GET, HEAD, POST");
   });
@@ -176,7 +176,7 @@ describe("bad requests", () => {
     expect((await get("/nowhere", { method: "POST", body })).status).toBe(404);
   });
 
-  it("a body just below the limit arrives", async () => {
+  it("a body just below the limit is accepted", async () => {
     const body = "x".repeat(999_999);
     const headers = { "content-type": "text/plain" };
     expect((await eventOf("/echo/1", { method: "POST", body, headers }))["body"]).toHaveLength(
@@ -189,7 +189,7 @@ describe("bad requests", () => {
     "GET",
     "no http at all\r\n\r\n",
     "GET / HTTP/1.1\r\nHost: a\r\nContent-Length: x\r\n\r\n",
-  ])("%j on the wire harms nobody", async (sent) => {
+  ])("the malformed request %j does not affect later ones", async (sent) => {
     const socket = connect(Number(new URL(host.url).port), "127.0.0.1");
     socket.end(sent);
     const answer = await text(socket);
@@ -197,7 +197,7 @@ describe("bad requests", () => {
     expect((await get("/echo/1")).status).toBe(200);
   });
 
-  it("a client that leaves in the middle of its body harms nobody", async () => {
+  it("a client that disconnects mid-body does not affect later requests", async () => {
     const socket = connect(Number(new URL(host.url).port), "127.0.0.1");
     socket.write("POST /echo/1 HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99\r\n\r\nabc");
     await new Promise((resolve) => socket.once("connect", resolve));
@@ -206,13 +206,13 @@ describe("bad requests", () => {
   });
 });
 
-it("answers at both of this machine's own addresses", async () => {
+it("listens on IPv4 and IPv6 loopback", async () => {
   const { port } = new URL(host.url);
   expect((await fetch(`http://127.0.0.1:${port}/echo/1`)).status).toBe(200);
   expect((await fetch(`http://[::1]:${port}/echo/1`)).status).toBe(200);
 });
 
-it("logs the route of a request, and neither its path nor its body", async () => {
+it("logs a request's route but not its path or body", async () => {
   await get("/echo/the-secret-link", { method: "POST", body: "the-secret-body" });
   const log = () => readFile(join(host.folder, "logs/requests.jsonl"), "utf8");
   await expect.poll(log).toContain('"route":"POST /echo/{id}","status":200');

@@ -5,12 +5,12 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { cast } from "../../../infra/local/demo/cast.ts";
-import { mailsTo } from "../../../infra/local/demo/mailbox.ts";
-import { signedIn } from "../../../infra/local/demo/visitor.ts";
-import { startQuietHost } from "../../../infra/local/quiet-host.ts";
-import { aFolder, aHost } from "./a-host.ts";
-import { aProcess, programs } from "./a-process.ts";
+import { demoUsers } from "../../../infra/local/demo/cast.ts";
+import { fetchEmailsTo } from "../../../infra/local/demo/mailbox.ts";
+import { signedInBrowser } from "../../../infra/local/demo/visitor.ts";
+import { startVerificationHost } from "../../../infra/local/quiet-host.ts";
+import { createTempFolder, startTestHost } from "./a-host.ts";
+import { spawnHostProcess, hostCommands } from "./a-process.ts";
 
 const post = (url: string, body: unknown) =>
   fetch(url, { method: "POST", body: JSON.stringify(body) });
@@ -18,7 +18,7 @@ const call = async (url: string, name: string, payload: unknown) =>
   (await post(`${url}/2015-03-31/functions/${name}/invocations`, payload)).json();
 const now = async (url: string) =>
   ((await (await fetch(`${url}/_local/clock`)).json()) as { now: string }).now;
-/** What else than its owner may read or write somewhere below a folder. */
+/** Lists the files under a folder that grant any access to group or others. */
 const readableByOthers = async (folder: string) => {
   const names = await readdir(folder, { recursive: true });
   expect(names).toContain("dynamodb/tables.sqlite");
@@ -27,29 +27,29 @@ const readableByOthers = async (folder: string) => {
 
 describe("stopping", () => {
   it.each(["SIGTERM", "SIGINT"] as const)(
-    "on %s it ends with 0, and with all that it started",
+    "exits with 0 on %s and ends its child processes",
     async (signal) => {
-      await using folder = await aFolder();
-      await using host = aProcess(programs.main, { DATA_DIR: folder.path });
+      await using folder = await createTempFolder();
+      await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
       const url = await host.ready();
-      expect(host.said()).toBe(`ready ${url}\nmail  ${url}/_local/mail\n`);
+      expect(host.stdout()).toBe(`ready ${url}\nmail  ${url}/_local/mail\n`);
       expect(await host.kill(signal)).toBe(0);
       expect(host.isAlive()).toBe(false);
       expect(await readableByOthers(folder.path)).toEqual([]);
     },
   );
 
-  it("through npm, it ends as well", async () => {
-    await using folder = await aFolder();
-    await using host = aProcess(programs.npm, { DATA_DIR: folder.path });
+  it("also exits cleanly when started through npm", async () => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.npm, { DATA_DIR: folder.path });
     await host.ready();
     expect(await host.kill("SIGTERM")).toBe(0);
     expect(host.isAlive()).toBe(false);
   });
 
-  it("in the middle of its start, it ends with all that it started", async () => {
-    await using folder = await aFolder();
-    await using host = aProcess(programs.main, { DATA_DIR: folder.path });
+  it("ends its child processes when stopped during startup", async () => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
     await expect
       .poll(() => readFile(join(folder.path, "host.txt"), "utf8"), { interval: 1 })
       .toContain("process");
@@ -59,10 +59,10 @@ describe("stopping", () => {
 });
 
 describe("after kill -9", () => {
-  it("everything is where it was: address, clock, records, and the calls that were accepted", async () => {
-    await using folder = await aFolder();
+  it("keeps its URL, clock, records and accepted asynchronous invocations", async () => {
+    await using folder = await createTempFolder();
     const env = { DATA_DIR: folder.path };
-    await using first = aProcess(programs.fixtures, env);
+    await using first = spawnHostProcess(hostCommands.fixtures, env);
     const url = await first.ready();
     await call(url, "KeepOne", { act: "write" });
     await post(`${url}/_local/clock`, { advance: "PT5H" });
@@ -75,7 +75,7 @@ describe("after kill -9", () => {
     });
     await first.kill("SIGKILL");
 
-    await using second = aProcess(programs.fixtures, env);
+    await using second = spawnHostProcess(hostCommands.fixtures, env);
     expect(await second.ready()).toBe(url);
     expect((await now(url)) >= before).toBe(true);
     expect(await call(url, "ReadOne", { act: "read" })).toBe("yes");
@@ -86,13 +86,16 @@ describe("after kill -9", () => {
 });
 
 describe("an empty system", () => {
-  it("writes to the first administrator whom ADMIN_EMAIL names, and to nobody whom it names later", async () => {
-    await using folder = await aFolder();
+  it("emails the first ADMIN_EMAIL once and ignores later values", async () => {
+    await using folder = await createTempFolder();
     for (const ADMIN_EMAIL of ["first@vca.example", "first@vca.example", "second@vca.example"]) {
-      await using host = aProcess(programs.main, { DATA_DIR: folder.path, ADMIN_EMAIL });
+      await using host = spawnHostProcess(hostCommands.main, {
+        DATA_DIR: folder.path,
+        ADMIN_EMAIL,
+      });
       const url = await host.ready();
-      expect(await mailsTo(url, "first@vca.example")).toHaveLength(1);
-      expect(await mailsTo(url, "second@vca.example")).toEqual([]);
+      expect(await fetchEmailsTo(url, "first@vca.example")).toHaveLength(1);
+      expect(await fetchEmailsTo(url, "second@vca.example")).toEqual([]);
       const { status } = await post(`${url}/_local/sign-in`, { email: ADMIN_EMAIL });
       expect(status).toBe(ADMIN_EMAIL === "first@vca.example" ? 200 : 404);
       await host.kill("SIGTERM");
@@ -100,42 +103,42 @@ describe("an empty system", () => {
   });
 });
 
-describe("the demonstration", () => {
-  it("has a season in flight, with an issued decision, when it says that it is ready", async () => {
-    await using folder = await aFolder();
-    await using host = aProcess(programs.main, { DATA_DIR: folder.path, DEMO: "1" });
+describe("the demo", () => {
+  it("has a season in progress and an issued decision once ready", async () => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1" });
     const url = await host.ready();
-    const desk = await signedIn(url, cast.desk);
+    const desk = await signedInBrowser(url, demoUsers.desk);
     expect((await desk.open("/desk")).text).toContain("HTX đan len Quý Anh");
     const { links } = await desk.open("/decisions");
     expect(links.filter(({ href }) => href.includes("/decisions/d-")).length).toBeGreaterThan(1);
-    expect(await mailsTo(url, cast.chairman)).not.toEqual([]);
+    expect(await fetchEmailsTo(url, demoUsers.chairman)).not.toEqual([]);
     const issued = await fetch(`${url}/verify/1/2022`);
     expect(await issued.text()).toContain("HTX Nam Yang");
   });
 });
 
 describe("many large files at once", () => {
-  it("are taken one after the other, in the memory of npm start", async () => {
-    await using folder = await aFolder();
-    await using host = aProcess(programs.npm, { DATA_DIR: folder.path });
+  it("are processed within the memory limit of npm start", async () => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.npm, { DATA_DIR: folder.path });
     const url = await host.ready();
-    const compared = async () => {
+    const uploadForComparison = async () => {
       const body = new FormData();
       body.set("file", new File([Buffer.alloc(4_000_000, "%PDF-1.7 ")], "quyet-dinh.pdf"));
       const { status } = await fetch(`${url}/verify`, { method: "POST", body });
       return status;
     };
-    const statuses = await Promise.all(Array.from({ length: 24 }, compared));
+    const statuses = await Promise.all(Array.from({ length: 24 }, uploadForComparison));
     expect(new Set(statuses)).toEqual(new Set([200]));
     expect((await fetch(`${url}/healthz`)).status).toBe(200);
   });
 });
 
-describe("a function that forgets to catch", () => {
-  it.each(["reject unseen", "throw unseen"])("fails alone when it does: %s", async (way) => {
-    await using folder = await aFolder();
-    await using host = aProcess(programs.fixtures, { DATA_DIR: folder.path });
+describe("an unhandled error in a function", () => {
+  it.each(["reject unseen", "throw unseen"])("fails only that invocation: %s", async (way) => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.fixtures, { DATA_DIR: folder.path });
     const url = await host.ready();
     expect(await call(url, "Misbehave", { way })).toMatchObject({
       errorType: "Runtime.UnhandledPromiseRejection",
@@ -144,31 +147,31 @@ describe("a function that forgets to catch", () => {
   });
 });
 
-describe("what it cannot start with", () => {
-  const refusalOf = async (env: Record<string, string>) => {
-    await using host = aProcess(programs.main, env);
+describe("refuses to start with", () => {
+  const startAndFail = async (env: Record<string, string>) => {
+    await using host = spawnHostProcess(hostCommands.main, env);
     const code = await host.exited;
     expect(host.isAlive()).toBe(false);
-    expect(host.said()).toBe("");
-    return [code, host.warned()];
+    expect(host.stdout()).toBe("");
+    return [code, host.stderr()];
   };
 
-  it("a port that is in use: it says so, and leaves the data folder as it was", async () => {
-    await using folder = await aFolder();
+  it("a port in use", async () => {
+    await using folder = await createTempFolder();
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const PORT = String((other.address() as AddressInfo).port);
-    const refusal = await refusalOf({ DATA_DIR: folder.path, PORT });
+    const refusal = await startAndFail({ DATA_DIR: folder.path, PORT });
     other.close();
     const message = `suy-ton: port ${PORT} is in use: stop what uses it, or set PORT\n`;
     expect(refusal).toEqual([1, message]);
   });
 
-  it("a data folder that another host is using, whose address it names", async () => {
-    await using folder = await aFolder();
-    await using host = aProcess(programs.main, { DATA_DIR: folder.path });
+  it("a data folder in use, naming the other host's URL", async () => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
     const url = await host.ready();
-    expect(await refusalOf({ DATA_DIR: folder.path })).toEqual([
+    expect(await startAndFail({ DATA_DIR: folder.path })).toEqual([
       1,
       expect.stringMatching(new RegExp(`is in use by process \\d+, which answers at ${url}: `)),
     ]);
@@ -176,26 +179,26 @@ describe("what it cannot start with", () => {
   });
 
   it.each(["http", "-1", "65536", "3000.5", ""])("PORT %j", async (PORT) => {
-    expect(await refusalOf({ DATA_DIR: "/nowhere", PORT })).toEqual([
+    expect(await startAndFail({ DATA_DIR: "/nowhere", PORT })).toEqual([
       1,
       `suy-ton: PORT is "${PORT}": it must be a whole number from 0 to 65535\n`,
     ]);
   });
 
-  it("an ADMIN_EMAIL that is no address", async () => {
-    await using folder = await aFolder();
-    expect(await refusalOf({ DATA_DIR: folder.path, ADMIN_EMAIL: "the boss" })).toEqual([
+  it("an invalid ADMIN_EMAIL", async () => {
+    await using folder = await createTempFolder();
+    expect(await startAndFail({ DATA_DIR: folder.path, ADMIN_EMAIL: "the boss" })).toEqual([
       1,
       'suy-ton: ADMIN_EMAIL is "the boss": it must be a mail address\n',
     ]);
   });
 
   it("a data folder that is a file, or inside one", async () => {
-    await using folder = await aFolder();
+    await using folder = await createTempFolder();
     const file = join(folder.path, "file");
     await writeFile(file, "");
     for (const DATA_DIR of [file, join(file, "inside")]) {
-      expect(await refusalOf({ DATA_DIR })).toEqual([
+      expect(await startAndFail({ DATA_DIR })).toEqual([
         1,
         expect.stringMatching(/^suy-ton: DATA_DIR is not a folder: set it to one \(.*\)\n$/),
       ]);
@@ -203,13 +206,13 @@ describe("what it cannot start with", () => {
   });
 
   it.each(["secret.txt", "clock.txt", "host.lock", "later/call.json"])(
-    "a corrupt %s, which it leaves",
+    "a corrupt %s, leaving the file untouched",
     async (name) => {
-      await using folder = await aFolder();
+      await using folder = await createTempFolder();
       const path = join(folder.path, name);
       await mkdir(dirname(path), { recursive: true });
       await writeFile(path, "what is this\n".repeat(100));
-      const [code, message] = await refusalOf({ DATA_DIR: folder.path });
+      const [code, message] = await startAndFail({ DATA_DIR: folder.path });
       expect(code).toBe(1);
       expect(message).toMatch(new RegExp(`^suy-ton: .*${name} is corrupt.*\n$`));
       expect(await readFile(path, "utf8")).toContain("what is this");
@@ -217,22 +220,22 @@ describe("what it cannot start with", () => {
   );
 
   it.each(["dynamodb/tables.sqlite", "states/states.sqlite", "s3/index.sqlite"])(
-    "a corrupt %s: it says which service, and leaves the file",
+    "a corrupt %s, naming the service and leaving the file untouched",
     async (name) => {
-      await using folder = await aFolder();
+      await using folder = await createTempFolder();
       const path = join(folder.path, name);
       await mkdir(join(path, ".."), { recursive: true });
       await writeFile(path, "what is this\n".repeat(1000));
-      const [code, message] = await refusalOf({ DATA_DIR: folder.path });
+      const [code, message] = await startAndFail({ DATA_DIR: folder.path });
       expect(code).toBe(1);
-      expect(message).toContain(`the service over ${join(path, "..")} does not start`);
+      expect(message).toContain(`the service with data in ${join(path, "..")} failed to start`);
       expect(await readFile(path, "utf8")).toContain("what is this");
     },
   );
 
-  it("a data folder that was used and has lost its records, or a part of itself", async () => {
-    await using folder = await aFolder();
-    const host = await aHost({ dataDir: folder.path });
+  it("a used data folder that has lost its records, files or keys", async () => {
+    await using folder = await createTempFolder();
+    const host = await startTestHost({ dataDir: folder.path });
     await host.close();
     await writeFile(join(folder.path, "loaded-schemas.txt"), "a digest");
     const refusal = (loss: string) => [
@@ -240,48 +243,48 @@ describe("what it cannot start with", () => {
       `suy-ton: ${folder.path} has been used, but ${loss}: put back a copy of the whole folder, or set DATA_DIR to a new one to begin afresh\n`,
     ];
     const env = { DATA_DIR: folder.path };
-    expect(await refusalOf(env)).toEqual(refusal("has an empty database"));
+    expect(await startAndFail(env)).toEqual(refusal("has an empty database"));
     for (const part of ["kms/stamps.key.json", "s3/objects"]) {
       await rm(join(folder.path, part), { recursive: true });
     }
-    expect(await refusalOf(env)).toEqual(
+    expect(await startAndFail(env)).toEqual(
       refusal(
-        "has lost the papers of its dossiers (s3/objects) and the keys to its ballots and proofs (kms/stamps.key.json)",
+        "has lost the documents of its dossiers (s3/objects) and the keys to its ballots and proofs (kms/stamps.key.json)",
       ),
     );
-    // A proof over it must not make new keys, after which nobody would miss the old ones.
-    await expect(startQuietHost(folder.path, {})).rejects.toThrow("(kms/stamps.key.json)");
+    // Verification must not create new keys either, which would hide the loss.
+    await expect(startVerificationHost(folder.path, {})).rejects.toThrow("(kms/stamps.key.json)");
   });
 
   it("a data folder that has lost all three signing keys, which it does not replace", async () => {
-    await using folder = await aFolder();
-    await (await aHost({ dataDir: folder.path })).close();
+    await using folder = await createTempFolder();
+    await (await startTestHost({ dataDir: folder.path })).close();
     await writeFile(join(folder.path, "loaded-schemas.txt"), "a digest");
     for (const key of ["stamps", "access", "checkpoints"])
       await rm(join(folder.path, `kms/${key}.key.json`));
-    const [code, message] = await refusalOf({ DATA_DIR: folder.path });
+    const [code, message] = await startAndFail({ DATA_DIR: folder.path });
     expect([code, message]).toEqual([1, expect.stringContaining("has lost the keys")]);
     expect(await readdir(join(folder.path, "kms"))).toEqual(["ballots.key.json"]);
   });
 
   it("a full disk", async () => {
-    await using folder = await aFolder();
+    await using folder = await createTempFolder();
     await symlink("/dev/full", join(folder.path, "clock.txt.draft"));
-    expect(await refusalOf({ DATA_DIR: folder.path })).toEqual([
+    expect(await startAndFail({ DATA_DIR: folder.path })).toEqual([
       1,
       expect.stringMatching(/^suy-ton: the disk is full: free some space and start again.*\n$/),
     ]);
   });
 });
 
-it("ends with a message when the disk fills up while it runs", async () => {
-  await using folder = await aFolder();
+it("exits with a message when the disk fills up while it runs", async () => {
+  await using folder = await createTempFolder();
   await mkdir(join(folder.path, "logs"));
   await symlink("/dev/full", join(folder.path, "logs/requests.jsonl"));
-  await using host = aProcess(programs.main, { DATA_DIR: folder.path });
+  await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
   const url = await host.ready();
   await fetch(`${url}/healthz`);
   expect(await host.exited).toBe(1);
-  expect(host.warned()).toMatch(/^suy-ton: the disk is full/);
+  expect(host.stderr()).toMatch(/^suy-ton: the disk is full/);
   expect(host.isAlive()).toBe(false);
 });

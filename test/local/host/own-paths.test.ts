@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { manifest } from "../../../functions/manifest.ts";
-import { aHost } from "./a-host.ts";
-import { fixtures } from "./fixtures/functions.ts";
+import { startTestHost } from "./a-host.ts";
+import { fixtureFunctions } from "./fixtures/functions.ts";
 
-let host: Awaited<ReturnType<typeof aHost>>;
+let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {
   const { LoadRegistry, SignIn } = manifest;
-  const functions = { ...fixtures, LoadRegistry, SignIn };
-  host = await aHost({ functions, clockStart: Date.UTC(2026, 9, 12, 1) });
+  const functions = { ...fixtureFunctions, LoadRegistry, SignIn };
+  host = await startTestHost({ functions, clockStart: Date.UTC(2026, 9, 12, 1) });
   const people = [{ id: "hoa", name: "Y Hoa", email: "hoa@kontum.example" }];
   await host.invoke("LoadRegistry", { people });
 });
@@ -21,7 +21,7 @@ const post = (path: string, body: unknown, headers: Record<string, string> = {})
 describe("the virtual clock", () => {
   const now = async () => ((await (await get("/_local/clock")).json()) as { now: string }).now;
 
-  it("starts where it was set", async () => {
+  it("starts at the configured time", async () => {
     expect(await now()).toMatch(/^2026-10-12T01:0/);
   });
 
@@ -35,12 +35,12 @@ describe("the virtual clock", () => {
     expect(await now()).toContain(expected);
   });
 
-  it("is moved by JSON that calls itself a form, as curl's does", async () => {
+  it("accepts JSON sent with a form content type, as curl does", async () => {
     const headers = { "content-type": "application/x-www-form-urlencoded" };
     expect((await post("/_local/clock", { advance: "PT0S" }, headers)).status).toBe(200);
   });
 
-  it("is moved by a form, which goes back to its page", async () => {
+  it("accepts a form post and redirects back", async () => {
     const body = new URLSearchParams({ advance: "PT1H" });
     const moved = await fetch(`${host.url}/_local/clock`, {
       method: "POST",
@@ -51,10 +51,10 @@ describe("the virtual clock", () => {
     expect(await (await get("/_local")).text()).toContain("2026-10-31T18:0");
   });
 
-  it("is moved by the buttons of its page, as a browser sends them", async () => {
+  it("accepts its own page's buttons with the headers a browser sends", async () => {
     const page = await get("/_local");
     const policies = `${page.headers.get("referrer-policy")} ${await page.text()}`;
-    // Under this policy browsers hide where even a page's own form comes from.
+    // Under this policy, browsers send `Origin: null` even for same-origin forms.
     const origin = policies.includes("no-referrer") ? "null" : host.url;
     const moved = await fetch(`${host.url}/_local/clock`, {
       method: "POST",
@@ -73,25 +73,25 @@ describe("the virtual clock", () => {
     [{ to: "2020-01-01T00:00:00Z" }],
     [{}],
     ["{"],
-  ])("stays where it is for %j", async (body) => {
+  ])("rejects %j", async (body) => {
     expect((await post("/_local/clock", body)).status).toBe(400);
   });
 });
 
 describe("signing in without a browser", () => {
-  it("gives the cookie that the product gave, however far ahead the clock is", async () => {
+  it("returns the product's session cookie, however far ahead the clock is", async () => {
     await post("/_local/clock", { advance: "P2D" });
     const response = await post("/_local/sign-in", { email: "Hoa@KonTum.example" });
     expect(response.status).toBe(200);
-    const [cookie = "", ...more] = response.headers.getSetCookie();
-    expect([cookie, more]).toEqual([
+    const [cookie = "", ...otherCookies] = response.headers.getSetCookie();
+    expect([cookie, otherCookies]).toEqual([
       expect.stringMatching(/^session=[\w-]{43}\.[\w-]+; Path=\/; .*HttpOnly; SameSite=Lax$/),
       [],
     ]);
     expect(await response.json()).toEqual({ cookie: cookie.split(";")[0] });
   });
 
-  it("works by the page of people too, without a script", async () => {
+  it("also works from the user picker page, without JavaScript", async () => {
     const page = await get("/_local/sign-in");
     expect(await page.text()).toMatch(
       /<form method="post" action="\/_local\/sign-in">[^]*<button[^>]* name="email" value="quantri@lmhtxvn.example"><b>/,
@@ -111,12 +111,12 @@ describe("signing in without a browser", () => {
     expect(await refused.text()).not.toContain("<b>nobody");
   });
 
-  it("refuses whom the product does not know", async () => {
+  it("rejects an unregistered address", async () => {
     const response = await post("/_local/sign-in", { email: "stranger@kontum.example" });
     expect([response.status, response.headers.getSetCookie()]).toEqual([404, []]);
   });
 
-  it("refuses what is no address", async () => {
+  it("rejects a malformed address", async () => {
     expect((await post("/_local/sign-in", { email: "hoa" })).status).toBe(400);
     expect((await post("/_local/sign-in", [])).status).toBe(400);
   });
@@ -130,12 +130,12 @@ describe("Lambda's Invoke path", () => {
     "Misbehave",
     "arn:aws:lambda:ap-southeast-1:000000000000:function:Misbehave",
     "Misbehave:1",
-  ])("answers for %s", async (name) => {
+  ])("invokes a function named %s", async (name) => {
     const response = await invoke(encodeURIComponent(name), { way: "print" });
     expect([response.status, await response.text()]).toEqual([200, '"printed"']);
   });
 
-  it("says that a function failed, with its error", async () => {
+  it("reports a function's error", async () => {
     const response = await invoke("Misbehave", { way: "throw" });
     expect(response.status).toBe(200);
     expect(response.headers.get("x-amz-function-error")).toBe("Unhandled");
@@ -155,7 +155,7 @@ describe("Lambda's Invoke path", () => {
     expect((await fetch(url, { method: "POST", body: "{" })).status).toBe(400);
   });
 
-  it("takes an event without waiting for its end", async () => {
+  it("accepts an asynchronous invocation", async () => {
     const response = await invoke(
       "KeepOne",
       { act: "write" },
@@ -171,15 +171,18 @@ it("lists the services", async () => {
   expect(Object.keys(endpoints)).toEqual(["dynamodb", "s3", "states", "ses", "kms"]);
 });
 
-it("shows executions to a browser as a page and to a program as JSON", async () => {
+it("serves executions as a page to browsers and as JSON otherwise", async () => {
   expect(await (await get("/_local/executions")).json()).toEqual([]);
   const page = await get("/_local/executions", { accept: "text/html" });
   expect(page.headers.get("content-type")).toContain("text/html");
 });
 
-it("refuses pages elsewhere that send a browser here", async () => {
-  const strangers = [{ origin: "https://elsewhere.example" }, { "sec-fetch-site": "cross-site" }];
-  for (const headers of strangers) {
+it("rejects cross-site requests", async () => {
+  const crossSiteHeaders = [
+    { origin: "https://elsewhere.example" },
+    { "sec-fetch-site": "cross-site" },
+  ];
+  for (const headers of crossSiteHeaders) {
     expect((await post("/_local/sign-in", { email: "hoa@kontum.vn" }, headers)).status).toBe(403);
     expect((await post("/2015-03-31/functions/Misbehave/invocations", {}, headers)).status).toBe(
       403,

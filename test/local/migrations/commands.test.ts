@@ -1,17 +1,17 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { writeContents } from "../../../infra/local/backup/contents.ts";
-import { currentFormat } from "../../../schemas/data-format.ts";
-import { oldFolder, rowsIn, runCommand, snapshot } from "./old-folder.ts";
+import { writeBackupManifest } from "../../../infra/local/backup/contents.ts";
+import { currentDataFormat } from "../../../schemas/data-format.ts";
+import { unpackOldFolder, readRows, runCommand, hashFiles } from "./old-folder.ts";
 
-describe("an old folder that this release never started", () => {
-  it("verifies, is not upgraded by that, and survives backup and restore", async () => {
-    await using folder = await oldFolder("format-1-played");
-    const before = rowsIn(folder.data);
+describe("an old data folder that this release has never started", () => {
+  it("can be verified, backed up and restored without being upgraded", async () => {
+    await using folder = await unpackOldFolder("format-1-played");
+    const before = readRows(folder.data);
     const [backup, restored] = [join(folder.path, "backup"), join(folder.path, "restored")];
     expect(await runCommand(folder.data, "backup", backup)).toMatchObject({ status: 0 });
-    // The only value that the release of format 2 writes and accepts.
+    // The release that used data format 2 writes and accepts only this backup format.
     expect(JSON.parse(readFileSync(join(backup, "contents.json"), "utf8"))).toMatchObject({
       format: 1,
     });
@@ -22,26 +22,26 @@ describe("an old folder that this release never started", () => {
     expect(decision.stdout).toContain("cannot be proved");
     const seats = await runCommand(restored, "verify", "seats");
     expect(seats.status).toBe(0);
-    expect(seats.stdout).toMatch(/Roles that decide: [1-9]\d* are held/u);
-    expect(rowsIn(restored)).toEqual(before);
+    expect(seats.stdout).toMatch(/Decision-making roles: [1-9]\d* are held/u);
+    expect(readRows(restored)).toEqual(before);
     expect(existsSync(join(restored, "verify-scratch"))).toBe(false);
   });
 });
 
 describe("data of a newer format", () => {
-  const marker = JSON.stringify({ format: currentFormat + 1, writtenBy: "9.1.0" });
+  const marker = JSON.stringify({ format: currentDataFormat + 1, writtenBy: "9.1.0" });
   const refusal = (path: string) =>
-    `suy-ton: ${path} was written by a newer version (suy-ton 9.1.0, data format ${currentFormat + 1}; this one reads up to format ${currentFormat}) and was not changed: install suy-ton 9.1.0 or later\n`;
+    `suy-ton: ${path} was written by a newer version (suy-ton 9.1.0, data format ${currentDataFormat + 1}; this one reads up to format ${currentDataFormat}) and was not changed: install suy-ton 9.1.0 or later\n`;
 
   it("is refused by every command, and nothing changes", async () => {
-    await using folder = await oldFolder("format-2-open-vote");
+    await using folder = await unpackOldFolder("format-2-open-vote");
     writeFileSync(join(folder.data, "format.json"), marker);
     const backup = join(folder.path, "newer-backup");
     mkdirSync(backup);
     writeFileSync(join(backup, "secret.txt"), "0".repeat(64));
-    await writeContents(backup, "2030-01-01T00:00:00.000Z");
+    await writeBackupManifest(backup, "2030-01-01T00:00:00.000Z");
     writeFileSync(join(backup, "format.json"), marker);
-    const before = snapshot(folder.path);
+    const before = hashFiles(folder.path);
 
     const stderr = refusal(folder.data);
     expect(await runCommand(folder.data, "main")).toEqual({ status: 1, stdout: "", stderr });
@@ -60,16 +60,16 @@ describe("data of a newer format", () => {
       stdout: "",
       stderr: refusal(backup),
     });
-    expect(snapshot(folder.path)).toEqual(before);
+    expect(hashFiles(folder.path)).toEqual(before);
   });
 });
 
 describe("a folder without write permission", () => {
   it("is refused by every command, and nothing changes", async () => {
-    await using folder = await oldFolder("format-1-played");
+    await using folder = await unpackOldFolder("format-1-played");
     const backup = join(folder.path, "backup");
     await runCommand(folder.data, "backup", backup);
-    const before = snapshot(folder.path);
+    const before = hashFiles(folder.path);
     chmodSync(folder.data, 0o500);
     try {
       const stderr = `suy-ton: ${folder.data} cannot be written, so nothing was changed: give this user write permission, or set DATA_DIR\n`;
@@ -89,7 +89,7 @@ describe("a folder without write permission", () => {
         stdout: "",
         stderr,
       });
-      expect(snapshot(folder.path)).toEqual(before);
+      expect(hashFiles(folder.path)).toEqual(before);
     } finally {
       chmodSync(folder.data, 0o700);
     }

@@ -2,19 +2,22 @@ import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { manifest } from "../../../functions/manifest.ts";
-import { awsCall } from "../../../infra/local/aws-call.ts";
+import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import { type Host, startHost } from "../../../infra/local/host.ts";
-import { product } from "../../../infra/local/product.ts";
-import { currentFormat, formatMarkerKey, migrations } from "../../../schemas/data-format.ts";
-import { aProcess, programs } from "../host/a-process.ts";
-import { markerIn, oldFolder, rowsIn } from "./old-folder.ts";
+import { localConfig } from "../../../infra/local/product.ts";
+import { currentDataFormat, formatMarkerKey, migrations } from "../../../schemas/data-format.ts";
+import { spawnHostProcess, hostCommands } from "../host/a-process.ts";
+import { readFormatMarker, unpackOldFolder, readRows } from "./old-folder.ts";
 
 const start = (dataDir: string) =>
-  startHost({ dataDir, port: 0, outside: {}, functions: { MigrateData: manifest.MigrateData } });
+  startHost({ dataDir, port: 0, env: {}, functions: { MigrateData: manifest.MigrateData } });
 
-/** The work table without what differs between any two runs: signatures, and the time in the log of seats. */
+/**
+ * Returns the work table without what varies between runs: signatures and the seat log's
+ * timestamps.
+ */
 const comparableRows = (data: string) =>
-  rowsIn(data)
+  readRows(data)
     .filter(({ ttl }) => ttl === undefined)
     .map(({ stamp, ...row }) =>
       /^(SEAT-LOG|HEAD#seats)/u.test(row.PK)
@@ -23,11 +26,11 @@ const comparableRows = (data: string) =>
     );
 
 const setTableMarker = (host: Host, format: number) =>
-  awsCall(
+  createAwsCaller(
     { url: host.endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" },
     host.access,
   )("PutItem", {
-    TableName: product.tables.work,
+    TableName: localConfig.tables.work,
     Item: {
       PK: { S: formatMarkerKey.PK },
       SK: { S: formatMarkerKey.SK },
@@ -38,31 +41,31 @@ const setTableMarker = (host: Host, format: number) =>
 
 let uninterrupted: ReturnType<typeof comparableRows>;
 beforeAll(async () => {
-  await using folder = await oldFolder("format-1-open-vote");
+  await using folder = await unpackOldFolder("format-1-open-vote");
   await (await start(folder.data)).close();
   uninterrupted = comparableRows(folder.data);
 });
 
 it("resumes after kill -9 and reaches the same data", async () => {
-  await using folder = await oldFolder("format-1-open-vote");
+  await using folder = await unpackOldFolder("format-1-open-vote");
   {
-    await using host = aProcess(programs.main, { DATA_DIR: folder.data });
-    await expect.poll(() => markerIn(folder.data), { interval: 5 }).toBeDefined();
-    const hasSignedLink = () => rowsIn(folder.data).some(({ stamp }) => stamp !== undefined);
+    await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.data });
+    await expect.poll(() => readFormatMarker(folder.data), { interval: 5 }).toBeDefined();
+    const hasSignedLink = () => readRows(folder.data).some(({ stamp }) => stamp !== undefined);
     await expect.poll(hasSignedLink, { interval: 1 }).toBe(true);
     await host.kill("SIGKILL");
   }
   const keys = readFileSync(join(folder.data, "kms/access.key.json"), "utf8");
 
   await (await start(folder.data)).close();
-  expect(markerIn(folder.data)).toMatchObject({ format: currentFormat });
+  expect(readFormatMarker(folder.data)).toMatchObject({ format: currentDataFormat });
   expect(readFileSync(join(folder.data, "kms/access.key.json"), "utf8")).toBe(keys);
   expect(comparableRows(folder.data)).toEqual(expect.arrayContaining(uninterrupted));
 });
 
 it("resumes when only some of the new keys were created", async () => {
-  await using folder = await oldFolder("format-1-open-vote");
-  await using donor = await oldFolder("format-2-open-vote");
+  await using folder = await unpackOldFolder("format-1-open-vote");
+  await using donor = await unpackOldFolder("format-2-open-vote");
   writeFileSync(join(folder.data, "format.json"), '{"format":1,"writtenBy":"0.1.0"}');
   copyFileSync(join(donor.data, "kms/access.key.json"), join(folder.data, "kms/access.key.json"));
   await (await start(folder.data)).close();
@@ -71,34 +74,34 @@ it("resumes when only some of the new keys were created", async () => {
 });
 
 it("changes nothing when every migration runs a second time", async () => {
-  await using folder = await oldFolder("format-1-open-vote");
+  await using folder = await unpackOldFolder("format-1-open-vote");
   await using cleanup = new AsyncDisposableStack();
   const host = cleanup.adopt(await start(folder.data), (one) => one.close());
-  const once = rowsIn(folder.data);
+  const once = readRows(folder.data);
   await setTableMarker(host, 1);
   const version = once.find(({ PK }) => PK === formatMarkerKey.PK)?.["writtenBy"];
   expect(await host.invoke("MigrateData", { version, firstUpgrade: true })).toEqual({
     from: 1,
-    to: currentFormat,
+    to: currentDataFormat,
     applied: migrations.filter(({ scope }) => scope === "table").map(({ name }) => name),
   });
-  expect(rowsIn(folder.data)).toEqual(once);
+  expect(readRows(folder.data)).toEqual(once);
 });
 
-it("signs no link when only the table says that it has format 1", async () => {
-  await using folder = await oldFolder("format-1-open-vote");
-  await using donor = await oldFolder("format-2-open-vote");
+it("signs no links when only the table's marker claims format 1", async () => {
+  await using folder = await unpackOldFolder("format-1-open-vote");
+  await using donor = await unpackOldFolder("format-2-open-vote");
   for (const key of ["access", "stamps", "checkpoints"]) {
     copyFileSync(join(donor.data, `kms/${key}.key.json`), join(folder.data, `kms/${key}.key.json`));
   }
   await (await start(folder.data)).close();
-  expect(rowsIn(folder.data).filter(({ stamp }) => stamp !== undefined)).toEqual([]);
+  expect(readRows(folder.data).filter(({ stamp }) => stamp !== undefined)).toEqual([]);
 });
 
 it.each(["format-2-open-vote", "format-1-open-vote"] as const)(
-  "creates no keys for %s once it has had and lost them, even without a marker",
+  "does not recreate lost keys for %s, even without a marker",
   async (name) => {
-    await using folder = await oldFolder(name);
+    await using folder = await unpackOldFolder(name);
     if (name === "format-1-open-vote") await (await start(folder.data)).close();
     for (const file of [
       "kms/access.key.json",
@@ -113,19 +116,19 @@ it.each(["format-2-open-vote", "format-1-open-vote"] as const)(
       "ballots.key.json",
       "decisions.key.json",
     ]);
-    expect(markerIn(folder.data)).toBeUndefined();
+    expect(readFormatMarker(folder.data)).toBeUndefined();
   },
 );
 
-it("refuses a newer table, both in a deployment and at the start", async () => {
-  await using folder = await oldFolder("format-2-open-vote");
+it("refuses a newer table, both in a deployment and at startup", async () => {
+  await using folder = await unpackOldFolder("format-2-open-vote");
   const host = await start(folder.data);
   try {
-    await setTableMarker(host, currentFormat + 1);
-    const before = rowsIn(folder.data);
+    await setTableMarker(host, currentDataFormat + 1);
+    const before = readRows(folder.data);
     const migration = host.invoke("MigrateData", { version: "1.0.0", firstUpgrade: false });
     await expect(migration).rejects.toThrow("install suy-ton 9.1.0 or later");
-    expect(rowsIn(folder.data)).toEqual(before);
+    expect(readRows(folder.data)).toEqual(before);
   } finally {
     await host.close();
   }

@@ -4,14 +4,15 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { unmarshall } from "@aws-sdk/util-dynamodb";
-import { product } from "../../../infra/local/product.ts";
-import { aFolder } from "../host/a-host.ts";
-import { aProcess } from "../host/a-process.ts";
+import { localConfig } from "../../../infra/local/product.ts";
+import { createTempFolder } from "../host/a-host.ts";
+import { spawnHostProcess } from "../host/a-process.ts";
 
 /**
- * Data folders that the releases wrote (24cf0d7: format 1, 4440dd9a: format 2), without their logs, and the
- * moment at which each was archived. People are invented, and the keys protect nothing else. An archive holds
- * `data/`; those with an open vote also hold `facts.json`, which is what their release answered over HTTP.
+ * Archive times of the data folders that earlier releases wrote (24cf0d7: format 1, 4440dd9a:
+ * format 2). Each archive holds `data/` without logs. Those with an open vote also hold
+ * `facts.json`, the release's HTTP responses. The people are fictional and the keys protect nothing
+ * else.
  */
 const archivedAt = {
   "format-1-open-vote": "2022-10-10T02:33:00Z",
@@ -23,16 +24,20 @@ export type FixtureName = keyof typeof archivedAt;
 
 type ApiObject = Readonly<Record<string, unknown>>;
 
-export type Facts = {
+/** The HTTP responses that the fixture's own release gave, recorded in `facts.json`. */
+export type RecordedResponses = {
   readonly nominations: Readonly<Record<string, ApiObject>>;
   readonly sessions: Readonly<Record<string, ApiObject>>;
   readonly decisions: Readonly<Record<string, readonly [number, ApiObject]>>;
   readonly links: Readonly<Record<string, { to: string; status: number; title: string }>>;
 };
 
-/** Unpacks a fixture into a temporary folder. */
-export const oldFolder = async (name: FixtureName) => {
-  const folder = await aFolder();
+/**
+ * Unpacks an earlier release's data folder into a temporary folder and resets its clock to the
+ * archive time.
+ */
+export const unpackOldFolder = async (name: FixtureName) => {
+  const folder = await createTempFolder();
   const archive = join(import.meta.dirname, `fixtures/${name}.tgz`);
   execFileSync("tar", ["-xzf", archive, "--no-same-owner", "-C", folder.path]);
   const data = join(folder.path, "data");
@@ -41,17 +46,18 @@ export const oldFolder = async (name: FixtureName) => {
   return {
     ...folder,
     data,
-    facts: () => JSON.parse(readFileSync(join(folder.path, "facts.json"), "utf8")) as Facts,
+    facts: () =>
+      JSON.parse(readFileSync(join(folder.path, "facts.json"), "utf8")) as RecordedResponses,
   };
 };
 
 export type Row = ApiObject & { readonly PK: string; readonly SK: string };
 
-/** The rows of a table, read from the database file. */
-export const rowsIn = (data: string, table: keyof typeof product.tables = "work"): Row[] => {
+/** Reads a table's rows directly from the database file, in key order. */
+export const readRows = (data: string, table: keyof typeof localConfig.tables = "work"): Row[] => {
   using database = new DatabaseSync(join(data, "dynamodb/tables.sqlite"), { timeout: 10_000 });
   return database
-    .prepare(`SELECT item_json FROM "${product.tables[table]}"`)
+    .prepare(`SELECT item_json FROM "${localConfig.tables[table]}"`)
     .all()
     .map(
       (row) =>
@@ -60,8 +66,8 @@ export const rowsIn = (data: string, table: keyof typeof product.tables = "work"
     .toSorted((one, other) => `${one.PK} ${one.SK}`.localeCompare(`${other.PK} ${other.SK}`));
 };
 
-/** The digest of every file below a folder. */
-export const snapshot = (folder: string): Record<string, string> =>
+/** Returns the SHA-256 of every file under a folder, by relative path. */
+export const hashFiles = (folder: string): Record<string, string> =>
   Object.fromEntries(
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => {
       const path = join(folder, name);
@@ -70,23 +76,24 @@ export const snapshot = (folder: string): Record<string, string> =>
     }),
   );
 
-export const markerIn = (data: string): unknown => {
+/** Returns the parsed `format.json` of a data folder, or undefined if there is none. */
+export const readFormatMarker = (data: string): unknown => {
   const path = join(data, "format.json");
   return existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : undefined;
 };
 
-/** Runs a command of the product to its end. */
+/** Runs a CLI command against a data folder and returns its exit status and output. */
 export const runCommand = async (
   data: string,
   name: "backup" | "main" | "restore" | "verify",
   ...args: string[]
 ) => {
   const program = [process.execPath, "--no-warnings", `infra/local/${name}.ts`, ...args];
-  await using child = aProcess(program, { DATA_DIR: data });
+  await using child = spawnHostProcess(program, { DATA_DIR: data });
   const status = await child.exited;
   return {
     status,
-    stdout: child.said(),
-    stderr: child.warned(),
+    stdout: child.stdout(),
+    stderr: child.stderr(),
   };
 };

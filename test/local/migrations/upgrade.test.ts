@@ -1,23 +1,32 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cast } from "../../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../../infra/local/demo/cast.ts";
 import { reviewByLink } from "../../../infra/local/demo/reviews.ts";
 import { signByLink } from "../../../infra/local/demo/sign.ts";
-import { loadBase } from "../../../infra/local/demo/start-demo.ts";
-import { signedIn, visitor } from "../../../infra/local/demo/visitor.ts";
+import { loadBaseRegistry } from "../../../infra/local/demo/start-demo.ts";
+import { signedInBrowser, createBrowser } from "../../../infra/local/demo/visitor.ts";
 import { castByLink } from "../../../infra/local/demo/vote.ts";
 import { type Host, startHost } from "../../../infra/local/host.ts";
-import { currentFormat, formatMarkerKey } from "../../../schemas/data-format.ts";
+import { currentDataFormat, formatMarkerKey } from "../../../schemas/data-format.ts";
 import { VerifyRecordOutput } from "../../../schemas/verification.ts";
-import { type FixtureName, markerIn, oldFolder, type Row, rowsIn } from "./old-folder.ts";
+import {
+  type FixtureName,
+  readFormatMarker,
+  unpackOldFolder,
+  type Row,
+  readRows,
+} from "./old-folder.ts";
 
-/** Opens a fixture as a production start does: the demonstration's registry file would hide missing migrations. */
+/**
+ * Starts a host on a fixture as in production, without the demo registry, which would hide missing
+ * migrations.
+ */
 const upgrade = async (name: FixtureName) => {
-  const folder = await oldFolder(name);
-  const before = rowsIn(folder.data);
-  const ballotsBefore = rowsIn(folder.data, "ballots");
-  const host = await startHost({ dataDir: folder.data, port: 0, outside: {}, keep: 100 });
-  const after = rowsIn(folder.data);
-  await loadBase(host);
+  const folder = await unpackOldFolder(name);
+  const before = readRows(folder.data);
+  const ballotsBefore = readRows(folder.data, "ballots");
+  const host = await startHost({ dataDir: folder.data, port: 0, env: {}, maxIdleFunctions: 100 });
+  const after = readRows(folder.data);
+  await loadBaseRegistry(host);
   return {
     folder,
     host,
@@ -27,7 +36,7 @@ const upgrade = async (name: FixtureName) => {
   };
 };
 
-const apiOf = async ({ url }: Host, email: string) => {
+const createApiClient = async ({ url }: Host, email: string) => {
   const body = JSON.stringify({ email });
   const signIn = await fetch(`${url}/_local/sign-in`, { method: "POST", body });
   const cookie = signIn.headers
@@ -40,9 +49,9 @@ const apiOf = async ({ url }: Host, email: string) => {
   };
 };
 
-/** What verification finds wrong with every record of a folder. */
-const differencesIn = async (host: Host) => {
-  const records = rowsIn(host.folder).filter(
+/** Verifies every record and returns the differences found. */
+const verifyAll = async (host: Host) => {
+  const records = readRows(host.folder).filter(
     ({ PK, SK }) => ["NOMINATION", "SESSION", "DECISION"].includes(SK) && PK.startsWith(`${SK}#`),
   );
   const differences: string[] = [];
@@ -72,12 +81,12 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
     const linksOf = (purpose: string) =>
       Object.keys(upgraded.folder.facts().links).filter((path) => path.startsWith(`/${purpose}/`));
 
-    it("states the current format in the folder and in the table", () => {
+    it("records the current format in the folder and in the table", () => {
       const marker = {
-        format: currentFormat,
+        format: currentDataFormat,
         writtenBy: expect.stringMatching(/^\d+\.\d+\.\d+/u) as string,
       };
-      expect(markerIn(upgraded.folder.data)).toMatchObject(marker);
+      expect(readFormatMarker(upgraded.folder.data)).toMatchObject(marker);
       expect(upgraded.after.find(({ PK }) => PK === formatMarkerKey.PK)).toMatchObject(marker);
     });
 
@@ -87,7 +96,7 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
         const migrated = after.find(({ PK, SK }) => PK === row.PK && SK === row.SK);
         expect(migrated).toMatchObject(withoutIndexKeys(row));
       }
-      expect(rowsIn(folder.data, "ballots")).toEqual(ballotsBefore);
+      expect(readRows(folder.data, "ballots")).toEqual(ballotsBefore);
     });
 
     it("finds every person by address, with their seats", async () => {
@@ -101,12 +110,12 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
         expect(Object.values(row ?? {})).toContainEqual({ personId, role, organisationId, from });
       }
       for (const { email } of before.filter(({ SK }) => SK === "PERSON")) {
-        await expect(signedIn(host.url, String(email))).resolves.toBeDefined();
+        await expect(signedInBrowser(host.url, String(email))).resolves.toBeDefined();
       }
     });
 
     it("verifies every record", async () => {
-      expect(await differencesIn(upgraded.host)).toEqual([]);
+      expect(await verifyAll(upgraded.host)).toEqual([]);
     });
 
     if (name === "format-1-played") {
@@ -135,9 +144,9 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
       return;
     }
 
-    it("answers through the API what its release answered", async () => {
+    it("gives the same API responses as its release", async () => {
       const { nominations, sessions, decisions } = upgraded.folder.facts();
-      const get = await apiOf(upgraded.host, cast.desk);
+      const get = await createApiClient(upgraded.host, demoUsers.desk);
       const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
       expect(submitted.length).toBeGreaterThan(7);
       for (const [id, facts] of submitted)
@@ -151,7 +160,7 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
       });
     });
 
-    it("lists the open vote and its nominees where the desk looks for them", () => {
+    it("indexes the open vote and its nominees for the desk", () => {
       const { after, folder } = upgraded;
       const opened = after.filter(({ SK }) => SK.startsWith("OPENED#"));
       expect(opened.map(({ sessionIds }) => sessionIds)).toEqual([
@@ -167,24 +176,24 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
       }
     });
 
-    it("answers every emailed link as its release did, and sends no mail for it", async () => {
+    it("answers every emailed link as its release did, without sending email", async () => {
       const { host, folder } = upgraded;
-      const mails = () => rowsIn(folder.data).filter(({ SK }) => SK === "MAIL").length;
+      const mails = () => readRows(folder.data).filter(({ SK }) => SK === "MAIL").length;
       const mailsBefore = mails();
       for (const [path, { status }] of Object.entries(folder.facts().links)) {
-        expect([path, (await visitor(host.url).open(path)).status]).toEqual([path, status]);
+        expect([path, (await createBrowser(host.url).open(path)).status]).toEqual([path, status]);
       }
       expect(mails()).toBe(mailsBefore);
     });
 
     if (name === "format-1-open-vote") {
-      it("takes a review through a link that was made for that one review", async () => {
+      it("accepts a review through an old single-review link", async () => {
         const { host, folder } = upgraded;
         const link = linksOf("review").find((path) => path.startsWith("/review/X7l-UJ")) ?? "";
         const answer = { answer: "return", slot: "score-sheet", reason: "Thiếu chữ ký." } as const;
         expect((await reviewByLink(host.url, link, answer)).title).toContain("Đã ghi ý kiến");
         const state = () =>
-          rowsIn(folder.data).find(
+          readRows(folder.data).find(
             ({ PK, SK }) => PK === "NOMINATION#n-et1uq5efsokzwl3g" && SK === "NOMINATION",
           )?.["state"];
         await expect.poll(state).toBe("returned");
@@ -199,7 +208,7 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
       for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
       for (const link of linksOf("sign")) await signByLink(host.url, link);
 
-      const get = await apiOf(host, cast.desk);
+      const get = await createApiClient(host, demoUsers.desk);
       const [sessionId] = Object.keys(folder.facts().sessions);
       await expect
         .poll(() => get(`sessions/${sessionId}`))
@@ -208,15 +217,15 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
         .poll(() => get("decisions/2/2022"))
         .toMatchObject({ state: "published", proof: "confirmed" });
       await host.settled();
-      const winners = rowsIn(folder.data).filter(
+      const winners = readRows(folder.data).filter(
         ({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal",
       );
       expect(winners.length).toBeGreaterThan(0);
 
-      // Checkpoints begin to cover the old records as soon as those change.
+      // Checkpoints cover the old records once those change.
       await host.clock.advance(2 * 3_600_000);
       await host.invoke("SealRecords", {});
-      expect(await differencesIn(host)).toEqual([]);
+      expect(await verifyAll(host)).toEqual([]);
     });
   },
 );

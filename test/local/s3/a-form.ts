@@ -2,25 +2,25 @@ import { createPresignedPost, type PresignedPostOptions } from "@aws-sdk/s3-pres
 import type { S3Client } from "@aws-sdk/client-s3";
 
 type Form = Awaited<ReturnType<typeof createPresignedPost>>;
-type Wish = Partial<PresignedPostOptions>;
+type FormOverrides = Partial<PresignedPostOptions>;
 
-/** Typed apart, as the signer's package may bring its own copy of the client's. */
+/** Typed explicitly, since the presigner package may bundle its own copy of the client's types. */
 const sign: (client: S3Client, options: PresignedPostOptions) => Promise<Form> =
   createPresignedPost;
 
-/** A form as the product signs it: one key, one type, at most a thousand bytes, an hour. */
-export const aForm = (client: S3Client, wish: Wish = {}) =>
+/** Creates a presigned POST for one key and content type, up to 1,000 bytes, valid for an hour. */
+export const createUploadForm = (client: S3Client, overrides: FormOverrides = {}) =>
   sign(client, {
     Bucket: "the-dossiers",
     Key: "incoming/report.pdf",
     Fields: { "Content-Type": "application/pdf" },
     Conditions: [["content-length-range", 1, 1000]],
     Expires: 3600,
-    ...wish,
+    ...overrides,
   });
 
-/** Sends a form as a browser does, the file last. */
-export const submit = async (
+/** Submits a presigned POST as a browser does, with the file last. */
+export const submitForm = async (
   { url, fields }: Form,
   file: Blob | string = "%PDF-1.7 content",
   fileName = "report.pdf",
@@ -28,11 +28,11 @@ export const submit = async (
   const body = new FormData();
   for (const [name, value] of Object.entries(fields)) body.append(name, value);
   body.append("file", typeof file === "string" ? new Blob([file]) : file, fileName);
-  return answerOf(await fetch(url, { method: "POST", body, redirect: "manual" }));
+  return readS3Response(await fetch(url, { method: "POST", body, redirect: "manual" }));
 };
 
-/** What S3 said: the status, and the code and message of a refusal. */
-export const answerOf = async (response: Response) => {
+/** Reads an S3 response, including the code and message of an error. */
+export const readS3Response = async (response: Response) => {
   const text = await response.text();
   return {
     status: response.status,

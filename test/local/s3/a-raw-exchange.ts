@@ -2,22 +2,25 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { onTestFinished } from "vitest";
 
-/** A bare connection: what was sent is what was written, and `heard` grows as answers come. */
-export const aRawExchange = async (url: string, text: string) => {
+/**
+ * Opens a raw TCP connection to the store and writes `text`. `received` returns the response so
+ * far.
+ */
+export const openRawConnection = async (url: string, text: string) => {
   const socket = connect(Number(new URL(url).port), "127.0.0.1");
-  let heard = "";
-  socket.setEncoding("latin1").on("data", (piece) => (heard += String(piece)));
+  let received = "";
+  socket.setEncoding("latin1").on("data", (piece) => (received += String(piece)));
   socket.on("error", () => undefined);
   onTestFinished(() => void socket.destroy());
   await once(socket, "connect");
   socket.write(text);
   const closed = once(socket, "close");
-  const send = (more: string) =>
+  const send = (chunk: string) =>
     new Promise<void>((resolve, reject) => {
-      socket.write(more, (error) => {
+      socket.write(chunk, (error) => {
         if (error) reject(error);
         else resolve();
       });
     });
-  return { socket, closed, send, heard: () => heard };
+  return { socket, closed, send, received: () => received };
 };

@@ -3,8 +3,11 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { onTestFinished } from "vitest";
 
-/** A store over that folder in a process of its own; `kill` is `kill -9` and waits for the end. */
-export const aStoreProcess = async (folder: string) => {
+/**
+ * Starts the S3 emulator on a folder in a child process. `kill` sends SIGKILL and waits for the
+ * exit.
+ */
+export const spawnStore = async (folder: string) => {
   const script = new URL("store-process.ts", import.meta.url).pathname;
   const child = spawn(process.execPath, [script, folder], { stdio: ["ignore", "pipe", "inherit"] });
   const ended = once(child, "exit");

@@ -6,20 +6,20 @@ import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { onTestFinished } from "vitest";
 import { operator } from "../../../infra/local/access.ts";
 import { startS3 } from "../../../infra/local/emulators/s3/start-s3.ts";
-import { theBuckets } from "./the-buckets.ts";
-import { theCallers } from "./the-callers.ts";
+import { testBuckets } from "./the-buckets.ts";
+import { testCallers } from "./the-callers.ts";
 
 type Options = Partial<Parameters<typeof startS3>[0]>;
 
-/** A store of its own for one test, and clients that sign as any of its callers. */
-export const aStore = async (options: Options = {}) => {
-  const folder = options.folder ?? (await aFolder());
+/** Starts an S3 emulator for one test, with a movable clock and clients for each test caller. */
+export const startTestStore = async (options: Options = {}) => {
+  const folder = options.folder ?? (await createTestFolder());
   const time = { offset: 0 };
   const store = await startS3({
     folder,
     clock: { now: () => Date.now() + time.offset },
-    access: theCallers,
-    buckets: theBuckets,
+    access: testCallers,
+    buckets: testBuckets,
     ...options,
   });
   onTestFinished(() => store.close().catch(() => undefined));
@@ -30,31 +30,32 @@ export const aStore = async (options: Options = {}) => {
     advance: (milliseconds: number) => {
       time.offset += milliseconds;
     },
-    /** Signs at the store's time as it is now. */
+    /** Creates a client that signs with the store's current time. */
     client: (name: string = operator) =>
-      aClient(store.url, name, { systemClockOffset: time.offset }),
+      createS3Client(store.url, name, { systemClockOffset: time.offset }),
   };
 };
 
-/** A client of the store that never tries twice, so that each refusal is seen. */
-export const aClient = (url: string, name: string = operator, more: S3ClientConfig = {}) =>
+/** Creates an S3 client without retries, so that tests see every error. */
+export const createS3Client = (url: string, name: string = operator, config: S3ClientConfig = {}) =>
   new S3Client({
     endpoint: url,
     region: "local",
-    credentials: theCallers.keysOf(name),
+    credentials: testCallers.credentialsFor(name),
     maxAttempts: 1,
-    ...more,
+    ...config,
   });
 
-export const aFolder = async () => {
+/** Creates a temporary folder that is removed when the test finishes. */
+export const createTestFolder = async () => {
   const folder = await mkdtemp(join(tmpdir(), "s3-"));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   return folder;
 };
 
-/** An address that takes one PUT of any bytes. */
-export const anUploadAddress = async (url: string, Key: string) => {
-  // Otherwise the client promises the checksum of nothing, and the store holds it to that.
-  const client = aClient(url, operator, { requestChecksumCalculation: "WHEN_REQUIRED" });
+/** Returns a presigned PUT URL that accepts any body. */
+export const presignPutUrl = async (url: string, Key: string) => {
+  // Otherwise the client signs the checksum of an empty body, which the store enforces.
+  const client = createS3Client(url, operator, { requestChecksumCalculation: "WHEN_REQUIRED" });
   return new URL(await getSignedUrl(client, new PutObjectCommand({ Bucket: "the-dossiers", Key })));
 };

@@ -1,17 +1,17 @@
 import { CopyObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { expect, it, vi } from "vitest";
-import { aForm, submit } from "./a-form.ts";
-import { aClient, aFolder, aStore } from "./a-store.ts";
-import { aStoreProcess } from "./a-store-process.ts";
+import { createUploadForm, submitForm } from "./a-form.ts";
+import { createS3Client, createTestFolder, startTestStore } from "./a-store.ts";
+import { spawnStore } from "./a-store-process.ts";
 
 const Bucket = "the-dossiers";
 const Key = "incoming/report.pdf";
 
-it("tells of every object under its prefixes, however it came, and of no other", async () => {
+it("notifies of posted, put and copied objects under the configured prefixes only", async () => {
   const onCreated = vi.fn(() => Promise.resolve());
-  const { client } = await aStore({ onCreated });
+  const { client } = await startTestStore({ onCreated });
   const send = client();
-  await submit(await aForm(send), "posted");
+  await submitForm(await createUploadForm(send), "posted");
   const put = await send.send(new PutObjectCommand({ Bucket, Key, Body: "put" }));
   await send.send(new PutObjectCommand({ Bucket, Key: "dossiers/x", Body: "silent" }));
   const copy = await send.send(
@@ -26,35 +26,35 @@ it("tells of every object under its prefixes, however it came, and of no other",
     ]);
 });
 
-it("tells again until it is heard, then never more", async () => {
-  const complaint = vi.spyOn(console, "error").mockReturnValue();
+it("retries a notification until it succeeds, then never repeats it", async () => {
+  const consoleError = vi.spyOn(console, "error").mockReturnValue();
   const onCreated = vi
     .fn(() => Promise.resolve())
     .mockRejectedValueOnce(new Error("busy"))
     .mockRejectedValueOnce(new Error("still busy"));
-  const { client, folder, close } = await aStore({ onCreated, pause: 1 });
+  const { client, folder, close } = await startTestStore({ onCreated, retryDelayMs: 1 });
   await client().send(new PutObjectCommand({ Bucket, Key, Body: "x" }));
   await expect.poll(() => onCreated.mock.calls.length).toBe(3);
-  expect(complaint).toHaveBeenCalledTimes(2);
-  complaint.mockRestore();
+  expect(consoleError).toHaveBeenCalledTimes(2);
+  consoleError.mockRestore();
   await close();
 
   const later = vi.fn(() => Promise.resolve());
-  const again = await aStore({ folder, onCreated: later });
+  const again = await startTestStore({ folder, onCreated: later });
   await again.client().send(new PutObjectCommand({ Bucket, Key: "incoming/new", Body: "x" }));
   await expect.poll(() => later.mock.calls.length).toBeGreaterThan(0);
   expect(later.mock.calls).toEqual([[Bucket, "incoming/new", expect.any(String), 1]]);
 });
 
-it("tells after a kill of what was not heard before it", async () => {
-  const folder = await aFolder();
-  const store = await aStoreProcess(folder);
-  const { VersionId } = await aClient(store.url).send(
+it("delivers pending notifications after a kill", async () => {
+  const folder = await createTestFolder();
+  const store = await spawnStore(folder);
+  const { VersionId } = await createS3Client(store.url).send(
     new PutObjectCommand({ Bucket, Key, Body: "12345" }),
   );
   await store.kill();
 
   const onCreated = vi.fn(() => Promise.resolve());
-  await aStore({ folder, onCreated });
+  await startTestStore({ folder, onCreated });
   await expect.poll(() => onCreated.mock.calls).toEqual([[Bucket, Key, VersionId, 5]]);
 });

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { answerOf } from "./a-form.ts";
-import { aStore } from "./a-store.ts";
+import { readS3Response } from "./a-form.ts";
+import { startTestStore } from "./a-store.ts";
 
 const Bucket = "the-dossiers";
 
-describe("a page of another origin", () => {
+describe("a cross-origin page", () => {
   const origin = { origin: "https://pages.example" };
 
-  it("may post, get and head, and read the ETag", async () => {
-    const { url } = await aStore();
+  it("may use GET, HEAD and POST but not PUT", async () => {
+    const { url } = await startTestStore();
     const ask = (method: string) =>
       fetch(`${url}/${Bucket}`, {
         method: "OPTIONS",
@@ -29,8 +29,8 @@ describe("a page of another origin", () => {
     expect((await ask("PUT")).status).toBe(403);
   });
 
-  it("sees answers and refusals alike", async () => {
-    const { url } = await aStore();
+  it("can read error responses and the ETag header", async () => {
+    const { url } = await startTestStore();
     const answer = await fetch(`${url}/${Bucket}/incoming/a`, { headers: origin });
     expect(answer.status).toBe(403);
     expect(answer.headers.get("access-control-allow-origin")).toBe("*");
@@ -52,16 +52,16 @@ describe("bad input", () => {
     ["OPTIONS", `/${Bucket}`],
     ["GET", `/${Bucket}/a?X-Amz-Signature=%`],
     ["GET", `/${Bucket}/a?X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Date=20269999T999999Z`],
-  ])("is answered as such: %s %s", async (method, path) => {
-    const { url } = await aStore();
-    const answer = await answerOf(await fetch(url + path, { method }));
+  ])("gets a 4xx S3 error: %s %s", async (method, path) => {
+    const { url } = await startTestStore();
+    const answer = await readS3Response(await fetch(url + path, { method }));
     expect(answer.code).toBeDefined();
     expect(answer.status).toBeGreaterThanOrEqual(400);
     expect(answer.status).toBeLessThan(500);
   });
 
-  it("is never a fault of the store, whatever it is", async () => {
-    const { url } = await aStore();
+  it("never causes a 5xx", async () => {
+    const { url } = await startTestStore();
     const line = fc.string({ unit: "binary-ascii", maxLength: 60 });
     const header = line.map((text) => text.replace(/[^\t -~]/g, ""));
     await fc.assert(

@@ -1,15 +1,15 @@
 import { ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { digest } from "../../../functions/adapters/dynamodb/keys.ts";
+import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
 import { s3DossierFiles } from "../../../functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "../../../functions/adapters/system.ts";
 import { Altered } from "../../../functions/platform/pure/errors.ts";
 import type { UploadForm } from "../../../functions/ports/files.ts";
-import { type AcceptedFile, largestFile } from "../../../schemas/dossier.ts";
+import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/dossier.ts";
 import { anId } from "../../support/a-session.ts";
-import { submit } from "./a-form.ts";
-import { aStore } from "./a-store.ts";
-import { seenByAdapters } from "./seen-by-adapters.ts";
+import { submitForm } from "./a-form.ts";
+import { startTestStore } from "./a-store.ts";
+import { stubS3Environment } from "./seen-by-adapters.ts";
 
 const Bucket = "the-dossiers";
 const home = "http://localhost:3000/nominations/n-1/files";
@@ -19,13 +19,13 @@ const withField = (form: UploadForm, name: string, value: string): UploadForm =>
   fields: { ...form.fields, [name]: value },
 });
 
-/** The product's own files over a store, and the form of one paper. */
-const aDossier = async () => {
-  const store = await aStore();
-  seenByAdapters(store);
+/** Creates the product's dossier file adapter on a test store, with one upload form. */
+const setUpDossier = async () => {
+  const store = await startTestStore();
+  stubS3Environment(store);
   const files = s3DossierFiles(Bucket, systemRandom);
-  const signed = await files.uploadForm(anId("n", 1), "minutes", home);
-  // The page adds the name that the browser gives the file.
+  const signed = await files.createUploadForm(anId("n", 1), "minutes", home);
+  // The page adds the file name that the browser reports.
   const form = withField(signed, "x-amz-meta-name", "bien-ban.pdf");
   const put = (Key: string, Body: string) =>
     store.client().send(new PutObjectCommand({ Bucket, Key, Body }));
@@ -36,57 +36,57 @@ const aDossier = async () => {
 
 const bytes = (length: number) => new Blob([new Uint8Array(length)]);
 
-describe("the form of a paper", () => {
-  it("takes one file of the allowed size, and leads back to the page", async () => {
-    const { form, stored } = await aDossier();
-    const { status, headers } = await submit(form, bytes(largestFile));
+describe("an attachment's upload form", () => {
+  it("accepts a file of the maximum size and redirects to the page", async () => {
+    const { form, stored } = await setUpDossier();
+    const { status, headers } = await submitForm(form, bytes(maxDossierFileBytes));
     expect([status, headers.get("location")?.startsWith(home)]).toEqual([303, true]);
-    expect(await stored()).toMatchObject([{ Key: form.fields["key"], Size: largestFile }]);
+    expect(await stored()).toMatchObject([{ Key: form.fields["key"], Size: maxDossierFileBytes }]);
   });
 
-  it("is refused by the store for a larger file, an empty one, or another key", async () => {
-    const { form, stored } = await aDossier();
+  it("is rejected for an oversized or empty file, another key or an extra field", async () => {
+    const { form, stored } = await setUpDossier();
     const other = `incoming/${anId("n", 2)}/minutes/${anId("f", 1)}`;
     const refusals = [
-      await submit(form, bytes(largestFile + 1)),
-      await submit(form, bytes(0)),
-      await submit(withField(form, "key", other), "%PDF"),
-      await submit(withField(form, "key", "dossiers/x"), "%PDF"),
-      await submit(withField(form, "acl", "public-read"), "%PDF"),
+      await submitForm(form, bytes(maxDossierFileBytes + 1)),
+      await submitForm(form, bytes(0)),
+      await submitForm(withField(form, "key", other), "%PDF"),
+      await submitForm(withField(form, "key", "dossiers/x"), "%PDF"),
+      await submitForm(withField(form, "acl", "public-read"), "%PDF"),
     ];
     expect(refusals.map(({ status }) => status)).toEqual([400, 400, 403, 403, 403]);
     expect(await stored()).toEqual([]);
   });
 
-  it("is refused by the store after an hour", async () => {
-    const { store, form, stored } = await aDossier();
+  it("expires after an hour", async () => {
+    const { store, form, stored } = await setUpDossier();
     store.advance(3_601_000);
-    expect((await submit(form, "%PDF")).status).toBe(403);
+    expect((await submitForm(form, "%PDF")).status).toBe(403);
     expect(await stored()).toEqual([]);
   });
 });
 
-it("a file that came otherwise and is too large is not read", async () => {
-  const { files, put, form } = await aDossier();
+it("does not read an oversized file that bypassed the form", async () => {
+  const { files, put, form } = await setUpDossier();
   const key = form.fields["key"]!;
-  const { VersionId } = await put(key, "x".repeat(largestFile + 1));
-  expect(await files.receive(key, VersionId!)).toBe("too-large");
+  const { VersionId } = await put(key, "x".repeat(maxDossierFileBytes + 1));
+  expect(await files.download(key, VersionId!)).toBe("too-large");
 });
 
 describe("a file that is overwritten", () => {
-  it("between its arrival and its check is read as it arrived", async () => {
-    const { files, put, form } = await aDossier();
+  it("between upload and inspection is read in its uploaded version", async () => {
+    const { files, put, form } = await setUpDossier();
     const key = form.fields["key"]!;
     const { VersionId: first } = await put(key, "as it arrived");
     await put(key, "another");
-    const received = await files.receive(key, first!);
+    const received = await files.download(key, first!);
     expect(received).toMatchObject({ bytes: new TextEncoder().encode("as it arrived") });
   });
 
-  it("after its check is shown as it was checked", async () => {
-    const { files, put } = await aDossier();
+  it("after inspection is served in its inspected version", async () => {
+    const { files, put } = await setUpDossier();
     const checked = new TextEncoder().encode("as it was checked");
-    const kept = await files.keep(anId("n", 1), anId("f", 1), checked, "application/pdf");
+    const kept = await files.save(anId("n", 1), anId("f", 1), checked, "application/pdf");
     await put(kept.key, "another");
     const file: AcceptedFile = {
       id: anId("f", 1),
@@ -100,15 +100,15 @@ describe("a file that is overwritten", () => {
       type: "pdf",
       mediaType: "application/pdf",
       pages: 1,
-      sha256: digest("as it was checked"),
+      sha256: sha256Hex("as it was checked"),
       ...kept,
     };
-    const shown = await fetch(await files.viewUrl(file));
+    const shown = await fetch(await files.createViewUrl(file));
     expect(await shown.text()).toBe("as it was checked");
-    // Whoever saves it gets a file that opens as what it is.
+    // The download name ends in the detected type's extension.
     expect(shown.headers.get("content-disposition")).toContain("a.hta.pdf");
-    // A record that leads to other bytes than were checked leads nobody there.
+    // A record that points to other bytes than the inspected ones gets no URL.
     const { VersionId: other } = await put(kept.key, "another");
-    await expect(files.viewUrl({ ...file, versionId: other! })).rejects.toThrow(Altered);
+    await expect(files.createViewUrl({ ...file, versionId: other! })).rejects.toThrow(Altered);
   });
 });

@@ -8,7 +8,7 @@ import {
   type S3Client,
 } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { aStore } from "./a-store.ts";
+import { startTestStore } from "./a-store.ts";
 
 const Bucket = "the-dossiers";
 
@@ -60,8 +60,8 @@ it.each([
   ["Cleaner", ["delete incoming"]],
   ["Idler", []],
   ["operator", Object.keys(attempts)],
-])("%s may do what its grants name and nothing else", async (name, allowed) => {
-  const { client } = await aStore();
+])("%s may do exactly what its grants allow", async (name, allowed) => {
+  const { client } = await startTestStore();
   for (const [bucket, key] of [
     [Bucket, "incoming/a"],
     [Bucket, "dossiers/a"],

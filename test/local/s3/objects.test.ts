@@ -10,25 +10,25 @@ import {
   PutObjectCommand,
 } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { aStore } from "./a-store.ts";
+import { startTestStore } from "./a-store.ts";
 
 const Bucket = "the-dossiers";
 const Key = "incoming/Hồ sơ (1) + bản 'gốc'*~!.pdf";
-const at = { Bucket, Key };
+const location = { Bucket, Key };
 
 describe("an object", () => {
-  it("comes back with its bytes, its type, its metadata and its checksum", async () => {
-    const client = (await aStore()).client();
+  it("is returned with its bytes, type, metadata and checksum", async () => {
+    const client = (await startTestStore()).client();
     const put = await client.send(
       new PutObjectCommand({
-        ...at,
+        ...location,
         Body: "hello",
         ContentType: "application/pdf",
         ContentDisposition: "inline",
         Metadata: { nomination: "n-1" },
       }),
     );
-    const got = await client.send(new GetObjectCommand(at));
+    const got = await client.send(new GetObjectCommand(location));
 
     expect(await got.Body?.transformToString()).toBe("hello");
     expect(got).toMatchObject({
@@ -40,35 +40,35 @@ describe("an object", () => {
       VersionId: put.VersionId,
       ChecksumCRC32: "NhCmhg==",
     });
-    expect(await client.send(new HeadObjectCommand(at))).toMatchObject({ ContentLength: 5 });
+    expect(await client.send(new HeadObjectCommand(location))).toMatchObject({ ContentLength: 5 });
   });
 
-  it.each(["SHA256", "CRC32"] as const)("arrives as a stream with a %s trailer", async (name) => {
-    const client = (await aStore()).client();
+  it.each(["SHA256", "CRC32"] as const)("can be streamed with a %s trailer", async (name) => {
+    const client = (await startTestStore()).client();
     const parts = [Buffer.alloc(100_000, 1), Buffer.from("tail")];
     const Body = Readable.from(parts);
     await client.send(
-      new PutObjectCommand({ ...at, Body, ContentLength: 100_004, ChecksumAlgorithm: name }),
+      new PutObjectCommand({ ...location, Body, ContentLength: 100_004, ChecksumAlgorithm: name }),
     );
-    const got = await client.send(new GetObjectCommand(at));
+    const got = await client.send(new GetObjectCommand(location));
     expect(Buffer.from(await got.Body!.transformToByteArray())).toEqual(Buffer.concat(parts));
     expect(got[`Checksum${name}`]).toBeDefined();
     expect(got.ContentEncoding).toBeUndefined();
   });
 
-  it("arrives after an invitation when it is large", async () => {
-    const client = (await aStore()).client();
+  it("is uploaded with 100-continue when large", async () => {
+    const client = (await startTestStore()).client();
     const Body = Buffer.alloc(3_000_000, "abc");
-    await client.send(new PutObjectCommand({ ...at, Body }));
-    const got = await client.send(new GetObjectCommand(at));
+    await client.send(new PutObjectCommand({ ...location, Body }));
+    const got = await client.send(new GetObjectCommand(location));
     expect(Buffer.from(await got.Body!.transformToByteArray()).equals(Body)).toBe(true);
   });
 
-  it("is sent in part, from any end", async () => {
-    const client = (await aStore()).client();
-    await client.send(new PutObjectCommand({ ...at, Body: "0123456789" }));
+  it("supports range requests", async () => {
+    const client = (await startTestStore()).client();
+    await client.send(new PutObjectCommand({ ...location, Body: "0123456789" }));
     const part = async (Range: string) => {
-      const got = await client.send(new GetObjectCommand({ ...at, Range }));
+      const got = await client.send(new GetObjectCommand({ ...location, Range }));
       return [await got.Body?.transformToString(), got.ContentRange];
     };
     expect(await part("bytes=2-4")).toEqual(["234", "bytes 2-4/10"]);
@@ -80,25 +80,25 @@ describe("an object", () => {
   });
 
   it("may be empty", async () => {
-    const client = (await aStore()).client();
-    await client.send(new PutObjectCommand({ ...at, Body: "" }));
-    const got = await client.send(new GetObjectCommand(at));
+    const client = (await startTestStore()).client();
+    await client.send(new PutObjectCommand({ ...location, Body: "" }));
+    const got = await client.send(new GetObjectCommand(location));
     expect(await got.Body?.transformToString()).toBe("");
   });
 
-  it("is not sent again to a reader that has it", async () => {
-    const client = (await aStore()).client();
-    const { ETag } = await client.send(new PutObjectCommand({ ...at, Body: "x" }));
+  it("supports conditional GETs", async () => {
+    const client = (await startTestStore()).client();
+    const { ETag } = await client.send(new PutObjectCommand({ ...location, Body: "x" }));
     await expect(
-      client.send(new GetObjectCommand({ ...at, IfNoneMatch: ETag })),
+      client.send(new GetObjectCommand({ ...location, IfNoneMatch: ETag })),
     ).rejects.toMatchObject({ $metadata: { httpStatusCode: 304 } });
     await expect(
-      client.send(new GetObjectCommand({ ...at, IfMatch: '"other"' })),
+      client.send(new GetObjectCommand({ ...location, IfMatch: '"other"' })),
     ).rejects.toMatchObject({ name: "PreconditionFailed" });
   });
 
-  it("has a name of up to 1,024 bytes that never reaches the file system", async () => {
-    const { client, folder } = await aStore();
+  it("has a key of up to 1,024 bytes that never reaches the file system", async () => {
+    const { client, folder } = await startTestStore();
     const send = client();
     const names = [
       `incoming/${"ố".repeat(338)}x`,
@@ -125,8 +125,8 @@ describe("an object", () => {
     expect(new Set(listed.Contents?.map((object) => object.Key))).toEqual(new Set(names));
   });
 
-  it("keeps both normal forms of a Vietnamese name apart", async () => {
-    const client = (await aStore()).client();
+  it("has distinct keys for the NFC and NFD forms of a name", async () => {
+    const client = (await startTestStore()).client();
     for (const form of ["NFC", "NFD"]) {
       const name = `incoming/${"Quyết định".normalize(form)}`;
       await client.send(new PutObjectCommand({ Bucket, Key: name, Body: form }));
@@ -135,16 +135,16 @@ describe("an object", () => {
     expect(listed.KeyCount).toBe(2);
   });
 
-  it("is not found where there is none", async () => {
-    const client = (await aStore()).client();
-    await expect(client.send(new GetObjectCommand(at))).rejects.toMatchObject({
+  it("gives the right error for a missing key, version or bucket", async () => {
+    const client = (await startTestStore()).client();
+    await expect(client.send(new GetObjectCommand(location))).rejects.toMatchObject({
       name: "NoSuchKey",
     });
-    await expect(client.send(new HeadObjectCommand(at))).rejects.toMatchObject({
+    await expect(client.send(new HeadObjectCommand(location))).rejects.toMatchObject({
       name: "NotFound",
     });
     await expect(
-      client.send(new GetObjectCommand({ ...at, VersionId: "none" })),
+      client.send(new GetObjectCommand({ ...location, VersionId: "none" })),
     ).rejects.toMatchObject({ name: "NoSuchVersion" });
     await expect(
       client.send(new GetObjectCommand({ Bucket: "nowhere", Key })),

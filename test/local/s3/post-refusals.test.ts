@@ -2,16 +2,16 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { aForm, answerOf, submit } from "./a-form.ts";
-import { aStore } from "./a-store.ts";
+import { createUploadForm, readS3Response, submitForm } from "./a-form.ts";
+import { startTestStore } from "./a-store.ts";
 
-type Form = Awaited<ReturnType<typeof aForm>>;
+type Form = Awaited<ReturnType<typeof createUploadForm>>;
 type Policy = { readonly conditions: readonly unknown[] };
-type Store = Awaited<ReturnType<typeof aStore>>;
+type Store = Awaited<ReturnType<typeof startTestStore>>;
 
 const forbidden = new Set(["AccessDenied", "InvalidAccessKeyId", "SignatureDoesNotMatch"]);
 
-const nothingIn = async ({ client, folder }: Store) => {
+const expectEmpty = async ({ client, folder }: Store) => {
   for (const Bucket of ["the-dossiers", "the-decisions"]) {
     const listed = await client().send(new ListObjectVersionsCommand({ Bucket }));
     expect(listed.Versions ?? []).toEqual([]);
@@ -36,7 +36,7 @@ const without = (form: Form, name: string): Form => ({
   fields: Object.fromEntries(Object.entries(form.fields).filter(([field]) => field !== name)),
 });
 
-describe("a form is refused, and leaves nothing, when", () => {
+describe("a presigned POST is rejected and stores nothing when", () => {
   type Case = {
     readonly when: string;
     readonly form?: (form: Form, store: Store) => Form | Promise<Form>;
@@ -48,7 +48,7 @@ describe("a form is refused, and leaves nothing, when", () => {
     { when: "the file is too large", file: "x".repeat(1001), code: "EntityTooLarge" },
     { when: "the file is too small", file: "", code: "EntityTooSmall" },
     {
-      when: "the key is another",
+      when: "the key differs",
       form: (form) => withField(form, "key", "incoming/other.pdf"),
       code: "AccessDenied",
       message: /Policy Condition failed: \["eq", ?"\$key", ?"incoming\/report.pdf"\]/,
@@ -59,7 +59,7 @@ describe("a form is refused, and leaves nothing, when", () => {
       code: "AccessDenied",
     },
     {
-      when: "the type is another",
+      when: "the content type differs",
       form: (form) => withField(form, "Content-Type", "text/html"),
       code: "AccessDenied",
     },
@@ -99,7 +99,7 @@ describe("a form is refused, and leaves nothing, when", () => {
       code: "AccessDenied",
     },
     {
-      when: "its time is over",
+      when: "it has expired",
       form: (form, store) => {
         store.advance(3_601_000);
         return form;
@@ -151,12 +151,12 @@ describe("a form is refused, and leaves nothing, when", () => {
     },
     {
       when: "the signer may write only elsewhere",
-      form: async (_, { client }) => aForm(client("Checker")),
+      form: async (_, { client }) => createUploadForm(client("Checker")),
       code: "AccessDenied",
     },
     {
       when: "the signer may write nothing",
-      form: async (_, { client }) => aForm(client("Idler")),
+      form: async (_, { client }) => createUploadForm(client("Idler")),
       code: "AccessDenied",
     },
     {
@@ -166,26 +166,27 @@ describe("a form is refused, and leaves nothing, when", () => {
     },
     {
       when: "its checksum is not that of the file",
-      form: (_, { client }) => aForm(client(), { Fields: { "x-amz-checksum-crc32": "AAAAAA==" } }),
+      form: (_, { client }) =>
+        createUploadForm(client(), { Fields: { "x-amz-checksum-crc32": "AAAAAA==" } }),
       code: "BadDigest",
     },
   ];
 
   it.each(cases)("$when", async ({ form: change = (form) => form, file, code, message }) => {
-    const store = await aStore();
-    const form = await change(await aForm(store.client()), store);
-    const answer = await submit(form, file);
+    const store = await startTestStore();
+    const form = await change(await createUploadForm(store.client()), store);
+    const answer = await submitForm(form, file);
     expect(answer).toMatchObject({ code, status: forbidden.has(code) ? 403 : 400 });
     if (message) expect(answer.message).toMatch(message);
-    await nothingIn(store);
+    await expectEmpty(store);
   });
 
   it("it is not a form with exactly one file", async () => {
-    const store = await aStore();
-    const { url, fields } = await aForm(store.client());
+    const store = await startTestStore();
+    const { url, fields } = await createUploadForm(store.client());
     const send = async (body: FormData | string, type?: string) => {
       const headers = type === undefined ? {} : { "content-type": type };
-      const answer = await answerOf(await fetch(url, { method: "POST", body, headers }));
+      const answer = await readS3Response(await fetch(url, { method: "POST", body, headers }));
       return answer.code;
     };
     const noFile = new FormData();
@@ -205,15 +206,15 @@ describe("a form is refused, and leaves nothing, when", () => {
       "MalformedPOSTRequest",
     );
     expect(await send("--b\r\n", "multipart/form-data")).toBe("MalformedPOSTRequest");
-    await nothingIn(store);
+    await expectEmpty(store);
   });
 
-  it("its policy is signed but not a policy", async () => {
-    const store = await aStore();
-    const form = await aForm(store.client(), {
+  it("its signed policy is invalid", async () => {
+    const store = await startTestStore();
+    const form = await createUploadForm(store.client(), {
       Conditions: [["unknown", "$key", "x"] as never],
     });
-    expect((await submit(form)).code).toBe("InvalidPolicyDocument");
-    await nothingIn(store);
+    expect((await submitForm(form)).code).toBe("InvalidPolicyDocument");
+    await expectEmpty(store);
   });
 });

@@ -1,10 +1,13 @@
 import { onTestFinished, vi } from "vitest";
 import { operator } from "../../../infra/local/access.ts";
-import { theCallers } from "./the-callers.ts";
+import { testCallers } from "./the-callers.ts";
 
-/** Lets the product's adapters find a store as they do on either host, for the length of a test. */
-export const seenByAdapters = ({ url }: { readonly url: string }): void => {
-  const keys = theCallers.keysOf(operator);
+/**
+ * Points the product's S3 adapters at a test store through environment variables, until the test
+ * finishes.
+ */
+export const stubS3Environment = ({ url }: { readonly url: string }): void => {
+  const keys = testCallers.credentialsFor(operator);
   vi.stubEnv("AWS_REGION", "local");
   vi.stubEnv("AWS_ENDPOINT_URL_S3", url);
   vi.stubEnv("AWS_ACCESS_KEY_ID", keys.accessKeyId);

@@ -1,26 +1,26 @@
 import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { describe, expect, it } from "vitest";
-import { answerOf } from "./a-form.ts";
-import { aStore } from "./a-store.ts";
-import { theCallers } from "./the-callers.ts";
+import { readS3Response } from "./a-form.ts";
+import { startTestStore } from "./a-store.ts";
+import { testCallers } from "./the-callers.ts";
 
-const at = { Bucket: "the-dossiers", Key: "dossiers/Hồ sơ + (1).pdf" };
+const location = { Bucket: "the-dossiers", Key: "dossiers/Hồ sơ + (1).pdf" };
 
-describe("a presigned address", () => {
-  const prepared = async (more: object = {}) => {
-    const store = await aStore();
+describe("a presigned URL", () => {
+  const setUpPresignedUrl = async (overrides: object = {}) => {
+    const store = await startTestStore();
     const client = store.client();
     const put = await client.send(
-      new PutObjectCommand({ ...at, Body: "content", ContentType: "application/pdf" }),
+      new PutObjectCommand({ ...location, Body: "content", ContentType: "application/pdf" }),
     );
-    const command = new GetObjectCommand({ ...at, VersionId: put.VersionId, ...more });
+    const command = new GetObjectCommand({ ...location, VersionId: put.VersionId, ...overrides });
     return { ...store, address: await getSignedUrl(client, command, { expiresIn: 60 }) };
   };
 
-  it("lets its holder read until it expires, under the name it says", async () => {
+  it("allows reading until it expires, with its response header overrides", async () => {
     const disposition = `attachment; filename="1.pdf"; filename*=UTF-8''H%E1%BB%93.pdf`;
-    const { address, advance } = await prepared({
+    const { address, advance } = await setUpPresignedUrl({
       ResponseContentDisposition: disposition,
       ResponseContentType: "application/octet-stream",
     });
@@ -30,7 +30,7 @@ describe("a presigned address", () => {
     expect(answer.headers.get("content-type")).toBe("application/octet-stream");
 
     advance(61_000);
-    expect(await answerOf(await fetch(address))).toMatchObject({
+    expect(await readS3Response(await fetch(address))).toMatchObject({
       status: 403,
       code: "AccessDenied",
       message: "Request has expired",
@@ -55,37 +55,39 @@ describe("a presigned address", () => {
     ],
     ["no query at all", (text) => text.replace(/\?.*/, ""), "AccessDenied"],
   ])("is refused with %s", async (_, alter, code) => {
-    const { address } = await prepared();
+    const { address } = await setUpPresignedUrl();
     expect((await fetch(address)).status).toBe(200);
-    expect((await answerOf(await fetch(alter(address)))).code).toBe(code);
+    expect((await readS3Response(await fetch(alter(address)))).code).toBe(code);
   });
 
   it("is refused with another method, and with a header that was not signed", async () => {
-    const { address } = await prepared();
+    const { address } = await setUpPresignedUrl();
     expect((await fetch(address, { method: "DELETE" })).status).toBe(403);
     const headers = { "x-amz-meta-more": "1" };
-    expect((await answerOf(await fetch(address, { headers }))).code).toBe("AccessDenied");
+    expect((await readS3Response(await fetch(address, { headers }))).code).toBe("AccessDenied");
   });
 
-  it("is refused where its name fits no header", async () => {
-    const { address } = await prepared({ ResponseContentDisposition: "attachment; filename=Hồ" });
-    expect((await answerOf(await fetch(address))).code).toBe("InvalidArgument");
+  it("is rejected when its file name is not a valid header value", async () => {
+    const { address } = await setUpPresignedUrl({
+      ResponseContentDisposition: "attachment; filename=Hồ",
+    });
+    expect((await readS3Response(await fetch(address))).code).toBe("InvalidArgument");
   });
 });
 
 describe("a signed request", () => {
-  const send = (url: string, more: object, Body = "x") =>
+  const send = (url: string, overrides: object, Body = "x") =>
     new S3Client({
       endpoint: url,
       region: "local",
-      credentials: theCallers.keysOf("operator"),
+      credentials: testCallers.credentialsFor("operator"),
       maxAttempts: 1,
-      ...more,
-    }).send(new PutObjectCommand({ ...at, Body }));
+      ...overrides,
+    }).send(new PutObjectCommand({ ...location, Body }));
 
-  it("is refused with another secret, an unknown key, and a clock far off", async () => {
-    const { url, advance } = await aStore();
-    const { accessKeyId } = theCallers.keysOf("operator");
+  it("is rejected with a wrong secret, an unknown key or a skewed clock", async () => {
+    const { url, advance } = await startTestStore();
+    const { accessKeyId } = testCallers.credentialsFor("operator");
     await expect(
       send(url, { credentials: { accessKeyId, secretAccessKey: "guess" } }),
     ).rejects.toMatchObject({ name: "SignatureDoesNotMatch" });
@@ -97,8 +99,8 @@ describe("a signed request", () => {
     await send(url, { systemClockOffset: 3_600_000 });
   });
 
-  it("reaches a store whose clock was moved, because the client corrects its own", async () => {
-    const { url, advance } = await aStore();
+  it("succeeds on retry after the SDK corrects for clock skew", async () => {
+    const { url, advance } = await startTestStore();
     advance(40 * 86_400_000);
     const put = await send(url, { maxAttempts: 2 });
     expect(put.$metadata).toMatchObject({ attempts: 2, httpStatusCode: 200 });

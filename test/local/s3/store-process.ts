@@ -1,13 +1,13 @@
 import { startS3 } from "../../../infra/local/emulators/s3/start-s3.ts";
-import { theBuckets } from "./the-buckets.ts";
-import { theCallers } from "./the-callers.ts";
+import { testBuckets } from "./the-buckets.ts";
+import { testCallers } from "./the-callers.ts";
 
-/* A store in a process of its own, for the tests to kill. Nobody ever hears its announcements. */
+/* Standalone S3 emulator for tests that kill it. Its notifications never complete. */
 const store = await startS3({
   folder: process.argv[2]!,
   clock: { now: () => Date.now() },
-  access: theCallers,
-  buckets: theBuckets,
+  access: testCallers,
+  buckets: testBuckets,
   onCreated: () => new Promise(() => undefined),
 });
 process.stdout.write(`${store.url}\n`);

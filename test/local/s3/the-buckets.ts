@@ -1,6 +1,6 @@
 import type { Buckets } from "../../../infra/local/emulators/s3/buckets.ts";
 
-export const theBuckets: Buckets = {
-  dossiers: { name: "the-dossiers", announce: ["incoming/"] },
+export const testBuckets: Buckets = {
+  dossiers: { name: "the-dossiers", notifyPrefixes: ["incoming/"] },
   decisions: { name: "the-decisions", objectLock: true },
 };

@@ -1,9 +1,9 @@
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import { accessFor } from "../../../infra/local/access.ts";
+import { createAccess } from "../../../infra/local/access.ts";
 
 const task = { entry: "functions/any.ts", on: "task", env: [] } as const;
 
-/** Functions with the grants that the tests need, whatever the product's manifest says. */
+/** Test functions with fixed grants, independent of the product's manifest. */
 const functions: Readonly<Record<string, FunctionSpec>> = {
   Uploader: { ...task, grants: { files: ["write incoming"] } },
   Checker: { ...task, grants: { files: ["read incoming", "write dossiers"] } },
@@ -11,4 +11,5 @@ const functions: Readonly<Record<string, FunctionSpec>> = {
   Idler: { ...task, grants: {} },
 };
 
-export const theCallers = accessFor("a secret of the tests", functions);
+/** Credentials and grants of the test functions that call the S3 emulator. */
+export const testCallers = createAccess("a secret of the tests", functions);

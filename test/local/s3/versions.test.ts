@@ -9,20 +9,20 @@ import {
   PutObjectCommand,
 } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { aStore } from "./a-store.ts";
+import { startTestStore } from "./a-store.ts";
 
 const Bucket = "the-dossiers";
 const Key = "incoming/Hồ sơ (1) + bản 'gốc'*~!.pdf";
-const at = { Bucket, Key };
+const location = { Bucket, Key };
 
 describe("versions", () => {
-  it("are all kept, and a deletion only hides them", async () => {
-    const client = (await aStore()).client();
-    const first = await client.send(new PutObjectCommand({ ...at, Body: "one" }));
-    const second = await client.send(new PutObjectCommand({ ...at, Body: "two" }));
-    const marker = await client.send(new DeleteObjectCommand(at));
+  it("are all kept, and a delete marker only hides them", async () => {
+    const client = (await startTestStore()).client();
+    const first = await client.send(new PutObjectCommand({ ...location, Body: "one" }));
+    const second = await client.send(new PutObjectCommand({ ...location, Body: "two" }));
+    const marker = await client.send(new DeleteObjectCommand(location));
     const text = async (VersionId?: string) => {
-      const got = await client.send(new GetObjectCommand({ ...at, VersionId }));
+      const got = await client.send(new GetObjectCommand({ ...location, VersionId }));
       return got.Body?.transformToString();
     };
 
@@ -38,17 +38,17 @@ describe("versions", () => {
     ]);
     expect(listed.DeleteMarkers).toMatchObject([{ VersionId: marker.VersionId, IsLatest: true }]);
 
-    await client.send(new DeleteObjectCommand({ ...at, VersionId: marker.VersionId }));
+    await client.send(new DeleteObjectCommand({ ...location, VersionId: marker.VersionId }));
     expect(await text()).toBe("two");
   });
 
   it("share their bytes with copies, which outlive them", async () => {
-    const { client, folder } = await aStore();
+    const { client, folder } = await startTestStore();
     const send = client();
     const source = await send.send(
-      new PutObjectCommand({ ...at, Body: "same", ContentType: "text/plain" }),
+      new PutObjectCommand({ ...location, Body: "same", ContentType: "text/plain" }),
     );
-    await send.send(new PutObjectCommand({ ...at, Body: "newer" }));
+    await send.send(new PutObjectCommand({ ...location, Body: "newer" }));
     const copy = await send.send(
       new CopyObjectCommand({
         Bucket,
@@ -59,7 +59,7 @@ describe("versions", () => {
     expect(copy.CopySourceVersionId).toBe(source.VersionId);
     expect(await readdir(join(folder, "objects"))).toHaveLength(2);
 
-    await send.send(new DeleteObjectCommand({ ...at, VersionId: source.VersionId }));
+    await send.send(new DeleteObjectCommand({ ...location, VersionId: source.VersionId }));
     const got = await send.send(new GetObjectCommand({ Bucket, Key: "dossiers/copy" }));
     expect(await got.Body?.transformToString()).toBe("same");
     expect(got).toMatchObject({ ContentType: "text/plain", VersionId: copy.VersionId });
@@ -71,9 +71,9 @@ describe("versions", () => {
   });
 });
 
-describe("a list", () => {
-  it("goes page by page in the order of the bytes, folders as one", async () => {
-    const client = (await aStore()).client();
+describe("a listing", () => {
+  it("paginates in byte order and groups common prefixes", async () => {
+    const client = (await startTestStore()).client();
     const keys = ["dossiers/b/1", "dossiers/b/2", "dossiers/a", "dossiers/é", "dossiers/c/1"];
     for (const key of [...keys, "incoming/x"]) {
       await client.send(new PutObjectCommand({ Bucket, Key: key, Body: key }));
@@ -100,11 +100,11 @@ describe("a list", () => {
     expect(pages).toEqual([["dossiers/a"], ["dossiers/b/"], ["dossiers/é"]]);
   });
 
-  it("of versions goes on inside a key", async () => {
-    const client = (await aStore()).client();
+  it("of versions continues within a key", async () => {
+    const client = (await startTestStore()).client();
     const written: (string | undefined)[] = [];
     for (const body of ["1", "2", "3"]) {
-      const put = await client.send(new PutObjectCommand({ ...at, Body: body }));
+      const put = await client.send(new PutObjectCommand({ ...location, Body: body }));
       written.unshift(put.VersionId);
     }
     const first = await client.send(new ListObjectVersionsCommand({ Bucket, MaxKeys: 2 }));

@@ -1,34 +1,34 @@
 import { expect, it } from "vitest";
 import {
-  allOf,
-  awardTable,
-  compare,
-  isExact,
-  scaled,
-  slipsIn,
-  totalsOf,
+  countAwardees,
+  formatAwardTable,
+  compareAwards,
+  matchesSource,
+  scaleFigures,
+  findTotalMismatches,
+  sumTotals,
 } from "../../../infra/local/season/award-table.ts";
-import { grantedFigures } from "../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
 
-const source = grantedFigures.find(({ year }) => year === 2021)!;
+const source = publishedAwardCounts.find(({ year }) => year === 2021)!;
 
-it("adds the rows of the source up to what it says: 134 collectives and 659 individuals", () => {
-  expect(totalsOf(source.granted)).toEqual({ collectives: 134, individuals: 659 });
-  expect(allOf(source.totals)).toBe(793);
-  expect(slipsIn(source)).toEqual([]);
+it("sums the source's rows to its stated 134 collectives and 659 individuals", () => {
+  expect(sumTotals(source.granted)).toEqual({ collectives: 134, individuals: 659 });
+  expect(countAwardees(source.totals)).toBe(793);
+  expect(findTotalMismatches(source)).toEqual([]);
 });
 
-it("says which sum is not what the source says", () => {
+it("reports a total that differs from the source's", () => {
   const [first, ...others] = source.granted;
   const slipped = { ...source, granted: [{ ...first!, individuals: 88 }, ...others] };
-  expect(slipsIn(slipped)).toEqual([
+  expect(findTotalMismatches(slipped)).toEqual([
     "the rows of the source add up to 658 individuals, and it says 659",
   ]);
 });
 
-it("multiplies every figure, and leaves nothing out of a fraction", () => {
-  expect(allOf(totalsOf(scaled(source.granted, 2)))).toBe(2 * 793);
-  const tenth = scaled(source.granted, 0.1);
+it("scales every figure without rounding a non-zero one to zero", () => {
+  expect(countAwardees(sumTotals(scaleFigures(source.granted, 2)))).toBe(2 * 793);
+  const tenth = scaleFigures(source.granted, 0.1);
   expect(tenth.find(({ award }) => award === "MEDAL_COOP")).toMatchObject({ individuals: 42 });
   expect(tenth.find(({ award }) => award === "FIGHTER_SECTOR")).toMatchObject({ individuals: 1 });
   expect(tenth.find(({ award }) => award === "FLAG_VCA")).toMatchObject({ individuals: 0 });
@@ -45,16 +45,18 @@ const medals = (individuals: number) => ({
   individuals,
 });
 
-it("is exact only when each award was granted as often to each kind", () => {
-  expect(isExact(compare([flags(30), medals(4)], [medals(4), flags(30)]))).toBe(true);
-  expect(isExact(compare([flags(30), medals(4)], [flags(29), medals(5)]))).toBe(false);
-  expect(isExact(compare([flags(30)], [{ ...flags(29), individuals: 1 }]))).toBe(false);
-  expect(isExact(compare([flags(30)], [flags(30), medals(1)]))).toBe(false);
-  expect(isExact(compare([flags(30)], []))).toBe(false);
+it("is exact only when every award matches for collectives and individuals", () => {
+  expect(matchesSource(compareAwards([flags(30), medals(4)], [medals(4), flags(30)]))).toBe(true);
+  expect(matchesSource(compareAwards([flags(30), medals(4)], [flags(29), medals(5)]))).toBe(false);
+  expect(matchesSource(compareAwards([flags(30)], [{ ...flags(29), individuals: 1 }]))).toBe(false);
+  expect(matchesSource(compareAwards([flags(30)], [flags(30), medals(1)]))).toBe(false);
+  expect(matchesSource(compareAwards([flags(30)], []))).toBe(false);
 });
 
-it("prints both sides of every award and names the differences", () => {
-  const lines = awardTable(compare([flags(30), medals(4)], [flags(29), medals(4)])).split("\n");
+it("prints expected and granted figures with their differences", () => {
+  const lines = formatAwardTable(
+    compareAwards([flags(30), medals(4)], [flags(29), medals(4)]),
+  ).split("\n");
   const row = (start: string) => lines.find((line) => line.startsWith(start))?.split(/ {2,}/);
   const [, ...flag] = row("FLAG_VCA")!;
   expect(flag).toEqual([expect.stringContaining("Cờ thi đua"), "30", "0", "29", "0", "-1 / 0"]);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { readAsked } from "../../../infra/local/season/read-asked.ts";
+import { parseSeasonOptions } from "../../../infra/local/season/read-asked.ts";
 
 const season = "2021-H1";
 
@@ -8,8 +8,8 @@ it.each([
   [["2021-H1", "--json"], { season, scale: 1, json: true }],
   [["--scale", "2", "2021-H1"], { season, scale: 2, json: false }],
   [["2021-H1", "--scale=0.1", "--json"], { season, scale: 0.1, json: true }],
-])("reads %j", (words, asked) => {
-  expect(readAsked(words)).toEqual({ outcome: "asked", ...asked });
+])("parses %j", (args, asked) => {
+  expect(parseSeasonOptions(args)).toEqual({ outcome: "asked", ...asked });
 });
 
 const refusals: readonly (readonly [readonly string[], RegExp])[] = [
@@ -24,9 +24,9 @@ const refusals: readonly (readonly [readonly string[], RegExp])[] = [
   [["2021-H1", "--scale"], /--scale is ""/],
 ];
 
-it.each(refusals)("refuses %j in one line that says how it is asked for", (words, why) => {
-  const asked = readAsked(words);
-  expect(asked).toMatchObject({ outcome: "refused", why: expect.stringMatching(why) as string });
+it.each(refusals)("rejects %j with a one-line usage message", (args, why) => {
+  const asked = parseSeasonOptions(args);
+  expect(asked).toMatchObject({ outcome: "refused", reason: expect.stringMatching(why) as string });
   expect(JSON.stringify(asked)).toContain("npm run season -- 2021-H1 [--scale N] [--json]");
   expect(JSON.stringify(asked)).not.toContain("\\n");
 });

@@ -8,33 +8,33 @@ import {
 } from "@aws-sdk/client-sfn";
 import { expect, it, onTestFinished } from "vitest";
 import type { FunctionSpec, Grants } from "../../../functions/manifest.ts";
-import { accessFor, operator } from "../../../infra/local/access.ts";
-import { embeddedStates } from "../../support/embedded-states.ts";
-import { ending } from "./cases/case.ts";
+import { createAccess, operator } from "../../../infra/local/access.ts";
+import { startEmbeddedStates } from "../../support/embedded-states.ts";
+import { finalState } from "./cases/case.ts";
 
-const granted = (machines: Grants["machines"]): FunctionSpec => ({
+const functionWithGrants = (machines: Grants["machines"]): FunctionSpec => ({
   entry: "functions/any.ts",
   on: "task",
   env: [],
   grants: machines ? { machines } : {},
 });
 const functions = {
-  Starter: granted(["start nomination"]),
-  Resumer: granted(["resume"]),
-  Looker: granted(["look"]),
-  Nobody: granted(undefined),
+  Starter: functionWithGrants(["start nomination"]),
+  Resumer: functionWithGrants(["resume"]),
+  Looker: functionWithGrants(["look"]),
+  Nobody: functionWithGrants(undefined),
 };
-const access = accessFor("secret", functions);
+const access = createAccess("secret", functions);
 const base = "arn:aws:states:ap-southeast-1:000000000000";
 
 const open = async () => {
-  const states = await embeddedStates({ access });
+  const states = await startEmbeddedStates({ access });
   onTestFinished(states.close);
-  const all = states.clientOf(access.keysOf(operator));
+  const all = states.clientOf(access.credentialsFor(operator));
   const definition = JSON.stringify({
     QueryLanguage: "JSONata",
     StartAt: "A",
-    States: { A: ending(1) },
+    States: { A: finalState(1) },
   });
   for (const name of ["nomination", "session"]) {
     await all.send(new CreateStateMachineCommand({ name, definition, roleArn: "role" }));
@@ -47,7 +47,7 @@ const taskToken = "unknown";
 const start = (machine: string) => (sfn: Client) =>
   sfn.send(new StartExecutionCommand({ stateMachineArn: `${base}:stateMachine:${machine}` }));
 const executionArn = `${base}:execution:nomination:none`;
-const deeds = {
+const actions = {
   "start nomination": start("nomination"),
   "start session": start("session"),
   answer: (sfn: Client) => sfn.send(new SendTaskSuccessCommand({ taskToken, output: "1" })),
@@ -63,21 +63,21 @@ it.each([
   ["Resumer", ["answer", "beat"]],
   ["Looker", ["look"]],
   ["Nobody", []],
-  [operator, Object.keys(deeds)],
-])("%s may do what was granted and nothing else", async (name, allowed) => {
+  [operator, Object.keys(actions)],
+])("%s may do exactly what its grants allow", async (name, allowed) => {
   const states = await open();
-  const sfn = states.clientOf(access.keysOf(name));
+  const sfn = states.clientOf(access.credentialsFor(name));
 
-  const did: string[] = [];
-  for (const [deed, act] of Object.entries(deeds)) {
+  const permitted: string[] = [];
+  for (const [action, act] of Object.entries(actions)) {
     const answer = await act(sfn).then(() => "", nameOf);
-    if (answer !== "AccessDeniedException") did.push(deed);
+    if (answer !== "AccessDeniedException") permitted.push(action);
   }
 
-  expect(did).toEqual(allowed);
+  expect(permitted).toEqual(allowed);
 });
 
-it("does nothing for a key that nobody has, or without one", async () => {
+it("denies an unknown access key and an unsigned request", async () => {
   const states = await open();
   const stranger = states.clientOf({ accessKeyId: "LOCALSTRANGER", secretAccessKey: "x" });
 
@@ -93,7 +93,7 @@ it("does nothing for a key that nobody has, or without one", async () => {
   expect(await unsigned.json()).toMatchObject({ __type: "AccessDeniedException" });
 });
 
-it("lets a stranger try machines of their own, and look at none of the product's", async () => {
+it("lets an unknown caller run its own state machines but not touch the product's", async () => {
   const states = await open();
   const stranger = states.clientOf({ accessKeyId: "x", secretAccessKey: "x" });
   const definition = JSON.stringify({

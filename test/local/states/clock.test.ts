@@ -5,27 +5,27 @@ import {
   StopExecutionCommand,
 } from "@aws-sdk/client-sfn";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { virtualClock } from "../../../infra/local/clock.ts";
-import { embeddedStates } from "../../support/embedded-states.ts";
+import { createVirtualClock } from "../../../infra/local/clock.ts";
+import { startEmbeddedStates } from "../../support/embedded-states.ts";
 import { runWorkflow } from "../../support/run-workflow.ts";
-import { asking, calling, ending } from "./cases/case.ts";
+import { waitForTokenState, invokeState, finalState } from "./cases/case.ts";
 
 const day = 86_400_000;
 const machine = (StartAt: string, States: object) =>
   JSON.stringify({ QueryLanguage: "JSONata", StartAt, States });
 
-const reminding = machine("Ask", {
-  Ask: asking("Ask", {
+const reminderMachine = machine("Ask", {
+  Ask: waitForTokenState("Ask", {
     TimeoutSeconds: 86_400,
     Catch: [{ ErrorEquals: ["States.Timeout"], Next: "Remind" }],
     Next: "Done",
   }),
-  Remind: calling("Remind", { Next: "Ask" }, { at: "{% $now() %}" }),
-  Done: ending("{% $states.input %}"),
+  Remind: invokeState("Remind", { Next: "Ask" }, { at: "{% $now() %}" }),
+  Done: finalState("{% $states.input %}"),
 });
 
-it("one advance over many days does everything in between, in order", async () => {
-  const run = await runWorkflow(reminding, {
+it("advancing by several days runs every timer in between, in order", async () => {
+  const run = await runWorkflow(reminderMachine, {
     input: {},
     tasks: { Remind: () => ({}) },
     startAt: Date.parse("2026-04-01T00:00:00Z"),
@@ -47,14 +47,14 @@ it("one advance over many days does everything in between, in order", async () =
   expect(run.ending).toEqual({ status: "SUCCEEDED", output: "yes" });
 });
 
-it("an advance ends only when what it set going has come to rest", async () => {
-  const clock = virtualClock();
+it("advancing resolves only when the work it triggered has settled", async () => {
+  const clock = createVirtualClock();
   onTestFinished(clock.stop);
   const called: string[] = [];
-  const states = await embeddedStates({
+  const states = await startEmbeddedStates({
     clock,
     invoke: async (name) => {
-      // A function takes a while, as one in another process does.
+      // Simulates the latency of a function in another process.
       for (let turn = 0; turn < 20; turn++) await new Promise(setImmediate);
       called.push(name);
       return { payload: {} };
@@ -64,8 +64,8 @@ it("an advance ends only when what it set going has come to rest", async () => {
   const sfn = states.clientOf();
   const definition = machine("Rest", {
     Rest: { Type: "Wait", Seconds: 3600, Next: "One" },
-    One: calling("One", { Next: "Two" }),
-    Two: calling("Two", { End: true }),
+    One: invokeState("One", { Next: "Two" }),
+    Two: invokeState("Two", { End: true }),
   });
   const created = new CreateStateMachineCommand({ name: "m", definition, roleArn: "role" });
   const { stateMachineArn } = await sfn.send(created);
@@ -77,8 +77,8 @@ it("an advance ends only when what it set going has come to rest", async () => {
   expect(called.toSorted()).toEqual(["One", "One", "One", "Two", "Two", "Two"]);
 });
 
-it("a function that never answers holds up nobody else, and runs out of time itself", async () => {
-  const states = await embeddedStates({
+it("a hanging function blocks no other execution and times out", async () => {
+  const states = await startEmbeddedStates({
     invoke: (name) =>
       name === "Hang" ? new Promise(() => undefined) : Promise.resolve({ payload: {} }),
   });
@@ -91,7 +91,7 @@ it("a function that never answers holds up nobody else, and runs out of time its
   };
   await begin(
     "hanging",
-    machine("Call", { Call: calling("Hang", { TimeoutSeconds: 60, End: true }) }),
+    machine("Call", { Call: invokeState("Hang", { TimeoutSeconds: 60, End: true }) }),
   );
   await begin("resting", machine("Rest", { Rest: { Type: "Wait", Seconds: 30, End: true } }));
 
@@ -103,7 +103,7 @@ it("a function that never answers holds up nobody else, and runs out of time its
   await states.settled();
 });
 
-const circling = machine("One", {
+const endlessLoop = machine("One", {
   One: { Type: "Pass", Next: "Two" },
   Two: {
     Type: "Choice",
@@ -113,23 +113,27 @@ const circling = machine("One", {
   Never: { Type: "Succeed" },
 });
 
-it("a run that turns in circles for ever is ended", async () => {
-  const run = await runWorkflow(circling, { input: {} });
+it("an endless loop fails with States.Runtime", async () => {
+  const run = await runWorkflow(endlessLoop, { input: {} });
   onTestFinished(() => run.close());
 
   expect(run.ending).toMatchObject({ status: "FAILED", error: "States.Runtime" });
   expect(run.history().length).toBeLessThanOrEqual(25_000);
 });
 
-it("a run is stopped in the middle of its moves, and then does nothing more", async () => {
-  const complaints = vi.spyOn(console, "error");
+it("a busy execution can be stopped and then does nothing more", async () => {
+  const consoleError = vi.spyOn(console, "error");
   onTestFinished(() => {
-    complaints.mockRestore();
+    consoleError.mockRestore();
   });
-  const states = await embeddedStates();
+  const states = await startEmbeddedStates();
   onTestFinished(states.close);
   const sfn = states.clientOf();
-  const created = new CreateStateMachineCommand({ name: "m", definition: circling, roleArn: "r" });
+  const created = new CreateStateMachineCommand({
+    name: "m",
+    definition: endlessLoop,
+    roleArn: "r",
+  });
   const { stateMachineArn } = await sfn.send(created);
   const { executionArn } = await sfn.send(new StartExecutionCommand({ stateMachineArn }));
   await sfn.send(new StopExecutionCommand({ executionArn }));
@@ -138,5 +142,5 @@ it("a run is stopped in the middle of its moves, and then does nothing more", as
   expect(states.executions()).toMatchObject([{ status: "ABORTED" }]);
   const back = new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, maxResults: 1 });
   expect((await sfn.send(back)).events).toMatchObject([{ type: "ExecutionAborted" }]);
-  expect(complaints).not.toHaveBeenCalled();
+  expect(consoleError).not.toHaveBeenCalled();
 });

@@ -1,17 +1,17 @@
 import { expect, it, onTestFinished } from "vitest";
-import { invokeEndpoint } from "../../../infra/local/states/invoke.ts";
-import { lambdaEndpoint, type Arrived } from "./lambda-endpoint.ts";
+import { createEndpointInvoker } from "../../../infra/local/states/invoke.ts";
+import { startFakeLambda, type PendingInvocation } from "./lambda-endpoint.ts";
 
-const endpoint = async (take: (call: Arrived) => void) => {
-  const lambda = await lambdaEndpoint(take);
+const endpoint = async (onCall: (call: PendingInvocation) => void) => {
+  const lambda = await startFakeLambda(onCall);
   onTestFinished(lambda.close);
-  return invokeEndpoint(lambda.url);
+  return createEndpointInvoker(lambda.url);
 };
 
 it.each(["Step", "arn:aws:lambda:ap-southeast-1:000000000000:function:Step"])(
-  "calls %s by its name and gives back what it returned",
+  "invokes %s by name and returns its result",
   async (name) => {
-    const seen: Pick<Arrived, "name" | "payload">[] = [];
+    const seen: Pick<PendingInvocation, "name" | "payload">[] = [];
     const invoke = await endpoint(({ name: called, payload, answer }) => {
       seen.push({ name: called, payload });
       answer({ y: "đ" });
@@ -22,7 +22,7 @@ it.each(["Step", "arn:aws:lambda:ap-southeast-1:000000000000:function:Step"])(
   },
 );
 
-it("tells a function's own error by its name", async () => {
+it("reports a function's own error by name", async () => {
   const error = { errorType: "StaleWrite", errorMessage: "too late" };
   const invoke = await endpoint(({ answer }) => {
     answer(error, 200, { "x-amz-function-error": "Unhandled" });
@@ -31,7 +31,7 @@ it("tells a function's own error by its name", async () => {
   expect((await invoke("Step", {})).error).toEqual(error);
 });
 
-it("gives a function that died without a word a name", async () => {
+it("reports Lambda.Unknown for a failure without error details", async () => {
   const invoke = await endpoint(({ answer }) => {
     answer("gone", 200, { "x-amz-function-error": "Unhandled" });
   });
@@ -45,7 +45,7 @@ it.each([
   [500, "Lambda.ServiceException"],
   [503, "Lambda.ServiceException"],
   [400, "Lambda.AWSLambdaException"],
-])("names a refusal with status %d %s", async (status, errorType) => {
+])("maps status %d to %s", async (status, errorType) => {
   const invoke = await endpoint(({ answer }) => {
     answer({ Message: "scripted" }, status);
   });
@@ -53,11 +53,11 @@ it.each([
   expect(await invoke("Step", {})).toMatchObject({ error: { errorType } });
 });
 
-it("names a service that cannot be reached", async () => {
-  const lambda = await lambdaEndpoint(() => undefined);
+it("reports Lambda.SdkClientException for an unreachable service", async () => {
+  const lambda = await startFakeLambda(() => undefined);
   await lambda.close();
 
-  expect(await invokeEndpoint(lambda.url)("Step", {})).toMatchObject({
+  expect(await createEndpointInvoker(lambda.url)("Step", {})).toMatchObject({
     error: { errorType: "Lambda.SdkClientException" },
   });
 });

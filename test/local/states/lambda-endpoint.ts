@@ -2,19 +2,22 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 
-/** One call that came in; it stays open until it is answered. */
-export type Arrived = {
+/** An invocation whose response stays open until `answer` is called. */
+export type PendingInvocation = {
   readonly name: string;
   readonly payload: Readonly<Record<string, unknown>>;
   readonly answer: (body: unknown, status?: number, headers?: Record<string, string>) => void;
 };
 
-/** A service that speaks Lambda's Invoke path; `take` sees every call and answers it, or does not. */
-export const lambdaEndpoint = async (take: (call: Arrived) => void) => {
+/**
+ * Starts a fake Lambda Invoke endpoint. `onCall` receives every invocation and may leave it
+ * unanswered.
+ */
+export const startFakeLambda = async (onCall: (call: PendingInvocation) => void) => {
   const receive = async (request: IncomingMessage, response: ServerResponse) => {
     const name = /\/functions\/([^/]+)\/invocations$/u.exec(request.url ?? "")?.[1] ?? "";
-    const payload = (await json(request)) as Arrived["payload"];
-    take({
+    const payload = (await json(request)) as PendingInvocation["payload"];
+    onCall({
       name: decodeURIComponent(name),
       payload,
       answer: (body, status = 200, headers = {}) => {

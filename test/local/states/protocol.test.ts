@@ -10,17 +10,17 @@ import {
   UpdateStateMachineCommand,
 } from "@aws-sdk/client-sfn";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { embeddedStates } from "../../support/embedded-states.ts";
-import { asking, ending } from "./cases/case.ts";
+import { startEmbeddedStates } from "../../support/embedded-states.ts";
+import { waitForTokenState, finalState } from "./cases/case.ts";
 
 const roleArn = "arn:aws:iam::000000000000:role/machine";
 const machine = (states: object) =>
   JSON.stringify({ QueryLanguage: "JSONata", StartAt: "A", States: states });
-const waiting = machine({ A: asking("Ask", { End: true }) });
-const answering = (output: unknown) => machine({ A: ending(output) });
+const waiting = machine({ A: waitForTokenState("Ask", { End: true }) });
+const answering = (output: unknown) => machine({ A: finalState(output) });
 
 const start = async () => {
-  const states = await embeddedStates();
+  const states = await startEmbeddedStates();
   onTestFinished(states.close);
   const sfn = states.clientOf();
   const create = async (name: string, definition: string) => {
@@ -30,23 +30,23 @@ const start = async () => {
   return { states, sfn, create };
 };
 
-let here: Awaited<ReturnType<typeof start>>;
+let engine: Awaited<ReturnType<typeof start>>;
 beforeEach(async () => {
-  here = await start();
+  engine = await start();
 });
 
-describe("machines", () => {
-  it("have an address that follows from their name", async () => {
-    expect(await here.create("nomination", waiting)).toBe(
+describe("state machines", () => {
+  it("have an ARN derived from their name", async () => {
+    expect(await engine.create("nomination", waiting)).toBe(
       "arn:aws:states:ap-southeast-1:000000000000:stateMachine:nomination",
     );
   });
 
-  it("are created once: the same again is no error, another definition is", async () => {
-    const arn = await here.create("session", waiting);
+  it("are created idempotently, but not with a different definition", async () => {
+    const arn = await engine.create("session", waiting);
 
-    await expect(here.create("session", waiting)).resolves.toBe(arn);
-    await expect(here.create("session", answering(1))).rejects.toThrow(
+    await expect(engine.create("session", waiting)).resolves.toBe(arn);
+    await expect(engine.create("session", answering(1))).rejects.toThrow(
       expect.objectContaining({ name: "StateMachineAlreadyExists" }),
     );
   });
@@ -62,17 +62,17 @@ describe("machines", () => {
   ])("are refused with %s", async (_what, request, name) => {
     const command = new CreateStateMachineCommand({ roleArn, ...request });
 
-    await expect(here.sfn.send(command)).rejects.toThrow(expect.objectContaining({ name }));
-    await expect(here.sfn.send(new ListStateMachinesCommand({}))).resolves.toMatchObject({
+    await expect(engine.sfn.send(command)).rejects.toThrow(expect.objectContaining({ name }));
+    await expect(engine.sfn.send(new ListStateMachinesCommand({}))).resolves.toMatchObject({
       stateMachines: [],
     });
   });
 
-  it("can be updated: what runs keeps its definition, what starts has the new one", async () => {
-    const { sfn, create, states } = here;
+  it("can be updated without affecting running executions", async () => {
+    const { sfn, create, states } = engine;
     const stateMachineArn = await create(
       "decision",
-      machine({ A: { Type: "Wait", Seconds: 60, Next: "B" }, B: ending("old") }),
+      machine({ A: { Type: "Wait", Seconds: 60, Next: "B" }, B: finalState("old") }),
     );
     const old = await sfn.send(new StartExecutionCommand({ stateMachineArn, name: "old" }));
 
@@ -90,8 +90,8 @@ describe("machines", () => {
     ).resolves.toMatchObject({ name: "decision", status: "ACTIVE", type: "STANDARD", definition });
   });
 
-  it("are not updated with nothing, with nonsense, or when there is none", async () => {
-    const { sfn, create } = here;
+  it("reject an update that is empty, invalid or for an unknown machine", async () => {
+    const { sfn, create } = engine;
     const stateMachineArn = await create("decision", waiting);
     const update = (request: object) =>
       sfn.send(new UpdateStateMachineCommand({ stateMachineArn, ...request }));
@@ -109,8 +109,8 @@ describe("machines", () => {
 });
 
 describe("starting", () => {
-  it("twice with the same input joins the run; with another input it is refused", async () => {
-    const { sfn, create } = here;
+  it("twice with the same input returns the same execution, and with other input fails", async () => {
+    const { sfn, create } = engine;
     const stateMachineArn = await create("nomination", waiting);
     const begin = (input: string) =>
       sfn.send(new StartExecutionCommand({ stateMachineArn, name: "n-1", input }));
@@ -128,7 +128,7 @@ describe("starting", () => {
   });
 
   it("again once it has closed is refused, even with the same input", async () => {
-    const { sfn, create, states } = here;
+    const { sfn, create, states } = engine;
     const stateMachineArn = await create("nomination", answering(1));
     const begin = () => sfn.send(new StartExecutionCommand({ stateMachineArn, name: "n-1" }));
     await begin();
@@ -144,29 +144,29 @@ describe("starting", () => {
     [{ input: JSON.stringify("a".repeat(262_144)) }, "ValidationException"],
     [{ stateMachineArn: "nomination" }, "InvalidArn"],
   ])("with %o is refused", async (request, name) => {
-    const stateMachineArn = await here.create("nomination", waiting);
+    const stateMachineArn = await engine.create("nomination", waiting);
     const command = new StartExecutionCommand({ stateMachineArn, ...request });
 
-    await expect(here.sfn.send(command)).rejects.toMatchObject({ name });
+    await expect(engine.sfn.send(command)).rejects.toMatchObject({ name });
   });
 
-  it("an unknown machine is refused, and so is looking for an unknown run", async () => {
+  it("an unknown machine fails, as does describing an unknown execution", async () => {
     const base = "arn:aws:states:ap-southeast-1:000000000000";
     const stateMachineArn = `${base}:stateMachine:none`;
     const executionArn = `${base}:execution:none:none`;
 
     await expect(
-      here.sfn.send(new StartExecutionCommand({ stateMachineArn })),
+      engine.sfn.send(new StartExecutionCommand({ stateMachineArn })),
     ).rejects.toMatchObject({ name: "StateMachineDoesNotExist" });
     await expect(
-      here.sfn.send(new DescribeExecutionCommand({ executionArn })),
+      engine.sfn.send(new DescribeExecutionCommand({ executionArn })),
     ).rejects.toMatchObject({ name: "ExecutionDoesNotExist" });
   });
 });
 
-describe("looking", () => {
-  const many = async () => {
-    const { sfn, create, states } = here;
+describe("inspecting executions", () => {
+  const startFiveExecutions = async () => {
+    const { sfn, create, states } = engine;
     const stateMachineArn = await create("nomination", waiting);
     for (const name of ["a", "b", "c", "d", "e"]) {
       await sfn.send(new StartExecutionCommand({ stateMachineArn, name }));
@@ -177,10 +177,10 @@ describe("looking", () => {
     return { stateMachineArn, executionArn };
   };
 
-  it("lists runs page by page, the youngest first", async () => {
-    const { stateMachineArn } = await many();
+  it("lists them page by page, newest first", async () => {
+    const { stateMachineArn } = await startFiveExecutions();
     const page = (nextToken?: string) =>
-      here.sfn.send(new ListExecutionsCommand({ stateMachineArn, maxResults: 2, nextToken }));
+      engine.sfn.send(new ListExecutionsCommand({ stateMachineArn, maxResults: 2, nextToken }));
 
     const first = await page();
     const second = await page(first.nextToken);
@@ -192,11 +192,11 @@ describe("looking", () => {
     await expect(page("nonsense")).rejects.toMatchObject({ name: "InvalidToken" });
   });
 
-  it("lists runs by how they stand", async () => {
-    const { stateMachineArn } = await many();
+  it("filters them by status", async () => {
+    const { stateMachineArn } = await startFiveExecutions();
     const names = async (statusFilter: "RUNNING" | "ABORTED" | "FAILED") => {
       const command = new ListExecutionsCommand({ stateMachineArn, statusFilter });
-      return (await here.sfn.send(command)).executions?.map(({ name }) => name);
+      return (await engine.sfn.send(command)).executions?.map(({ name }) => name);
     };
 
     expect(await names("RUNNING")).toEqual(["e", "d", "c", "a"]);
@@ -204,9 +204,9 @@ describe("looking", () => {
     expect(await names("FAILED")).toEqual([]);
   });
 
-  it("tells how a stopped run ended, and stopping it again changes nothing", async () => {
-    const { executionArn } = await many();
-    const { sfn } = here;
+  it("describes a stopped execution, and stopping it again changes nothing", async () => {
+    const { executionArn } = await startFiveExecutions();
+    const { sfn } = engine;
     await sfn.send(new StopExecutionCommand({ executionArn, error: "Later" }));
 
     await expect(sfn.send(new DescribeExecutionCommand({ executionArn }))).resolves.toMatchObject({
@@ -214,14 +214,14 @@ describe("looking", () => {
       error: "Withdrawn",
       cause: "why",
       input: "{}",
-      stopDate: new Date(here.states.clock.now()),
+      stopDate: new Date(engine.states.clock.now()),
     });
   });
 
-  it("tells the history in order, in pages, backwards and without the data", async () => {
-    const { executionArn } = await many();
-    const look = (request: object) =>
-      here.sfn.send(new GetExecutionHistoryCommand({ executionArn, ...request }));
+  it("returns the history in order, paginated, reversed and without data", async () => {
+    const { executionArn } = await startFiveExecutions();
+    const getHistory = (request: object) =>
+      engine.sfn.send(new GetExecutionHistoryCommand({ executionArn, ...request }));
     const types = [
       "ExecutionStarted",
       "TaskStateEntered",
@@ -231,33 +231,33 @@ describe("looking", () => {
       "ExecutionAborted",
     ];
 
-    const all = await look({});
+    const all = await getHistory({});
     expect(all.events?.map(({ type }) => type)).toEqual(types);
     expect(all.events?.map(({ id }) => id)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(all.events?.[1]?.stateEnteredEventDetails).toEqual({ name: "A", input: "{}" });
 
-    const back = await look({ reverseOrder: true, maxResults: 4 });
-    const rest = await look({ reverseOrder: true, maxResults: 4, nextToken: back.nextToken });
+    const back = await getHistory({ reverseOrder: true, maxResults: 4 });
+    const rest = await getHistory({ reverseOrder: true, maxResults: 4, nextToken: back.nextToken });
     expect([...(back.events ?? []), ...(rest.events ?? [])].map(({ type }) => type)).toEqual(
       types.toReversed(),
     );
 
-    const bare = await look({ includeExecutionData: false });
+    const bare = await getHistory({ includeExecutionData: false });
     expect(bare.events?.[1]?.stateEnteredEventDetails).toEqual({ name: "A" });
   });
 
-  it("lists for the host where every run is", async () => {
-    await many();
+  it("gives the host each execution's current state", async () => {
+    await startFiveExecutions();
 
-    expect(here.states.executions().slice(0, 2)).toEqual([
+    expect(engine.states.executions().slice(0, 2)).toEqual([
       { machine: "nomination", name: "a", status: "RUNNING", currentState: "A" },
       { machine: "nomination", name: "b", status: "ABORTED", currentState: "A" },
     ]);
   });
 });
 
-it("refuses what is not an operation of the service", async () => {
-  const response = await fetch(here.states.url, {
+it("rejects an unsupported operation", async () => {
+  const response = await fetch(engine.states.url, {
     method: "POST",
     headers: { "x-amz-target": "AWSStepFunctions.CreateActivity" },
     body: "{}",

@@ -1,17 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { expressions } from "../../../infra/local/states/expressions.ts";
-import { readDefinition } from "../../../infra/local/states/read-definition.ts";
-import { machines } from "../../../workflows/definitions.ts";
-import { asking, calling, ending } from "./cases/case.ts";
+import { createExpressionCompiler } from "../../../infra/local/states/expressions.ts";
+import { compileMachineDefinition } from "../../../infra/local/states/read-definition.ts";
+import { stateMachines } from "../../../workflows/definitions.ts";
+import { waitForTokenState, invokeState, finalState } from "./cases/case.ts";
 
-const read = (definition: string) => readDefinition(definition, expressions(Date.now));
+const read = (definition: string) =>
+  compileMachineDefinition(definition, createExpressionCompiler(Date.now));
 
-const machine = (states: object, more: object = {}) =>
-  JSON.stringify({ QueryLanguage: "JSONata", StartAt: "A", States: states, ...more });
+const machine = (states: object, overrides: object = {}) =>
+  JSON.stringify({ QueryLanguage: "JSONata", StartAt: "A", States: states, ...overrides });
 const only = (state: object) => machine({ A: { Type: "Pass", End: true, ...state } });
-const task = (more: object) =>
-  machine({ A: calling("Step", { End: true, ...more }), B: ending(1) });
-const retrier = (more: object) => task({ Retry: [{ ErrorEquals: ["E"], ...more }] });
+const task = (overrides: object) =>
+  machine({ A: invokeState("Step", { End: true, ...overrides }), B: finalState(1) });
+const retrier = (overrides: object) => task({ Retry: [{ ErrorEquals: ["E"], ...overrides }] });
 const catcher = (...names: string[]) => ({ ErrorEquals: names, Next: "B" });
 
 const invoke = "arn:aws:states:::lambda:invoke";
@@ -19,12 +20,20 @@ const invoke = "arn:aws:states:::lambda:invoke";
 describe("a definition is refused", () => {
   it.each([
     ["that is not JSON", "{", "not JSON"],
-    ["in JSONPath", JSON.stringify({ StartAt: "A", States: { A: ending(1) } }), "QueryLanguage"],
+    [
+      "in JSONPath",
+      JSON.stringify({ StartAt: "A", States: { A: finalState(1) } }),
+      "QueryLanguage",
+    ],
     ["with a state in JSONPath", only({ QueryLanguage: "JSONPath" }), "QueryLanguage"],
     ["without states", machine({}), 'no state "A"'],
-    ["without a beginning", machine({ A: ending(1) }, { StartAt: undefined }), "StartAt"],
-    ["that begins nowhere", machine({ A: ending(1) }, { StartAt: "Z" }), 'no state "Z"'],
-    ["with an unknown field at the top", machine({ A: ending(1) }, { Tags: 1 }), "Tags"],
+    ["without StartAt", machine({ A: finalState(1) }, { StartAt: undefined }), "StartAt"],
+    [
+      "whose StartAt does not exist",
+      machine({ A: finalState(1) }, { StartAt: "Z" }),
+      'no state "Z"',
+    ],
+    ["with an unknown field at the top", machine({ A: finalState(1) }, { Tags: 1 }), "Tags"],
     ["with an unknown field in a state", only({ Parameters: {} }), "Parameters"],
     ["with a field of another type of state", only({ Seconds: 1 }), "Seconds"],
     ["with a state that goes nowhere", only({ End: undefined }), "Next and End"],
@@ -37,14 +46,14 @@ describe("a definition is refused", () => {
     ],
     [
       "with a state nothing leads to",
-      machine({ A: ending(1), B: ending(2) }),
+      machine({ A: finalState(1), B: finalState(2) }),
       'nothing leads to "B"',
     ],
     ["with a Map", machine({ A: { Type: "Map", End: true } }), "Type"],
     ["with a Parallel", machine({ A: { Type: "Parallel", Branches: [], End: true } }), "Type"],
     ["with a Succeed that goes on", machine({ A: { Type: "Succeed", Next: "A" } }), "Next"],
-  ])("%s", (_what, definition, words) => {
-    expect(() => read(definition)).toThrow(words);
+  ])("%s", (_what, definition, message) => {
+    expect(() => read(definition)).toThrow(message);
   });
 
   it.each([
@@ -59,8 +68,8 @@ describe("a definition is refused", () => {
       task({ Arguments: { FunctionName: "f", InvocationType: "Event" } }),
     ],
     ["credentials", task({ Credentials: {} })],
-    ["no time at all", task({ TimeoutSeconds: 0 })],
-    ["a heartbeat that nobody could send", task({ HeartbeatSeconds: 1 })],
+    ["a zero timeout", task({ TimeoutSeconds: 0 })],
+    ["a heartbeat but no task token", task({ HeartbeatSeconds: 1 })],
     [
       "a heartbeat as long as its limit",
       task({ Resource: `${invoke}.waitForTaskToken`, TimeoutSeconds: 5, HeartbeatSeconds: 5 }),
@@ -83,9 +92,12 @@ describe("a definition is refused", () => {
     expect(() => read(definition)).toThrow("Invalid State Machine Definition");
   });
 
-  const choice = (rule: object, more: object = {}) =>
-    machine({ A: { Type: "Choice", Choices: [{ Next: "B", ...rule }], ...more }, B: ending(1) });
-  const wait = (more: object) => machine({ A: { Type: "Wait", End: true, ...more } });
+  const choice = (rule: object, overrides: object = {}) =>
+    machine({
+      A: { Type: "Choice", Choices: [{ Next: "B", ...rule }], ...overrides },
+      B: finalState(1),
+    });
+  const wait = (overrides: object) => machine({ A: { Type: "Wait", End: true, ...overrides } });
 
   it.each([
     ["a Choice without rules", machine({ A: { Type: "Choice", Choices: [] } })],
@@ -95,9 +107,12 @@ describe("a definition is refused", () => {
     ["a Default that leads nowhere", choice({ Condition: true }, { Default: "Z" })],
     ["a Choice that ends", choice({ Condition: true }, { End: true })],
     ["a Condition that is plain text", choice({ Condition: "yes" })],
-    ["a Wait for nothing", wait({})],
-    ["a Wait for two things", wait({ Seconds: 1, Timestamp: "2026-01-01T00:00:00Z" })],
-    ["a Wait until no moment", wait({ Timestamp: "tomorrow" })],
+    ["a Wait without a duration", wait({})],
+    [
+      "a Wait with both Seconds and Timestamp",
+      wait({ Seconds: 1, Timestamp: "2026-01-01T00:00:00Z" }),
+    ],
+    ["a Wait with an invalid Timestamp", wait({ Timestamp: "tomorrow" })],
     ["a Wait of JSONPath", wait({ SecondsPath: "$.s" })],
     ["JSONata that does not parse", only({ Output: { deep: ["{% 1 + %}"] } })],
     [
@@ -115,12 +130,12 @@ describe("a definition is refused", () => {
 });
 
 describe("a definition is accepted", () => {
-  it.each(Object.entries(machines))("that the product uses: %s", (_name, { source }) => {
+  it.each(Object.entries(stateMachines))("that the product uses: %s", (_name, { source }) => {
     expect(read(source).states.size).toBeGreaterThan(0);
   });
 
-  it("with every field that the engine carries out", () => {
-    const full = asking("Ask", {
+  it("with every field that the engine supports", () => {
+    const full = waitForTokenState("Ask", {
       Comment: "all of it",
       QueryLanguage: "JSONata",
       TimeoutSeconds: 60,
@@ -141,11 +156,10 @@ describe("a definition is accepted", () => {
       Output: "{% $states.result %}",
       Next: "B",
     });
-    const more = { TimeoutSeconds: 5, Version: "1.0", Comment: "c" };
+    const overrides = { TimeoutSeconds: 5, Version: "1.0", Comment: "c" };
 
-    expect([...read(machine({ A: full, B: { Type: "Succeed" } }, more)).states.keys()]).toEqual([
-      "A",
-      "B",
-    ]);
+    expect([
+      ...read(machine({ A: full, B: { Type: "Succeed" } }, overrides)).states.keys(),
+    ]).toEqual(["A", "B"]);
   });
 });

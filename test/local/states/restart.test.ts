@@ -10,11 +10,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { embeddedStates } from "../../support/embedded-states.ts";
+import { startEmbeddedStates } from "../../support/embedded-states.ts";
 import { frozenClock } from "../../support/frozen-clock.ts";
-import { statesProcess } from "../../support/states-process.ts";
-import { asking, calling, ending } from "./cases/case.ts";
-import { lambdaEndpoint, type Arrived } from "./lambda-endpoint.ts";
+import { startStatesProcess } from "../../support/states-process.ts";
+import { waitForTokenState, invokeState, finalState } from "./cases/case.ts";
+import { startFakeLambda, type PendingInvocation } from "./lambda-endpoint.ts";
 
 const machine = (StartAt: string, States: object) =>
   JSON.stringify({ QueryLanguage: "JSONata", StartAt, States });
@@ -34,7 +34,7 @@ const begin = async (sfn: SFNClient, definition: string, name = "run") => {
   return { stateMachineArn, executionArn: started.executionArn };
 };
 
-const closed = (sfn: SFNClient, executionArn: string | undefined) =>
+const waitUntilClosed = (sfn: SFNClient, executionArn: string | undefined) =>
   vi.waitFor(
     async () => {
       const described = await sfn.send(new DescribeExecutionCommand({ executionArn }));
@@ -44,21 +44,21 @@ const closed = (sfn: SFNClient, executionArn: string | undefined) =>
     { timeout: 60_000 },
   );
 
-const world = async (take: (call: Arrived) => void) => {
+const setUpEngine = async (onCall: (call: PendingInvocation) => void) => {
   const file = dataFile();
-  const lambda = await lambdaEndpoint(take);
+  const lambda = await startFakeLambda(onCall);
   onTestFinished(lambda.close);
   const run = async () => {
-    const engine = await statesProcess(file, lambda.url);
+    const engine = await startStatesProcess(file, lambda.url);
     onTestFinished(engine.kill);
     return engine;
   };
   return { run };
 };
 
-it("a token that was handed out before a kill is answered after it", async () => {
+it("a task token issued before a kill works after it", async () => {
   const arrived = Promise.withResolvers<string>();
-  const { run } = await world(({ payload, answer }) => {
+  const { run } = await setUpEngine(({ payload, answer }) => {
     answer({});
     arrived.resolve(String(payload["taskToken"]));
   });
@@ -67,8 +67,8 @@ it("a token that was handed out before a kill is answered after it", async () =>
     before.sfn,
     machine("Set", {
       Set: { Type: "Pass", Assign: { kept: "variable" }, Next: "Ask" },
-      Ask: asking("Ask", { TimeoutSeconds: 3600, Next: "Show" }),
-      Show: ending(["{% $kept %}", "{% $states.input %}"]),
+      Ask: waitForTokenState("Ask", { TimeoutSeconds: 3600, Next: "Show" }),
+      Show: finalState(["{% $kept %}", "{% $states.input %}"]),
     }),
   );
   const taskToken = await arrived.promise;
@@ -77,38 +77,38 @@ it("a token that was handed out before a kill is answered after it", async () =>
   const after = await run();
   await after.sfn.send(new SendTaskSuccessCommand({ taskToken, output: '"yes"' }));
 
-  expect(await closed(after.sfn, executionArn)).toMatchObject({
+  expect(await waitUntilClosed(after.sfn, executionArn)).toMatchObject({
     status: "SUCCEEDED",
     output: '["variable","yes"]',
   });
 });
 
-it("a function that was running at the kill is called again with the very same payload", async () => {
-  const calls: Arrived[] = [];
+it("a function that was running at a kill is invoked again with the same payload", async () => {
+  const calls: PendingInvocation[] = [];
   const first = Promise.withResolvers<undefined>();
-  const { run } = await world((call) => {
+  const { run } = await setUpEngine((call) => {
     if (calls.push(call) === 1) first.resolve(undefined);
     else call.answer({ done: true });
   });
   const before = await run();
   const { executionArn } = await begin(
     before.sfn,
-    machine("Call", { Call: calling("Step", { End: true }, { id: "{% $uuid() %}" }) }),
+    machine("Call", { Call: invokeState("Step", { End: true }, { id: "{% $uuid() %}" }) }),
   );
   await first.promise;
   await before.kill();
 
   const after = await run();
 
-  expect(await closed(after.sfn, executionArn)).toMatchObject({ status: "SUCCEEDED" });
+  expect(await waitUntilClosed(after.sfn, executionArn)).toMatchObject({ status: "SUCCEEDED" });
   expect(calls).toHaveLength(2);
   expect(calls[1]?.payload).toEqual(calls[0]?.payload);
 });
 
-it("what fell due while nothing ran happens at the start", async () => {
+it("timers that expired during downtime fire at startup", async () => {
   const file = dataFile();
   const definition = machine("Ask", {
-    Ask: asking("Ask", {
+    Ask: waitForTokenState("Ask", {
       TimeoutSeconds: 86_400,
       Catch: [{ ErrorEquals: ["States.Timeout"], Next: "Rest" }],
       End: true,
@@ -116,13 +116,13 @@ it("what fell due while nothing ran happens at the start", async () => {
     Rest: { Type: "Wait", Seconds: 3600, End: true },
   });
   const start = Date.parse("2026-05-01T00:00:00Z");
-  const before = await embeddedStates({ file, clock: frozenClock(start) });
+  const before = await startEmbeddedStates({ file, clock: frozenClock(start) });
   await begin(before.clientOf(), definition);
   await before.settled();
   await before.close();
 
   const clock = frozenClock(start + 2 * 86_400_000);
-  const after = await embeddedStates({ file, clock });
+  const after = await startEmbeddedStates({ file, clock });
   onTestFinished(after.close);
   expect(after.executions()).toMatchObject([{ currentState: "Ask", status: "RUNNING" }]);
 
@@ -132,11 +132,13 @@ it("what fell due while nothing ran happens at the start", async () => {
   expect(after.executions()).toMatchObject([{ currentState: "Rest", status: "SUCCEEDED" }]);
 });
 
-it("a deadline stays where it was, however often the engine is closed and opened", async () => {
+it("a deadline is unchanged by restarts", async () => {
   const file = dataFile();
-  const definition = machine("Ask", { Ask: asking("Ask", { TimeoutSeconds: 100, End: true }) });
+  const definition = machine("Ask", {
+    Ask: waitForTokenState("Ask", { TimeoutSeconds: 100, End: true }),
+  });
   const start = Date.parse("2026-05-01T00:00:00Z");
-  const first = await embeddedStates({ file, clock: frozenClock(start) });
+  const first = await startEmbeddedStates({ file, clock: frozenClock(start) });
   await begin(first.clientOf(), definition);
   await first.settled();
   await first.close();
@@ -144,7 +146,7 @@ it("a deadline stays where it was, however often the engine is closed and opened
   const statuses: string[] = [];
   for (const seconds of [40, 80, 99, 100]) {
     const clock = frozenClock(start + 1000 * seconds);
-    const states = await embeddedStates({ file, clock });
+    const states = await startEmbeddedStates({ file, clock });
     await clock.advance(0);
     statuses.push(...states.executions().map(({ status }) => status));
     await states.close();
@@ -153,12 +155,14 @@ it("a deadline stays where it was, however often the engine is closed and opened
   expect(statuses).toEqual(["RUNNING", "RUNNING", "RUNNING", "FAILED"]);
 });
 
-it("a function whose time ran out while nothing ran is not called again", async () => {
+it("a function that timed out during downtime is not invoked again", async () => {
   const file = dataFile();
-  const definition = machine("Call", { Call: calling("Step", { TimeoutSeconds: 60, End: true }) });
+  const definition = machine("Call", {
+    Call: invokeState("Step", { TimeoutSeconds: 60, End: true }),
+  });
   const start = Date.parse("2026-05-01T00:00:00Z");
   const first = Promise.withResolvers<undefined>();
-  const before = await embeddedStates({
+  const before = await startEmbeddedStates({
     file,
     clock: frozenClock(start),
     invoke: () => {
@@ -173,7 +177,7 @@ it("a function whose time ran out while nothing ran is not called again", async 
   const clock = frozenClock(start + 60_000);
   const called: string[] = [];
   const invoke = (name: string) => Promise.resolve({ payload: called.push(name) });
-  const after = await embeddedStates({ file, clock, invoke });
+  const after = await startEmbeddedStates({ file, clock, invoke });
   onTestFinished(after.close);
   await after.settled();
   await clock.advance(0);
@@ -182,20 +186,20 @@ it("a function whose time ran out while nothing ran is not called again", async 
   expect(after.executions()).toMatchObject([{ status: "FAILED" }]);
 });
 
-it("only one engine can have a file", async () => {
+it("only one engine can open a database file", async () => {
   const file = dataFile();
-  const first = await embeddedStates({ file });
+  const first = await startEmbeddedStates({ file });
   onTestFinished(first.close);
 
-  await expect(embeddedStates({ file })).rejects.toThrow("locked");
+  await expect(startEmbeddedStates({ file })).rejects.toThrow("locked");
 });
 
-it("kills at any moment lose no run, and repeat no step that was known to be done", async () => {
+it("kills at any moment lose no execution and repeat no completed step", async () => {
   const calls = new Map<string, string[]>();
-  const { run } = await world(({ name, payload, answer }) => {
+  const { run } = await setUpEngine(({ name, payload, answer }) => {
     const of = String(payload["run"]);
     calls.set(of, [...(calls.get(of) ?? []), name]);
-    // A little later, so that kills find calls under way.
+    // Delayed, so that kills hit invocations in flight.
     setImmediate(() => {
       answer({ run: payload["run"] });
     });
@@ -203,9 +207,9 @@ it("kills at any moment lose no run, and repeat no step that was known to be don
   const next = { Output: "{% $states.result.Payload %}" };
   const payload = { run: "{% $states.context.Execution.Name %}" };
   const definition = machine("One", {
-    One: calling("A", { ...next, Next: "Two" }, payload),
-    Two: calling("B", { ...next, Next: "Three" }, payload),
-    Three: calling("C", { ...next, End: true }, payload),
+    One: invokeState("A", { ...next, Next: "Two" }, payload),
+    Two: invokeState("B", { ...next, Next: "Three" }, payload),
+    Three: invokeState("C", { ...next, End: true }, payload),
   });
   const perRound = 20;
   const kills = 4;
@@ -231,6 +235,6 @@ it("kills at any moment lose no run, and repeat no step that was known to be don
     { timeout: 60_000 },
   );
   expect(calls.size).toBe(kills * perRound);
-  // A call that was under way may come again, but never one whose result led to the next.
+  // An invocation in flight may repeat, but never one whose result was already used.
   for (const names of calls.values()) expect(names.join(" ")).toMatch(/^(A ?)+(B ?)+(C ?)+$/u);
 });

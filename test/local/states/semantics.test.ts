@@ -1,13 +1,13 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { runWorkflow } from "../../support/run-workflow.ts";
-import { inTurn } from "../../support/scripted-tasks.ts";
-import type { Case } from "./cases/case.ts";
+import { returnsInOrder } from "../../support/scripted-tasks.ts";
+import type { MachineCase } from "./cases/case.ts";
 import { dataCases } from "./cases/data-cases.ts";
 import { failureCases } from "./cases/failure-cases.ts";
 import { jsonataCases } from "./cases/jsonata-cases.ts";
 import { tokenCases } from "./cases/token-cases.ts";
 
-const play = async ({ start, limit, states, input = {}, tasks = {}, then = [] }: Case) => {
+const play = async ({ start, limit, states, input = {}, tasks = {}, then = [] }: MachineCase) => {
   const definition = {
     QueryLanguage: "JSONata",
     StartAt: start,
@@ -17,7 +17,7 @@ const play = async ({ start, limit, states, input = {}, tasks = {}, then = [] }:
   const run = await runWorkflow(JSON.stringify(definition), {
     input,
     tasks: Object.fromEntries(
-      Object.entries(tasks).map(([name, answers]) => [name, inTurn(...answers)]),
+      Object.entries(tasks).map(([name, answers]) => [name, returnsInOrder(...answers)]),
     ),
   });
   onTestFinished(() => run.close());
@@ -43,16 +43,16 @@ const callsOf = (calls: readonly { task: string; payload: unknown }[]) => {
 const cases = {
   "data and choices": dataCases,
   failures: failureCases,
-  "waiting for people and times": tokenCases,
+  "task tokens and waits": tokenCases,
   JSONata: jsonataCases,
 };
 
 describe.each(Object.entries(cases))("%s", (_subject, all) => {
-  it.each(all)("$title", async (one) => {
-    const got = await play(one);
+  it.each(all)("$title", async (testCase) => {
+    const actual = await play(testCase);
 
-    for (const [member, wanted] of Object.entries(one.expect)) {
-      expect(got, member).toHaveProperty(member, wanted);
+    for (const [member, expected] of Object.entries(testCase.expect)) {
+      expect(actual, member).toHaveProperty(member, expected);
     }
   });
 });

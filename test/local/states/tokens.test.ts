@@ -9,15 +9,18 @@ import {
   StopExecutionCommand,
 } from "@aws-sdk/client-sfn";
 import { expect, it, onTestFinished } from "vitest";
-import { embeddedStates } from "../../support/embedded-states.ts";
-import { failing } from "../../support/scripted-tasks.ts";
-import { asking, ending } from "./cases/case.ts";
+import { startEmbeddedStates } from "../../support/embedded-states.ts";
+import { taskError } from "../../support/scripted-tasks.ts";
+import { waitForTokenState, finalState } from "./cases/case.ts";
 
 type Answer = (token: string, attempt: number) => Promise<void>;
 
-const waiting = async (more: object = {}, onCall: Answer = () => Promise.resolve()) => {
+const startWaitingExecution = async (
+  overrides: object = {},
+  onCall: Answer = () => Promise.resolve(),
+) => {
   const tokens: string[] = [];
-  const states = await embeddedStates({
+  const states = await startEmbeddedStates({
     invoke: async (_name, payload) => {
       const { taskToken } = payload as { taskToken: string };
       tokens.push(taskToken);
@@ -36,8 +39,8 @@ const waiting = async (more: object = {}, onCall: Answer = () => Promise.resolve
     QueryLanguage: "JSONata",
     StartAt: "Ask",
     States: {
-      Ask: asking("Ask", { End: true, ...more }),
-      ...("Catch" in more && { Late: ending("late") }),
+      Ask: waitForTokenState("Ask", { End: true, ...overrides }),
+      ...("Catch" in overrides && { Late: finalState("late") }),
     },
   });
   const machine = { name: "decision", definition, roleArn: "role" };
@@ -53,29 +56,29 @@ const waiting = async (more: object = {}, onCall: Answer = () => Promise.resolve
 
 const succeed = (taskToken: string | undefined, output: unknown) =>
   new SendTaskSuccessCommand({ taskToken, output: JSON.stringify(output) });
-const gone = { name: "TaskTimedOut" };
+const taskTimedOut = { name: "TaskTimedOut" };
 
-it("of many answers to one token exactly one counts, and it is the result", async () => {
-  const { sfn, tokens, describe } = await waiting();
+it("exactly one of many concurrent answers to a token becomes the result", async () => {
+  const { sfn, tokens, describe } = await startWaitingExecution();
   const taskToken = tokens[0];
   const answers = await Promise.allSettled(
-    Array.from({ length: 20 }, async (_, voice) => {
-      if (voice % 2 === 0) await sfn.send(succeed(taskToken, voice));
-      else await sfn.send(new SendTaskFailureCommand({ taskToken, error: String(voice) }));
-      return voice;
+    Array.from({ length: 20 }, async (_, sender) => {
+      if (sender % 2 === 0) await sfn.send(succeed(taskToken, sender));
+      else await sfn.send(new SendTaskFailureCommand({ taskToken, error: String(sender) }));
+      return sender;
     }),
   );
 
   const won = answers.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
   const lost = answers.filter(({ status }) => status === "rejected");
   expect(won).toHaveLength(1);
-  for (const one of lost) expect(one).toMatchObject({ reason: gone });
+  for (const one of lost) expect(one).toMatchObject({ reason: taskTimedOut });
   const { output, error } = await describe();
   expect(output ?? error).toBe(String(won[0]));
 });
 
-it("an unknown token is invalid; the one that waits goes on waiting", async () => {
-  const { sfn, tokens, describe } = await waiting();
+it("an unknown token is rejected without affecting the waiting task", async () => {
+  const { sfn, tokens, describe } = await startWaitingExecution();
 
   await expect(sfn.send(succeed("unknown", 1))).rejects.toMatchObject({ name: "InvalidToken" });
   await expect(
@@ -85,8 +88,8 @@ it("an unknown token is invalid; the one that waits goes on waiting", async () =
   expect(await describe()).toMatchObject({ status: "SUCCEEDED", output: "2" });
 });
 
-it("an answer that is no JSON or too heavy is refused without using the token up", async () => {
-  const { sfn, tokens, describe } = await waiting();
+it("invalid or oversized output is rejected without consuming the token", async () => {
+  const { sfn, tokens, describe } = await startWaitingExecution();
   const taskToken = tokens[0];
 
   await expect(
@@ -98,9 +101,9 @@ it("an answer that is no JSON or too heavy is refused without using the token up
   expect(await describe()).toMatchObject({ status: "RUNNING" });
 });
 
-it("an answer may come while the function that hands out the token still runs", async () => {
+it("a token can be answered while the function that received it still runs", async () => {
   const inside: { early?: (token: string) => Promise<unknown> } = {};
-  const { describe, states } = await waiting({}, async (token) => {
+  const { describe, states } = await startWaitingExecution({}, async (token) => {
     await inside.early?.(token);
   });
   const sfn = states.clientOf();
@@ -114,10 +117,10 @@ it("an answer may come while the function that hands out the token still runs", 
   ).resolves.toMatchObject({ status: "SUCCEEDED", output: '"early"' });
 });
 
-it("a heartbeat sent by a function that still runs does not call it again", async () => {
+it("a heartbeat from a running function does not invoke it again", async () => {
   const inside: { beat?: (token: string) => Promise<unknown> } = {};
-  const more = { HeartbeatSeconds: 5 };
-  const { describe, states, tokens } = await waiting(more, async (token) => {
+  const overrides = { HeartbeatSeconds: 5 };
+  const { describe, states, tokens } = await startWaitingExecution(overrides, async (token) => {
     await inside.beat?.(token);
   });
   const sfn = states.clientOf();
@@ -132,21 +135,23 @@ it("a heartbeat sent by a function that still runs does not call it again", asyn
   expect(tokens).toHaveLength(2);
 });
 
-it("each attempt has a token of its own, and the old one is closed", async () => {
+it("each attempt gets a new token and invalidates the old one", async () => {
   const Retry = [{ ErrorEquals: ["MailDown"], IntervalSeconds: 1, MaxAttempts: 1 }];
-  const { states, sfn, tokens, describe } = await waiting({ Retry }, (_token, attempt) =>
-    attempt === 1 ? Promise.reject(failing("MailDown")) : Promise.resolve(),
+  const { states, sfn, tokens, describe } = await startWaitingExecution(
+    { Retry },
+    (_token, attempt) =>
+      attempt === 1 ? Promise.reject(taskError("MailDown")) : Promise.resolve(),
   );
   await states.clock.advance(1000);
 
   expect(new Set(tokens).size).toBe(2);
-  await expect(sfn.send(succeed(tokens[0], 1))).rejects.toMatchObject(gone);
+  await expect(sfn.send(succeed(tokens[0], 1))).rejects.toMatchObject(taskTimedOut);
   await sfn.send(succeed(tokens[1], 2));
   expect(await describe()).toMatchObject({ output: "2" });
 });
 
-it("heartbeats keep a task alive beyond its heartbeat, but not beyond its limit", async () => {
-  const { states, sfn, tokens, describe } = await waiting({
+it("heartbeats keep a task alive, but not beyond its timeout", async () => {
+  const { states, sfn, tokens, describe } = await startWaitingExecution({
     HeartbeatSeconds: 10,
     TimeoutSeconds: 30,
   });
@@ -160,26 +165,28 @@ it("heartbeats keep a task alive beyond its heartbeat, but not beyond its limit"
   expect(await describe()).toMatchObject({ status: "FAILED", error: "States.Timeout" });
   await expect(
     sfn.send(new SendTaskHeartbeatCommand({ taskToken: tokens[0] })),
-  ).rejects.toMatchObject(gone);
+  ).rejects.toMatchObject(taskTimedOut);
 });
 
-it("a token is dead once its time is over or its run was stopped, whatever was caught", async () => {
-  const late = await waiting({
+it("a token is invalid after a timeout or a stop, even with a Catch", async () => {
+  const late = await startWaitingExecution({
     TimeoutSeconds: 5,
     Catch: [{ ErrorEquals: ["States.Timeout"], Next: "Late" }],
   });
   await late.states.clock.advance(5000);
-  await expect(late.sfn.send(succeed(late.tokens[0], 1))).rejects.toMatchObject(gone);
+  await expect(late.sfn.send(succeed(late.tokens[0], 1))).rejects.toMatchObject(taskTimedOut);
   expect(await late.describe()).toMatchObject({ status: "SUCCEEDED", output: '"late"' });
 
-  const stopped = await waiting({ Catch: [{ ErrorEquals: ["States.ALL"], Next: "Late" }] });
+  const stopped = await startWaitingExecution({
+    Catch: [{ ErrorEquals: ["States.ALL"], Next: "Late" }],
+  });
   await stopped.sfn.send(new StopExecutionCommand({ executionArn: stopped.executionArn }));
-  await expect(stopped.sfn.send(succeed(stopped.tokens[0], 1))).rejects.toMatchObject(gone);
+  await expect(stopped.sfn.send(succeed(stopped.tokens[0], 1))).rejects.toMatchObject(taskTimedOut);
   expect(await stopped.describe()).toMatchObject({ status: "ABORTED" });
 });
 
-it("no token can be read in a history", async () => {
-  const { sfn, tokens, executionArn } = await waiting();
+it("task tokens are redacted in the history", async () => {
+  const { sfn, tokens, executionArn } = await startWaitingExecution();
   const history = await sfn.send(new GetExecutionHistoryCommand({ executionArn }));
 
   expect(tokens).toHaveLength(1);

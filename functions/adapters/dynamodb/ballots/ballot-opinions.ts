@@ -1,28 +1,45 @@
 import { TransactWriteCommand } from "@aws-sdk/lib-dynamodb";
 import { WrittenOpinion } from "../../../../schemas/ballots/written-opinion.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
-import type { BallotBoxes } from "../../../ports/ballots.ts";
-import { failureOf } from "../../aws-failure.ts";
-import { type BallotTable, boxKeys, itemIn, partsIn, prefixes } from "./ballot-table.ts";
-import { inTheWay, patiently, reasonsOf } from "./ballot-transaction.ts";
-import { mailWrites } from "../kept-mail.ts";
-import { itemOf } from "../table-writes.ts";
+import type { BallotBoxStore } from "../../../ports/ballots.ts";
+import { mapAwsError } from "../../aws-failure.ts";
+import {
+  type BallotTable,
+  boxKeys,
+  getBoxItem,
+  queryBoxItems,
+  boxKeyPrefixes,
+} from "./ballot-table.ts";
+import {
+  isRetryableCancellation,
+  retryTransaction,
+  getCancellationReasons,
+} from "./ballot-transaction.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
+import { toTransactItem } from "../table-writes.ts";
 
-type At = BallotTable & { readonly workTable: string };
+type Tables = BallotTable & { readonly workTable: string };
 
 /**
- * Written opinions beside the box that they wait for, so that one which is read alike at the second of
- * closing is either before the count or refused.
+ * Creates the written opinion methods of the ballot box store. Each save checks the box in the same
+ * transaction, so an opinion confirmed at the moment of closing is either counted or rejected.
  */
-export const opinionsIn = (at: At): Pick<BallotBoxes, "opinion" | "opinions" | "keepOpinion"> => ({
-  opinion: (sessionId, round, personId) =>
-    itemIn(at, WrittenOpinion, boxKeys(sessionId, round).opinion(personId)),
+export const createOpinionMethods = (
+  tables: Tables,
+): Pick<BallotBoxStore, "findOpinion" | "listOpinions" | "saveOpinion"> => ({
+  findOpinion: (sessionId, round, personId) =>
+    getBoxItem(tables, WrittenOpinion, boxKeys(sessionId, round).opinion(personId)),
 
-  opinions: (sessionId, round) =>
-    partsIn(at, WrittenOpinion, boxKeys(sessionId, round).partition, prefixes.opinion),
+  listOpinions: (sessionId, round) =>
+    queryBoxItems(
+      tables,
+      WrittenOpinion,
+      boxKeys(sessionId, round).partition,
+      boxKeyPrefixes.opinion,
+    ),
 
-  keepOpinion: async (opinion, now, mails = []) => {
-    const { client, TableName, workTable } = at;
+  saveOpinion: async (opinion, now, mails = []) => {
+    const { client, TableName, workTable } = tables;
     const keys = boxKeys(opinion.sessionId, opinion.round);
     const { version } = opinion;
     const Item = { ...keys.opinion(opinion.personId), ...opinion, version: version + 1 };
@@ -48,17 +65,20 @@ export const opinionsIn = (at: At): Pick<BallotBoxes, "opinion" | "opinions" | "
           ExpressionAttributeValues: { ":open": "open", ":now": now },
         },
       },
-      ...mailWrites(mails, now).map((write) => itemOf(workTable, write)),
+      ...buildOutboxWrites(mails, now).map((write) => toTransactItem(workTable, write)),
     ];
     try {
-      await patiently(() => client.send(new TransactWriteCommand({ TransactItems })));
+      await retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems })));
       return "kept";
     } catch (error) {
-      const [own, box] = reasonsOf(error);
-      if (box === "ConditionalCheckFailed") return "closed";
-      if (own === "ConditionalCheckFailed") return "changed";
-      if (inTheWay(error)) throw new Unavailable("ballot box", { cause: error });
-      throw failureOf(error);
+      const [opinionReason, boxReason] = getCancellationReasons(error);
+      if (boxReason === "ConditionalCheckFailed") return "closed";
+      if (opinionReason === "ConditionalCheckFailed") return "changed";
+      if (isRetryableCancellation(error))
+        throw new Unavailable(`Ballot box of session ${opinion.sessionId} is busy`, {
+          cause: error,
+        });
+      throw mapAwsError(error);
     }
   },
 });

@@ -1,11 +1,11 @@
 import { paginateQuery, type DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
 import type { Id } from "../../../../schemas/primitives.ts";
-import type { Key } from "../keys.ts";
-import { readingTogether, type ReadItem } from "../read-together.ts";
+import type { ItemKey } from "../keys.ts";
+import { createBatchReader, type ReadItem } from "../read-together.ts";
 
-/** What begins the sort keys of a box's parts. */
-export const prefixes = {
+/** Sort key prefixes of the items in a ballot box. */
+export const boxKeyPrefixes = {
   marker: "VOTER#",
   ballot: "BALLOT#",
   mandate: "MANDATE#",
@@ -14,59 +14,62 @@ export const prefixes = {
   opinion: "OPINION#",
 } as const;
 
-/** The only place that spells the keys of the ballot table. */
+/** Builds the keys of one ballot box's items. All ballot table keys are defined here. */
 export const boxKeys = (sessionId: Id, round: number) => {
   const PK = `BOX#${sessionId}#${round}`;
   return {
     partition: PK,
-    box: { PK, SK: "BOX" } satisfies Key,
-    marker: (personId: string): Key => ({ PK, SK: `${prefixes.marker}${personId}` }),
-    /** What a member who named a deputy has, and that a deputy is a member's: one item each. */
-    mandate: (memberId: string): Key => ({ PK, SK: `${prefixes.mandate}${memberId}` }),
-    deputy: (deputyId: string): Key => ({ PK, SK: `${prefixes.deputy}${deputyId}` }),
-    /** That a member votes no more, and who does instead. */
-    succession: (memberId: string): Key => ({ PK, SK: `${prefixes.succession}${memberId}` }),
-    /** A paper that was typed in for a member; says nothing of whether the member has voted. */
-    opinion: (personId: string): Key => ({ PK, SK: `${prefixes.opinion}${personId}` }),
-    ballot: (id: string): Key => ({ PK, SK: `${prefixes.ballot}${id}` }),
+    box: { PK, SK: "BOX" } satisfies ItemKey,
+    marker: (personId: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.marker}${personId}` }),
+    /** A mandate has two items: one keyed by the member and one keyed by the deputy. */
+    mandate: (memberId: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.mandate}${memberId}` }),
+    deputy: (deputyId: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.deputy}${deputyId}` }),
+    /** Records that a member's seat has passed to a successor. */
+    succession: (memberId: string): ItemKey => ({
+      PK,
+      SK: `${boxKeyPrefixes.succession}${memberId}`,
+    }),
+    /** A written opinion entered for a member. Does not reveal whether the member has voted. */
+    opinion: (personId: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.opinion}${personId}` }),
+    ballot: (id: string): ItemKey => ({ PK, SK: `${boxKeyPrefixes.ballot}${id}` }),
   };
 };
 
-/** The ballot table, as whoever reads it reaches it. */
+/** The client, table name and batching item reader for the ballot table. */
 export type BallotTable = {
   readonly client: DynamoDBDocumentClient;
   readonly TableName: string;
   readonly read: ReadItem;
 };
 
-/** Opens the ballot table for reading. */
+/** Creates a handle for reading the ballot table. */
 export const openBallotTable = (
   client: DynamoDBDocumentClient,
   TableName: string,
 ): BallotTable => ({
   client,
   TableName,
-  read: readingTogether(client, TableName),
+  read: createBatchReader(client, TableName),
 });
 
-/** One item of the ballot table as it stands at this moment. */
-export const itemIn = async <Schema extends z.ZodType>(
+/** Reads and parses one item of the ballot table, with strong consistency. */
+export const getBoxItem = async <Schema extends z.ZodType>(
   { read }: Pick<BallotTable, "read">,
   schema: Schema,
-  key: Key,
+  key: ItemKey,
 ): Promise<z.output<Schema> | undefined> => {
   const item = await read(key);
   return item && schema.parse(item);
 };
 
-/** The parts of a box whose sort keys begin alike, by their keys. */
-export const partsIn = async <Schema extends z.ZodType>(
+/** Reads and parses all items of a ballot box that have the given sort key prefix, in key order. */
+export const queryBoxItems = async <Schema extends z.ZodType>(
   { client, TableName }: BallotTable,
   schema: Schema,
   partition: string,
   prefix: string,
 ): Promise<z.output<Schema>[]> => {
-  const found: z.output<Schema>[] = [];
+  const items: z.output<Schema>[] = [];
   const pages = paginateQuery(
     { client },
     {
@@ -76,6 +79,6 @@ export const partsIn = async <Schema extends z.ZodType>(
       ExpressionAttributeValues: { ":p": partition, ":s": prefix },
     },
   );
-  for await (const { Items = [] } of pages) found.push(...Items.map((item) => schema.parse(item)));
-  return found;
+  for await (const { Items = [] } of pages) items.push(...Items.map((item) => schema.parse(item)));
+  return items;
 };

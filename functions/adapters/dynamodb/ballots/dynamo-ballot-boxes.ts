@@ -7,25 +7,35 @@ import {
 } from "@aws-sdk/lib-dynamodb";
 import {
   BallotBox,
-  SealedBallot,
+  EncryptedBallot,
   VoterMarker,
-  type CastFor,
+  type ProxyCast,
 } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
-import type { BallotBoxes, CastOutcome } from "../../../ports/ballots.ts";
-import { calling, failureOf } from "../../aws-failure.ts";
-import { opinionsIn } from "./ballot-opinions.ts";
-import { openBallotTable, boxKeys, itemIn, partsIn, prefixes } from "./ballot-table.ts";
-import { inTheWay, patiently, reasonsOf } from "./ballot-transaction.ts";
-import { mailWrites } from "../kept-mail.ts";
-import type { Key } from "../keys.ts";
-import { itemOf } from "../table-writes.ts";
+import type { BallotBoxStore, CastOutcome } from "../../../ports/ballots.ts";
+import { callAws, mapAwsError } from "../../aws-failure.ts";
+import { createOpinionMethods } from "./ballot-opinions.ts";
+import {
+  openBallotTable,
+  boxKeys,
+  getBoxItem,
+  queryBoxItems,
+  boxKeyPrefixes,
+} from "./ballot-table.ts";
+import {
+  isRetryableCancellation,
+  retryTransaction,
+  getCancellationReasons,
+} from "./ballot-transaction.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
+import type { ItemKey } from "../keys.ts";
+import { toTransactItem } from "../table-writes.ts";
 
-type Cast = Parameters<BallotBoxes["cast"]>;
+type CastArgs = Parameters<BallotBoxStore["cast"]>;
 
-/** A change of a box on a condition; unmet, the box is answered as it stands. */
-type BoxChange = {
+/** A conditional update of a box. If the condition fails, the box is returned unchanged. */
+type BoxUpdate = {
   readonly set: string;
   readonly when: string;
   readonly names: Record<string, string>;
@@ -33,53 +43,66 @@ type BoxChange = {
 };
 
 /**
- * Ballot boxes in a table of their own. Neither a time nor an order is written beside marker and
- * ballot: ballots lie by ids that only their receipts explain, markers by persons, and nothing leads
- * from one to the other.
+ * Creates the DynamoDB ballot box store. To keep the vote secret, markers and ballots carry no
+ * timestamp or sequence number. Ballots are keyed by an id derived from the receipt, markers by
+ * person, and nothing links the two.
  */
-export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotBoxes => {
+export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotBoxStore => {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient({}));
 
-  const at = openBallotTable(client, TableName);
+  const ballotTable = openBallotTable(client, TableName);
 
-  const find: BallotBoxes["find"] = (sessionId, round) =>
-    itemIn(at, BallotBox, boxKeys(sessionId, round).box);
+  const find: BallotBoxStore["find"] = (sessionId, round) =>
+    getBoxItem(ballotTable, BallotBox, boxKeys(sessionId, round).box);
 
-  const markerOf: BallotBoxes["marker"] = (sessionId, round, personId) =>
-    itemIn(at, VoterMarker, boxKeys(sessionId, round).marker(personId));
+  const findMarker: BallotBoxStore["findMarker"] = (sessionId, round, personId) =>
+    getBoxItem(ballotTable, VoterMarker, boxKeys(sessionId, round).marker(personId));
 
-  const lies = async (key: Key): Promise<boolean> => (await at.read(key)) !== undefined;
+  const exists = async (key: ItemKey): Promise<boolean> =>
+    (await ballotTable.read(key)) !== undefined;
 
-  const hasVoted: BallotBoxes["hasVoted"] = async (sessionId, round, personId) =>
-    lies(boxKeys(sessionId, round).marker(personId));
+  const hasVoted: BallotBoxStore["hasVoted"] = async (sessionId, round, personId) =>
+    exists(boxKeys(sessionId, round).marker(personId));
 
-  const holds: BallotBoxes["holds"] = async (sessionId, round, id) =>
-    lies(boxKeys(sessionId, round).ballot(id));
+  const hasBallot: BallotBoxStore["hasBallot"] = async (sessionId, round, id) =>
+    exists(boxKeys(sessionId, round).ballot(id));
 
-  /** This very envelope: another one under the same receipt is another answer, which came too late. */
-  const liesAlready = async ({ sessionId, round, id, envelope }: SealedBallot) =>
-    (await itemIn(at, SealedBallot, boxKeys(sessionId, round).ballot(id)))?.envelope === envelope;
+  /**
+   * Compares the ciphertext too: a different one under the same receipt is a second ballot, not a
+   * retry.
+   */
+  const isAlreadyStored = async ({ sessionId, round, id, envelope }: EncryptedBallot) =>
+    (await getBoxItem(ballotTable, EncryptedBallot, boxKeys(sessionId, round).ballot(id)))
+      ?.envelope === envelope;
 
-  const castOnce = async (...[ballot, personId, now, how, mails = []]: Cast): Promise<void> => {
+  const writeBallot = async (
+    ...[ballot, personId, now, castFor, mails = []]: CastArgs
+  ): Promise<void> => {
     const keys = boxKeys(ballot.sessionId, ballot.round);
     const { sessionId, round, id, envelope, stamp } = ballot;
-    const marker: VoterMarker = { sessionId, round, personId, ...(how && { how }) };
-    const sealed: SealedBallot = { sessionId, round, id, envelope, stamp };
-    const fresh = { TableName, ConditionExpression: "attribute_not_exists(PK)" };
+    const marker: VoterMarker = { sessionId, round, personId, ...(castFor && { how: castFor }) };
+    const sealed: EncryptedBallot = { sessionId, round, id, envelope, stamp };
+    const ifAbsent = { TableName, ConditionExpression: "attribute_not_exists(PK)" };
     await client.send(
       new TransactWriteCommand({
         TransactItems: [
-          { Put: { ...fresh, Item: { ...keys.marker(personId), ...marker } } },
-          { Put: { ...fresh, Item: { ...keys.ballot(id), ...sealed } } },
+          { Put: { ...ifAbsent, Item: { ...keys.marker(personId), ...marker } } },
+          { Put: { ...ifAbsent, Item: { ...keys.ballot(id), ...sealed } } },
           {
             Update: {
               TableName,
               Key: keys.box,
               UpdateExpression: "SET #cast = #cast + :one",
-              ...boxTakes(how, now),
+              ...buildBoxCondition(castFor, now),
             },
           },
-          { ConditionCheck: { TableName, Key: keys.mandate(personId), ...mayAct(how) } },
+          {
+            ConditionCheck: {
+              TableName,
+              Key: keys.mandate(personId),
+              ...buildMandateCondition(castFor),
+            },
+          },
           {
             ConditionCheck: {
               TableName,
@@ -87,15 +110,15 @@ export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotB
               ConditionExpression: "attribute_not_exists(PK)",
             },
           },
-          ...mailWrites(mails, now).map((write) => itemOf(workTable, write)),
+          ...buildOutboxWrites(mails, now).map((write) => toTransactItem(workTable, write)),
         ],
       }),
     );
   };
 
-  const changed = async (sessionId: Id, round: number, change: BoxChange): Promise<BallotBox> => {
+  const updateBox = async (sessionId: Id, round: number, change: BoxUpdate): Promise<BallotBox> => {
     try {
-      const { Attributes } = await calling(
+      const { Attributes } = await callAws(
         client.send(
           new UpdateCommand({
             TableName,
@@ -112,56 +135,63 @@ export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotB
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
       const box = await find(sessionId, round);
-      if (!box) throw new NotFound("ballot box");
+      if (!box)
+        throw new NotFound(`Ballot box of session ${sessionId}, round ${round} was not found`);
       return box;
     }
   };
 
   return {
-    ...opinionsIn({ ...at, workTable }),
+    ...createOpinionMethods({ ...ballotTable, workTable }),
     find,
     hasVoted,
-    holds,
-    marker: markerOf,
+    hasBallot,
+    findMarker,
 
     open: async (box) => {
       const Item = { ...boxKeys(box.sessionId, box.round).box, ...box };
       try {
-        await calling(
+        await callAws(
           client.send(
             new PutCommand({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }),
           ),
         );
       } catch (error) {
-        if (!(error instanceof StaleWrite)) throw error; // It is open already, or was.
+        if (!(error instanceof StaleWrite)) throw error; // The box was already created.
       }
     },
 
-    cast: async (ballot, ...more): Promise<CastOutcome> => {
+    cast: async (ballot, ...castArgs): Promise<CastOutcome> => {
       try {
-        await patiently(() => castOnce(ballot, ...more));
+        await retryTransaction(() => writeBallot(ballot, ...castArgs));
       } catch (error) {
-        const [marker, , box, mandate, succession] = reasonsOf(error);
-        const done = marker === "ConditionalCheckFailed" && (await liesAlready(ballot));
-        if (!done) {
+        const [marker, , box, mandate, succession] = getCancellationReasons(error);
+        const isRetry = marker === "ConditionalCheckFailed" && (await isAlreadyStored(ballot));
+        if (!isRetry) {
           if (marker === "ConditionalCheckFailed") return { outcome: "already-cast" };
           if (box === "ConditionalCheckFailed") return { outcome: "closed" };
           if (succession === "ConditionalCheckFailed") return { outcome: "seat-passed" };
           if (mandate === "ConditionalCheckFailed") {
-            const [, , how] = more;
-            return { outcome: how?.by === "deputy" ? "mandate-ended" : "deputed" };
+            const [, , castFor] = castArgs;
+            return { outcome: castFor?.by === "deputy" ? "mandate-ended" : "deputed" };
           }
-          if (inTheWay(error)) throw new Unavailable("ballot box", { cause: error });
-          throw failureOf(error);
+          if (isRetryableCancellation(error))
+            throw new Unavailable(`Ballot box of session ${ballot.sessionId} is busy`, {
+              cause: error,
+            });
+          throw mapAwsError(error);
         }
       }
       const box = await find(ballot.sessionId, ballot.round);
-      if (!box) throw new NotFound("ballot box");
+      if (!box)
+        throw new NotFound(
+          `Ballot box of session ${ballot.sessionId}, round ${ballot.round} was not found`,
+        );
       return { outcome: "cast", cast: box.cast, members: box.members };
     },
 
     close: (sessionId, round, now) =>
-      changed(sessionId, round, {
+      updateBox(sessionId, round, {
         set: "#state = :closed",
         when: `#state = :closed OR (#state = :open AND
           (attribute_not_exists(moved) OR closesAt <= :now OR #cast >= members))`,
@@ -169,8 +199,8 @@ export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotB
         values: { ":closed": "closed", ":open": "open", ":now": now },
       }),
 
-    moveClosing: async (sessionId, round, to, now) => {
-      const box = await changed(sessionId, round, {
+    setClosingTime: async (sessionId, round, to, now) => {
+      const box = await updateBox(sessionId, round, {
         set: "closesAt = :to, moved = :moved",
         when: `#state = :open${now === undefined ? "" : " AND closesAt > :now"}`,
         names: { "#state": "state" },
@@ -179,26 +209,39 @@ export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotB
       return box.state === "open" && box.closesAt === to;
     },
 
-    cancel: (sessionId, round, empty = false) =>
-      changed(sessionId, round, {
+    cancel: (sessionId, round, onlyIfEmpty = false) =>
+      updateBox(sessionId, round, {
         set: "#state = :cancelled",
-        when: `#state = :cancelled OR (#state = :open${empty ? " AND #cast = :none" : ""})`,
-        names: { "#state": "state", ...(empty && { "#cast": "cast" }) },
-        values: { ":cancelled": "cancelled", ":open": "open", ...(empty && { ":none": 0 }) },
+        when: `#state = :cancelled OR (#state = :open${onlyIfEmpty ? " AND #cast = :none" : ""})`,
+        names: { "#state": "state", ...(onlyIfEmpty && { "#cast": "cast" }) },
+        values: { ":cancelled": "cancelled", ":open": "open", ...(onlyIfEmpty && { ":none": 0 }) },
       }),
 
-    sealed: (sessionId, round) =>
-      partsIn(at, SealedBallot, boxKeys(sessionId, round).partition, prefixes.ballot),
+    listBallots: (sessionId, round) =>
+      queryBoxItems(
+        ballotTable,
+        EncryptedBallot,
+        boxKeys(sessionId, round).partition,
+        boxKeyPrefixes.ballot,
+      ),
 
-    tookPart: (sessionId, round) =>
-      partsIn(at, VoterMarker, boxKeys(sessionId, round).partition, prefixes.marker),
+    listMarkers: (sessionId, round) =>
+      queryBoxItems(
+        ballotTable,
+        VoterMarker,
+        boxKeys(sessionId, round).partition,
+        boxKeyPrefixes.marker,
+      ),
   };
 };
 
-/** What is written for a member waits for the closing; every other ballot is there before it. */
-const boxTakes = (how: CastFor | undefined, now: string) => {
+/**
+ * Builds the condition on the box: written opinions are cast after closing, all other ballots
+ * before.
+ */
+const buildBoxCondition = (castFor: ProxyCast | undefined, now: string) => {
   const ExpressionAttributeNames = { "#cast": "cast", "#state": "state" };
-  return how?.by === "written"
+  return castFor?.by === "written"
     ? {
         ConditionExpression: "#state = :closed",
         ExpressionAttributeNames,
@@ -211,11 +254,14 @@ const boxTakes = (how: CastFor | undefined, now: string) => {
       };
 };
 
-/** While a mandate stands only its deputy may cast; without one, only who needs none. */
-const mayAct = (how: CastFor | undefined) =>
-  how?.by === "deputy"
+/**
+ * Builds the condition on the mandate: if there is one, only its deputy may cast; otherwise no
+ * deputy may.
+ */
+const buildMandateCondition = (castFor: ProxyCast | undefined) =>
+  castFor?.by === "deputy"
     ? {
         ConditionExpression: "deputyId = :deputy",
-        ExpressionAttributeValues: { ":deputy": how.deputyId },
+        ExpressionAttributeValues: { ":deputy": castFor.deputyId },
       }
     : { ConditionExpression: "attribute_not_exists(PK)" };

@@ -1,23 +1,23 @@
 import { OpinionScan } from "../../../../schemas/ballots/opinion.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
-import type { OpinionScans } from "../../../ports/files.ts";
+import type { OpinionScanStore } from "../../../ports/files.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** Scans of written opinions, in a partition beside their session's. */
-export const dynamoOpinionScans = (table: WorkTable): OpinionScans => ({
-  of: async (sessionId, personId) => {
+/** Creates the DynamoDB store for scans of written opinions, with one partition per session. */
+export const dynamoOpinionScans = (table: WorkTable): OpinionScanStore => ({
+  listByMember: async (sessionId, personId) => {
     const { PK } = keys.opinionScan(sessionId, personId, "");
-    const found = await table.all(OpinionScan, { partition: PK, prefix: `${personId}#` });
-    return found.sort((one, two) => (one.receivedAt < two.receivedAt ? -1 : 1));
+    const scans = await table.queryAll(OpinionScan, { partition: PK, prefix: `${personId}#` });
+    return scans.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
   },
 
-  keep: async (scan) => {
+  save: async (scan) => {
     const key = keys.opinionScan(scan.sessionId, scan.personId, scan.id);
     try {
       await table.write([{ put: { ...key, ...scan }, when: "absent" }]);
     } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error; // It was told of before.
+      if (!(error instanceof StaleWrite)) throw error; // The scan was already recorded.
     }
   },
 });

@@ -7,43 +7,59 @@ import {
 import { Mandate, Succession, type BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
-import { mailWrites } from "../kept-mail.ts";
-import { itemOf } from "../table-writes.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
+import { toTransactItem } from "../table-writes.ts";
 import type { Mail } from "../../../../schemas/mail.ts";
-import type { Seating, SeatingOutcome } from "../../../ports/ballots.ts";
-import { failureOf } from "../../aws-failure.ts";
-import { openBallotTable, boxKeys, itemIn, partsIn, prefixes } from "./ballot-table.ts";
-import { inTheWay, patiently, reasonsOf } from "./ballot-transaction.ts";
+import type { SeatingStore, SeatingOutcome } from "../../../ports/ballots.ts";
+import { mapAwsError } from "../../aws-failure.ts";
+import {
+  openBallotTable,
+  boxKeys,
+  getBoxItem,
+  queryBoxItems,
+  boxKeyPrefixes,
+} from "./ballot-table.ts";
+import {
+  isRetryableCancellation,
+  retryTransaction,
+  getCancellationReasons,
+} from "./ballot-transaction.ts";
 
 type Write = NonNullable<TransactWriteCommandInput["TransactItems"]>[number];
-type Place = Pick<BallotBox, "sessionId" | "round">;
+type BoxRef = Pick<BallotBox, "sessionId" | "round">;
 
-/** A write, and what it means when its condition does not hold. */
-type Step = { readonly write: Write; readonly refused?: SeatingOutcome };
+/** A transaction item, and the outcome to report if its condition fails. */
+type TransactionStep = { readonly write: Write; readonly failureOutcome?: SeatingOutcome };
 
 /**
- * Deputies and successors in the table of the ballots, so that one transaction can hold them against
- * the marker of the seat: of a ballot and a change of who casts it, made at once, one is refused.
+ * Creates the DynamoDB store for deputies and successors. It uses the ballot table so that each
+ * transaction can check the seat's voter marker: of a concurrent ballot and change of voter, only
+ * one succeeds.
  */
-export const dynamoSeating = (TableName: string, workTable: string): Seating => {
+export const dynamoSeating = (TableName: string, workTable: string): SeatingStore => {
   const client = DynamoDBDocumentClient.from(new DynamoDBClient({}));
-  const at = openBallotTable(client, TableName);
+  const ballotTable = openBallotTable(client, TableName);
 
-  /** Writes all or nothing; answers what the first write that was refused stands for. */
-  const change = async (steps: readonly Step[]): Promise<SeatingOutcome> => {
+  /**
+   * Runs the steps as one transaction. Returns the outcome of the first step whose condition
+   * failed.
+   */
+  const runSteps = async (steps: readonly TransactionStep[]): Promise<SeatingOutcome> => {
     const TransactItems = steps.map(({ write }) => write);
     try {
-      await patiently(() => client.send(new TransactWriteCommand({ TransactItems })));
+      await retryTransaction(() => client.send(new TransactWriteCommand({ TransactItems })));
       return "done";
     } catch (error) {
-      const refused = steps[reasonsOf(error).indexOf("ConditionalCheckFailed")]?.refused;
-      if (refused !== undefined) return refused;
-      if (inTheWay(error)) throw new Unavailable("ballot box", { cause: error });
-      throw failureOf(error);
+      const failureOutcome =
+        steps[getCancellationReasons(error).indexOf("ConditionalCheckFailed")]?.failureOutcome;
+      if (failureOutcome !== undefined) return failureOutcome;
+      if (isRetryableCancellation(error))
+        throw new Unavailable("Ballot box is busy; the seating was not changed", { cause: error });
+      throw mapAwsError(error);
     }
   };
 
-  const unvoted = ({ sessionId, round }: Place, memberId: string): Step => ({
+  const requireNotVoted = ({ sessionId, round }: BoxRef, memberId: string): TransactionStep => ({
     write: {
       ConditionCheck: {
         TableName,
@@ -51,82 +67,94 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
         ConditionExpression: "attribute_not_exists(PK)",
       },
     },
-    refused: "already-cast",
+    failureOutcome: "already-cast",
   });
 
-  /** What each of two changes may do alone, both together may not: the second is judged anew. */
-  const reseats = ({ sessionId, round }: Place, now: Instant, seen: number): Step => ({
+  /**
+   * Optimistic lock on the seating: two changes may each be valid alone but not together, so the
+   * second must be validated again.
+   */
+  const bumpSeatingVersion = (
+    { sessionId, round }: BoxRef,
+    now: Instant,
+    seatingVersion: number,
+  ): TransactionStep => ({
     write: {
       Update: {
         TableName,
         Key: boxKeys(sessionId, round).box,
         UpdateExpression: "SET seating = :next",
-        ConditionExpression: `${taking} AND ${seen === 0 ? "attribute_not_exists(seating)" : "seating = :seen"}`,
+        ConditionExpression: `${acceptsBallotsCondition} AND ${seatingVersion === 0 ? "attribute_not_exists(seating)" : "seating = :seen"}`,
         ExpressionAttributeNames: { "#state": "state" },
         ExpressionAttributeValues: {
           ":open": "open",
           ":now": now,
-          ":next": seen + 1,
-          ...(seen > 0 && { ":seen": seen }),
+          ":next": seatingVersion + 1,
+          ...(seatingVersion > 0 && { ":seen": seatingVersion }),
         },
       },
     },
-    refused: "changed",
+    failureOutcome: "changed",
   });
 
-  const told = (mails: readonly Mail[], now: Instant): Step[] =>
-    mailWrites(mails, now).map((write) => ({ write: itemOf(workTable, write) }));
+  const queueMails = (mails: readonly Mail[], now: Instant): TransactionStep[] =>
+    buildOutboxWrites(mails, now).map((write) => ({ write: toTransactItem(workTable, write) }));
 
   return {
-    deputy: (sessionId, round, memberId) =>
-      itemIn(at, Mandate, boxKeys(sessionId, round).mandate(memberId)),
+    findMandate: (sessionId, round, memberId) =>
+      getBoxItem(ballotTable, Mandate, boxKeys(sessionId, round).mandate(memberId)),
 
-    successor: (sessionId, round, memberId) =>
-      itemIn(at, Succession, boxKeys(sessionId, round).succession(memberId)),
+    findSuccession: (sessionId, round, memberId) =>
+      getBoxItem(ballotTable, Succession, boxKeys(sessionId, round).succession(memberId)),
 
-    all: async (sessionId, round) => {
+    listAll: async (sessionId, round) => {
       const { partition } = boxKeys(sessionId, round);
       return {
-        mandates: await partsIn(at, Mandate, partition, prefixes.mandate),
-        successions: await partsIn(at, Succession, partition, prefixes.succession),
+        mandates: await queryBoxItems(ballotTable, Mandate, partition, boxKeyPrefixes.mandate),
+        successions: await queryBoxItems(
+          ballotTable,
+          Succession,
+          partition,
+          boxKeyPrefixes.succession,
+        ),
       };
     },
 
-    name: (mandate, now, seen, mails = []) => {
+    appointDeputy: (mandate, now, seatingVersion, mails = []) => {
       const { sessionId, round, memberId, deputyId } = mandate;
       const keys = boxKeys(sessionId, round);
-      const fresh = { TableName, ConditionExpression: "attribute_not_exists(PK)" };
-      return change([
-        unvoted(mandate, memberId),
+      const ifAbsent = { TableName, ConditionExpression: "attribute_not_exists(PK)" };
+      return runSteps([
+        requireNotVoted(mandate, memberId),
         {
-          write: { Put: { ...fresh, Item: { ...keys.mandate(memberId), ...mandate } } },
-          refused: "stands",
+          write: { Put: { ...ifAbsent, Item: { ...keys.mandate(memberId), ...mandate } } },
+          failureOutcome: "stands",
         },
         {
-          write: { Put: { ...fresh, Item: { ...keys.deputy(deputyId), memberId } } },
-          refused: "taken",
+          write: { Put: { ...ifAbsent, Item: { ...keys.deputy(deputyId), memberId } } },
+          failureOutcome: "taken",
         },
-        reseats(mandate, now, seen),
-        ...told(mails, now),
+        bumpSeatingVersion(mandate, now, seatingVersion),
+        ...queueMails(mails, now),
       ]);
     },
 
-    takeBack: (mandate, now, mails = []) => {
+    revokeMandate: (mandate, now, mails = []) => {
       const { sessionId, round, memberId, deputyId, id } = mandate;
       const keys = boxKeys(sessionId, round);
-      return change([
-        unvoted(mandate, memberId),
+      return runSteps([
+        requireNotVoted(mandate, memberId),
         {
           write: {
             ConditionCheck: {
               TableName,
               Key: keys.box,
-              ConditionExpression: taking,
+              ConditionExpression: acceptsBallotsCondition,
               ExpressionAttributeNames: { "#state": "state" },
               ExpressionAttributeValues: { ":open": "open", ":now": now },
             },
           },
-          refused: "closed",
+          failureOutcome: "closed",
         },
         {
           write: {
@@ -137,24 +165,24 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
               ExpressionAttributeValues: { ":id": id },
             },
           },
-          refused: "stands",
+          failureOutcome: "stands",
         },
         { write: { Delete: { TableName, Key: keys.deputy(deputyId) } } },
-        ...told(mails, now),
+        ...queueMails(mails, now),
       ]);
     },
 
-    passOn: (succession, now, seen) => {
+    transferSeat: (succession, now, seatingVersion) => {
       const { sessionId, round, memberId, personId, ended } = succession;
       const keys = boxKeys(sessionId, round);
-      const remove = (Key: ReturnType<typeof keys.mandate>): Step => ({
+      const remove = (Key: ReturnType<typeof keys.mandate>): TransactionStep => ({
         write: { Delete: { TableName, Key } },
       });
-      return change([
-        unvoted(succession, memberId),
-        reseats(succession, now, seen),
+      return runSteps([
+        requireNotVoted(succession, memberId),
+        bumpSeatingVersion(succession, now, seatingVersion),
         { write: { Put: { TableName, Item: { ...keys.succession(memberId), ...succession } } } },
-        // Somebody who had passed a seat on and takes one over votes again.
+        // A member who handed over one seat and now takes over another may vote again.
         remove(keys.succession(personId)),
         remove(keys.mandate(memberId)),
         ...(ended ? [remove(keys.deputy(ended.deputyId))] : []),
@@ -163,5 +191,5 @@ export const dynamoSeating = (TableName: string, workTable: string): Seating => 
   };
 };
 
-/** The box still takes ballots. */
-const taking = "#state = :open AND closesAt > :now";
+/** Condition that the box still accepts ballots. */
+const acceptsBallotsCondition = "#state = :open AND closesAt > :now";

@@ -1,40 +1,43 @@
 import * as z from "zod";
 import { Id } from "../../../../schemas/primitives.ts";
 import { Stall, stallKinds } from "../../../../schemas/stage.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
-import type { Stalls } from "../../../ports/desk.ts";
-import { keys, lists } from "../keys.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import type { StallStore } from "../../../ports/desk.ts";
+import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** What lies beside a nomination that has stalled, or did once. */
-const Noted = z.object({ nominationId: Id, stall: Stall.optional() });
+/** The row of a nomination that is stalled, or once was. */
+const StallRow = z.object({ nominationId: Id, stall: Stall.optional() });
 
-const noted = (nominationId: string, stall: Stall | undefined) => ({
+const buildStallItem = (nominationId: string, stall: Stall | undefined) => ({
   ...keys.stall(nominationId),
   nominationId,
   stall,
   ...(stall && {
-    duePK: lists.dueOf("STALLS"),
+    duePK: indexPartitions.dueOf("STALLS"),
     dueSK: `${stallKinds.indexOf(stall.kind)}#${stall.since}#${nominationId}`,
   }),
 });
 
-/** Why nominations do not move, each beside its nomination and listed by how bad it is. */
-export const dynamoStalls = (table: WorkTable): Stalls => {
-  const listed = { index: "byDue", partition: lists.dueOf("STALLS") } as const;
-  const stallsIn = (rows: readonly z.infer<typeof Noted>[]) =>
+/**
+ * Creates the DynamoDB stall store. Each stall is stored in its nomination's partition and indexed
+ * by severity.
+ */
+export const dynamoStalls = (table: WorkTable): StallStore => {
+  const stallsQuery = { index: "byDue", partition: indexPartitions.dueOf("STALLS") } as const;
+  const toStalls = (rows: readonly z.infer<typeof StallRow>[]) =>
     rows.flatMap(({ stall }) => stall ?? []);
 
   return {
-    of: async (ids) => stallsIn(await table.getMany(Noted, ids.map(keys.stall))),
-    all: async () => stallsIn(await table.all(Noted, listed)),
-    worst: async (limit, cursor) => {
-      const { items, next } = await table.query(Noted, { ...listed, limit, cursor });
-      return { items: stallsIn(items), ...(next !== undefined && { next }) };
+    findMany: async (ids) => toStalls(await table.getMany(StallRow, ids.map(keys.stall))),
+    listAll: async () => toStalls(await table.queryAll(StallRow, stallsQuery)),
+    listBySeverity: async (limit, cursor) => {
+      const { items, next } = await table.query(StallRow, { ...stallsQuery, limit, cursor });
+      return { items: toStalls(items), ...(next !== undefined && { next }) };
     },
-    note: async (found) => {
-      await fewAtOnce(found, ({ nominationId, stall }) =>
-        table.write([{ put: noted(nominationId, stall) }]),
+    saveMany: async (updates) => {
+      await mapInBatches(updates, ({ nominationId, stall }) =>
+        table.write([{ put: buildStallItem(nominationId, stall) }]),
       );
     },
   };

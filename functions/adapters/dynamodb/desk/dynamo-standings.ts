@@ -1,59 +1,71 @@
 import * as z from "zod";
 import { Instant } from "../../../../schemas/primitives.ts";
-import { Waiting } from "../../../../schemas/stage.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
-import type { Standings } from "../../../ports/desk.ts";
+import { WaitingCount } from "../../../../schemas/stage.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import type { WaitingCountStore } from "../../../ports/desk.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** Those of a season that wait for the same, by place and days: a row stays small, however many there are. */
-const WaitingRow = Waiting.pick({ seasonId: true, awaited: true }).extend({
+/**
+ * Counts of a season's nominations that wait for the same thing, keyed by location and dates. The
+ * row stays small however many nominations there are.
+ */
+const WaitingRow = WaitingCount.pick({ seasonId: true, awaited: true }).extend({
   at: Instant,
   counts: z.record(z.string(), z.int().positive()),
 });
 type WaitingRow = z.infer<typeof WaitingRow>;
 
-/** How many wait for whom: a row for each stage of a season. */
-export const dynamoStandings = (table: WorkTable): Standings => {
-  const rows = (look: "begun" | "whole") =>
-    table.all(WaitingRow, { partition: keys.waiting(look, "", "").PK });
+/**
+ * Creates the DynamoDB store for counts of waiting nominations, with one row per stage of a season.
+ */
+export const dynamoWaitingCounts = (table: WorkTable): WaitingCountStore => {
+  const loadRows = (sweep: "begun" | "whole") =>
+    table.queryAll(WaitingRow, { partition: keys.waitingCounts(sweep, "", "").PK });
 
   return {
-    waiting: async () => {
-      const found = await rows("whole");
-      const at = found
+    getLatest: async () => {
+      const latestRows = await loadRows("whole");
+      const at = latestRows
         .map((row) => row.at)
         .toSorted()
         .at(-1);
-      return { at, waiting: found.flatMap(waitingIn) };
+      return toSnapshot(at, latestRows);
     },
-    begun: async () => (await rows("begun")).flatMap(waitingIn),
-    keep: async (look, at, waiting) => {
-      const now = rowsOf(at, waiting);
-      const left = (await rows(look)).filter(
-        (row) => !now.some((one) => one.seasonId === row.seasonId && one.awaited === row.awaited),
+    getPartial: async () => (await loadRows("begun")).flatMap(parseCounts),
+    save: async (sweep, at, waiting) => {
+      const currentRows = buildRows(at, waiting);
+      const obsoleteRows = (await loadRows(sweep)).filter(
+        (row) =>
+          !currentRows.some(
+            (current) => current.seasonId === row.seasonId && current.awaited === row.awaited,
+          ),
       );
-      const emptied = left.map((row) => ({ ...row, at, counts: {} }));
-      await fewAtOnce([...now, ...emptied], (row) =>
-        table.write([{ put: { ...keys.waiting(look, row.seasonId, row.awaited), ...row } }]),
+      const emptied = obsoleteRows.map((row) => ({ ...row, at, counts: {} }));
+      await mapInBatches([...currentRows, ...emptied], (row) =>
+        table.write([{ put: { ...keys.waitingCounts(sweep, row.seasonId, row.awaited), ...row } }]),
       );
     },
   };
 };
 
-const waitingIn = ({ seasonId, awaited, counts }: WaitingRow): Waiting[] =>
+const toSnapshot = (at: string | undefined, rows: WaitingRow[]) => ({
+  at,
+  waiting: rows.flatMap(parseCounts),
+});
+const parseCounts = ({ seasonId, awaited, counts }: WaitingRow): WaitingCount[] =>
   Object.entries(counts).map(([key, count]) => {
     const [placeId = "", since = "", due = ""] = key.split(" ");
     return { seasonId, awaited, placeId, since, count, ...(due !== "" && { due }) };
   });
 
-const rowsOf = (at: string, waiting: readonly Waiting[]): WaitingRow[] =>
+const buildRows = (at: string, waiting: readonly WaitingCount[]): WaitingRow[] =>
   [...Map.groupBy(waiting, ({ seasonId, awaited }) => `${seasonId} ${awaited}`).values()].flatMap(
-    (all) => {
-      const [one] = all;
+    (group) => {
+      const [first] = group;
       const counts = Object.fromEntries(
-        all.map(({ placeId, since, due = "", count }) => [`${placeId} ${since} ${due}`, count]),
+        group.map(({ placeId, since, due = "", count }) => [`${placeId} ${since} ${due}`, count]),
       );
-      return one ? [{ seasonId: one.seasonId, awaited: one.awaited, at, counts }] : [];
+      return first ? [{ seasonId: first.seasonId, awaited: first.awaited, at, counts }] : [];
     },
   );

@@ -1,7 +1,7 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, ScanCommand } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
-import { calling } from "../../aws-failure.ts";
+import { callAws } from "../../aws-failure.ts";
 
 /** Selects rows by the beginnings of their keys. */
 type KeyPrefixes = {
@@ -28,7 +28,7 @@ export const tableScanner = (TableName: string): TableScanner => {
         ConsistentRead: true,
         Limit: 1,
       });
-      const { Items = [] } = await calling(client.send(scan));
+      const { Items = [] } = await callAws(client.send(scan));
       return Items.length === 0;
     },
 
@@ -45,7 +45,7 @@ export const tableScanner = (TableName: string): TableScanner => {
           },
           ExclusiveStartKey: startKey,
         });
-        const { Items = [], LastEvaluatedKey } = await calling(client.send(scan));
+        const { Items = [], LastEvaluatedKey } = await callAws(client.send(scan));
         yield Items.map((item) => schema.parse(item));
         startKey = LastEvaluatedKey;
       } while (startKey !== undefined);

@@ -9,25 +9,25 @@ import { Link } from "../../../../schemas/link.ts";
 import { Nomination } from "../../../../schemas/nomination.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { PastAward } from "../../../../schemas/registry.ts";
-import { SessionHead } from "../../../../schemas/session.ts";
+import { SessionSummary } from "../../../../schemas/session.ts";
 import { StageRecord } from "../../../../schemas/stage.ts";
-import { pastAwardOf } from "../../../../schemas/rules/issued-award.rules.ts";
-import { canonical, chained } from "../../../../schemas/values/audit-chain.ts";
+import { buildPastAward } from "../../../../schemas/rules/issued-award.rules.ts";
+import { canonicalJson, chainEntries } from "../../../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { changeListing } from "../dynamo-changes.ts";
-import { stamped } from "../dynamo-links.ts";
-import { moved } from "../dynamo-moved-heads.ts";
-import { listing } from "../dynamo-nominations.ts";
-import { Opened } from "../dynamo-sessions.ts";
-import { digest, type Key, keys } from "../keys.ts";
-import type { EllipticSigner } from "../../kms/kms-elliptic-key.ts";
-import { beginning, seatLogEnd } from "../registry/dynamo-seat-log.ts";
-import { loadingInto } from "../registry/load-registry-file.ts";
-import { keyOfAward } from "../registry/registry-writes.ts";
-import { stageSumWrites } from "../report-sums.ts";
-import type { Write } from "../table-writes.ts";
+import { buildChangeFeedKeys } from "../dynamo-changes.ts";
+import { signedFields } from "../dynamo-links.ts";
+import { buildChainHeadWrite } from "../dynamo-moved-heads.ts";
+import { buildIndexKeys } from "../dynamo-nominations.ts";
+import { BodySessionsRow } from "../dynamo-sessions.ts";
+import { sha256Hex, type ItemKey, keys } from "../keys.ts";
+import type { RecordSigner } from "../../kms/kms-elliptic-key.ts";
+import { buildInitialEvent, loadSeatLogHead } from "../registry/dynamo-seat-log.ts";
+import { createRegistryImporter } from "../registry/load-registry-file.ts";
+import { buildAwardKey } from "../registry/registry-writes.ts";
+import { buildStageSumWrites } from "../report-sums.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import type { TableScanner } from "./scan-table.ts";
 
@@ -35,7 +35,7 @@ export type MigrationContext = {
   readonly table: WorkTable;
   readonly scanner: TableScanner;
   readonly clock: Clock;
-  readonly signAccess: EllipticSigner;
+  readonly signAccess: RecordSigner;
   /** See `MigrateDataInput`. */
   readonly firstUpgrade: boolean;
 };
@@ -46,8 +46,8 @@ export const signLinks = async (context: MigrationContext): Promise<void> => {
   if (!firstUpgrade) return;
   for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {
     const unsigned = links.filter(({ stamp }) => stamp === undefined);
-    await fewAtOnce(unsigned, async (link) => {
-      const stamp = await signAccess(stamped(link));
+    await mapInBatches(unsigned, async (link) => {
+      const stamp = await signAccess(signedFields(link));
       await table.write([{ at: keys.link(link.hash), set: { stamp }, when: "present" }]);
     });
   }
@@ -55,25 +55,25 @@ export const signLinks = async (context: MigrationContext): Promise<void> => {
 
 /** Loading any file, even an empty one, rebuilds the registry's indexes and sums when their layout is outdated. */
 export const indexRegistry = ({ table, clock }: MigrationContext): Promise<void> =>
-  loadingInto(table, clock)(RegistryFile.parse({}));
+  createRegistryImporter(table, clock)(RegistryFile.parse({}));
 
 /** Format 1 had no log of seats. Without a first entry, verification would report every seat as unlogged. */
 export const beginSeatLog = async ({ table, clock }: MigrationContext): Promise<void> => {
-  const end = await seatLogEnd(table);
+  const end = await loadSeatLogHead(table);
   if (end.version > 0) return;
-  const events = chained(
+  const events = chainEntries(
     { eventCount: 0, chainHead: end.chainHead },
-    [await beginning(table, clock.now())],
-    digest,
+    [await buildInitialEvent(table, clock.now())],
+    sha256Hex,
   );
   await table.write(
-    events.flatMap((event): Write[] => [
+    events.flatMap((event): TableWrite[] => [
       {
-        put: { ...keys.seatLogEnd(), version: event.number, chainHead: event.hash },
+        put: { ...keys.seatLogHead(), version: event.number, chainHead: event.hash },
         when: "absent",
       },
       { put: { ...keys.seatEvent(event.number), ...event }, when: "absent" },
-      moved({ kind: "seats", id: "seats", count: event.number, head: event.hash }),
+      buildChainHeadWrite({ kind: "seats", id: "seats", count: event.number, head: event.hash }),
     ]),
   );
 };
@@ -82,11 +82,11 @@ export const beginSeatLog = async ({ table, clock }: MigrationContext): Promise<
 export const indexNominations = async ({ table, scanner }: MigrationContext): Promise<void> => {
   for await (const page of scanner.pages(Nomination, { PK: "NOMINATION#", SK: "NOMINATION" })) {
     const open = page.filter(({ state }) => state !== "closed");
-    await fewAtOnce(open, async (nomination) => {
+    await mapInBatches(open, async (nomination) => {
       const { id, version } = nomination;
       try {
         await table.write([
-          { at: keys.nomination(id), set: listing(nomination), when: { version } },
+          { at: keys.nomination(id), set: buildIndexKeys(nomination), when: { version } },
         ]);
       } catch (error) {
         // A nomination that was saved since the scan already has the new index keys.
@@ -101,8 +101,8 @@ const IndexedEvent = NominationEvent.extend({ placePK: z.string().optional() });
 /** Adds old events to the change feed. */
 export const indexEvents = async ({ table, scanner }: MigrationContext): Promise<void> => {
   for await (const events of scanner.pages(IndexedEvent, { PK: "NOMINATION#", SK: "EVENT#" })) {
-    await fewAtOnce(events, async (event) => {
-      const set = changeListing(event);
+    await mapInBatches(events, async (event) => {
+      const set = buildChangeFeedKeys(event);
       if (event.placePK !== undefined || set.placePK === undefined) return;
       await table.write([
         { at: keys.event(event.nominationId, event.number), set, when: "present" },
@@ -115,17 +115,17 @@ const SessionRow = z.looseObject({ SK: z.string() });
 
 /** Without the list of a body's sessions, the desk could open a second vote on the same nominees. */
 export const indexSessions = async ({ table, scanner }: MigrationContext): Promise<void> => {
-  const sessions: SessionHead[] = [];
+  const sessions: SessionSummary[] = [];
   for await (const rows of scanner.pages(SessionRow, { PK: "SESSION#", SK: "SESSION" })) {
     sessions.push(
-      ...rows.filter(({ SK }) => SK === "SESSION").map((row) => SessionHead.parse(row)),
+      ...rows.filter(({ SK }) => SK === "SESSION").map((row) => SessionSummary.parse(row)),
     );
   }
   // Newest first, because each is put in front of those that are listed already.
   sessions.sort((one, other) => other.opensAt.localeCompare(one.opensAt));
   for (const { id, seasonId, body, clusterId } of sessions) {
-    const key = keys.opened(seasonId, body, clusterId);
-    const listed = await table.get(Opened, key);
+    const key = keys.bodySessions(seasonId, body, clusterId);
+    const listed = await table.get(BodySessionsRow, key);
     if (listed?.sessionIds.includes(id)) continue;
     await table.write([
       {
@@ -142,7 +142,7 @@ export const indexSessions = async ({ table, scanner }: MigrationContext): Promi
 
 /** Computes the processing-time report's totals. Totals are replaced, not added to, so a rerun counts nothing twice. */
 export const sumStages = async ({ table, scanner }: MigrationContext): Promise<void> => {
-  const totals = new Map<string, { labels: Key; counts: Record<string, number> }>();
+  const totals = new Map<string, { labels: ItemKey; counts: Record<string, number> }>();
   for await (const stages of scanner.pages(StageRecord, { PK: "NOMINATION#", SK: "STAGE#" })) {
     const byNomination = Map.groupBy(stages, ({ nominationId }) => nominationId);
     const nominations = await table.getMany(
@@ -151,19 +151,19 @@ export const sumStages = async ({ table, scanner }: MigrationContext): Promise<v
     );
     const additions = nominations
       .flatMap((one) =>
-        (byNomination.get(one.id) ?? []).flatMap((stage) => stageSumWrites(one, stage)),
+        (byNomination.get(one.id) ?? []).flatMap((stage) => buildStageSumWrites(one, stage)),
       )
       .filter((write) => "set" in write);
     for (const { at, set, add = {} } of additions) {
-      const counts = totals.get(canonical(at))?.counts ?? {};
+      const counts = totals.get(canonicalJson(at))?.counts ?? {};
       for (const [name, count] of Object.entries(add)) counts[name] = (counts[name] ?? 0) + count;
-      totals.set(canonical(at), {
+      totals.set(canonicalJson(at), {
         labels: { ...set, ...at },
         counts,
       });
     }
   }
-  await fewAtOnce([...totals.values()], ({ labels, counts }) =>
+  await mapInBatches([...totals.values()], ({ labels, counts }) =>
     table.write([{ put: { ...counts, ...labels } }]),
   );
 };
@@ -174,10 +174,10 @@ export const markIssuedAwards = async ({ table, scanner }: MigrationContext): Pr
     const issued = decisions.flatMap((decision) => {
       const { number, date, awardees } = decision;
       if (number === undefined || date === undefined) return [];
-      return awardees.map((awardee) => pastAwardOf({ ...decision, number, date }, awardee));
+      return awardees.map((awardee) => buildPastAward({ ...decision, number, date }, awardee));
     });
-    await fewAtOnce(issued, async (award) => {
-      const at = keyOfAward(award);
+    await mapInBatches(issued, async (award) => {
+      const at = buildAwardKey(award);
       const stored = await table.get(PastAward, at);
       if (!stored || stored.decidedHere || stored.citation !== award.citation) return;
       await table.write([{ at, set: { decidedHere: true }, when: "present" }]);

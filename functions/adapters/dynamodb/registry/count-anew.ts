@@ -1,154 +1,171 @@
 import { Decision } from "../../../../schemas/decision.ts";
-import { Nominated } from "../../../../schemas/nomination.ts";
+import { ReportedNomination } from "../../../../schemas/nomination.ts";
 import type { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { Organisation, PastAward, Season } from "../../../../schemas/registry.ts";
 import { AwardSum, GrantSum, NominationSum } from "../../../../schemas/report-sums.ts";
-import { canonical } from "../../../../schemas/values/audit-chain.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
 import {
-  awardHistory,
-  lineOf,
-  namesOf,
-  standing,
+  selectNomineeAwards,
+  organisationLineage,
+  lineageNames,
+  classifyNominee,
 } from "../../../../schemas/rules/award-history.rules.ts";
 import {
-  awardSumsOf,
-  emptied,
-  placeOfSum,
-  sumsOf,
+  aggregateAwards,
+  zeroNominationSum,
+  awardSumKey,
+  aggregateNominations,
 } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import {
-  addedTogether,
-  grantSumsOf,
-  placeOfGrant,
-  withCounts,
+  mergeGrantSums,
+  grantSumDeltas,
+  grantSumKey,
+  mapGrantCounts,
 } from "../../../../schemas/rules/result-sums.rules.ts";
-import { placeOfNominee } from "../dynamo-nominations.ts";
+import { buildNomineeNameKeys } from "../dynamo-nominations.ts";
 import { dynamoSessions } from "../dynamo-sessions.ts";
-import { type Key, keys, lists } from "../keys.ts";
-import { comparedWrites } from "../report-sums.ts";
-import type { Write } from "../table-writes.ts";
+import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { buildComparisonWrites } from "../report-sums.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { keyOfAward } from "./registry-writes.ts";
+import { buildAwardKey } from "./registry-writes.ts";
 
-/** Where nominees are found, their sums, and what sessions say of scores, for data of before they were kept. */
-export const nominationsAnew = async (table: WorkTable): Promise<Write[]> => {
-  const seasons = await table.all(Season, {
+/**
+ * Builds the writes that backfill the nominee name index, the nomination totals and the sessions'
+ * score comparisons.
+ */
+export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrite[]> => {
+  const seasons = await table.queryAll(Season, {
     index: "byPlace",
-    partition: lists.placeOfSeasons(),
+    partition: indexPartitions.placeOfSeasons(),
   });
-  const found = await fewAtOnce(seasons, ({ id }) =>
-    table.all(Nominated, { partition: keys.season(id).PK, prefix: "NOMINATED#" }),
+  const batches = await mapInBatches(seasons, ({ id }) =>
+    table.queryAll(ReportedNomination, { partition: keys.season(id).PK, prefix: "NOMINATED#" }),
   );
-  const known = await withPredecessors(
+  const organisationsById = await loadWithPredecessors(
     table,
-    found.flat().map(({ nominee }) => nominee.organisationId),
+    batches.flat().map(({ nominee }) => nominee.organisationId),
   );
-  const awards = await fewAtOnce([...known.keys()], (id) =>
-    table.all(PastAward, { partition: keys.organisation(id).PK, prefix: "AWARD#" }),
+  const awards = await mapInBatches([...organisationsById.keys()], (id) =>
+    table.queryAll(PastAward, { partition: keys.organisation(id).PK, prefix: "AWARD#" }),
   );
   const yearOf = new Map(seasons.map(({ id, year }) => [id, year]));
-  const counted = found.flat().map((one): Nominated => {
-    const line = lineOf(one.nominee.organisationId, known);
-    const had = awards.flat().filter((award) => line.some(({ id }) => id === award.organisationId));
-    const history = awardHistory(one.nominee, had, namesOf(line));
-    return { standing: standing(history, yearOf.get(one.seasonId) ?? 0, line[0]), ...one };
+  const counted = batches.flat().map((entry): ReportedNomination => {
+    const lineage = organisationLineage(entry.nominee.organisationId, organisationsById);
+    const lineageAwards = awards
+      .flat()
+      .filter((award) => lineage.some(({ id }) => id === award.organisationId));
+    const history = selectNomineeAwards(entry.nominee, lineageAwards, lineageNames(lineage));
+    return {
+      standing: classifyNominee(history, yearOf.get(entry.seasonId) ?? 0, lineage[0]),
+      ...entry,
+    };
   });
-  const before = await table.all(NominationSum, { partition: keys.nominationSum("", "", "").PK });
+  const before = await table.queryAll(NominationSum, {
+    partition: keys.nominationSum("", "", "").PK,
+  });
   return [
-    ...found.flat().flatMap((one): Write[] => {
-      const set = placeOfNominee(one);
-      return "queuePK" in set ? [{ at: keys.nominated(one.seasonId, one.id), set }] : [];
+    ...batches.flat().flatMap((entry): TableWrite[] => {
+      const set = buildNomineeNameKeys(entry);
+      return "queuePK" in set ? [{ at: keys.nominated(entry.seasonId, entry.id), set }] : [];
     }),
-    ...inPlaceOf(before.map(emptied), sumsOf(counted), ({ seasonId, award, allianceId }) =>
-      keys.nominationSum(seasonId, award, allianceId),
+    ...buildReplacementWrites(
+      before.map(zeroNominationSum),
+      aggregateNominations(counted),
+      ({ seasonId, award, allianceId }) => keys.nominationSum(seasonId, award, allianceId),
     ),
-    ...(await announced(table, seasons)).flatMap(comparedWrites),
+    ...(await loadAnnouncedSessions(table, seasons)).flatMap(buildComparisonWrites),
   ];
 };
 
-/** The sums of what decisions granted, for those of before they were kept. */
-export const grantsAnew = async (table: WorkTable): Promise<Write[]> => {
-  const seasons = await table.all(Season, {
+/** Builds the writes that recompute the totals of awards granted by numbered decisions. */
+export const rebuildGrantSums = async (table: WorkTable): Promise<TableWrite[]> => {
+  const seasons = await table.queryAll(Season, {
     index: "byPlace",
-    partition: lists.placeOfSeasons(),
+    partition: indexPartitions.placeOfSeasons(),
   });
-  const found = await fewAtOnce(seasons, ({ id }) =>
-    table.all(Decision, { index: "byPlace", partition: lists.placeOfDecisions(id) }),
+  const batches = await mapInBatches(seasons, ({ id }) =>
+    table.queryAll(Decision, { index: "byPlace", partition: indexPartitions.placeOfDecisions(id) }),
   );
-  const numbered = found.flat().filter(({ number }) => number !== undefined);
+  const numbered = batches.flat().filter(({ number }) => number !== undefined);
   const ids = numbered.flatMap(({ awardees }) =>
     awardees.map(({ nominee }) => nominee.organisationId),
   );
   const organisations = await table.getMany(Organisation, [...new Set(ids)].map(keys.organisation));
-  const before = await table.all(GrantSum, { partition: keys.grantSum("").PK });
-  return inPlaceOf(
-    before.map((sum) => withCounts(sum, () => 0)),
-    addedTogether(numbered.flatMap((decision) => grantSumsOf(decision, organisations))),
-    (sum) => keys.grantSum(placeOfGrant(sum)),
+  const before = await table.queryAll(GrantSum, { partition: keys.grantSum("").PK });
+  return buildReplacementWrites(
+    before.map((sum) => mapGrantCounts(sum, () => 0)),
+    mergeGrantSums(numbered.flatMap((decision) => grantSumDeltas(decision, organisations))),
+    (sum) => keys.grantSum(grantSumKey(sum)),
   );
 };
 
-/** The sums of awards of the years of which a data file has some, and of other years. */
-export const awardsAnew = async (
+/**
+ * Builds the writes that recompute the award totals for the years in a data file, and for
+ * `extraYears`.
+ */
+export const rebuildAwardSums = async (
   table: WorkTable,
   { pastAwards, organisations }: RegistryFile,
-  others: readonly number[],
-): Promise<Write[]> => {
-  const years = [...new Set([...others, ...pastAwards.map(({ year }) => year)])];
+  extraYears: readonly number[],
+): Promise<TableWrite[]> => {
+  const years = [...new Set([...extraYears, ...pastAwards.map(({ year }) => year)])];
   if (years.length === 0) return [];
-  const all = new Map(
-    [...(await awardsOf(table, years)), ...pastAwards].map((one) => [
-      canonical(keyOfAward(one)),
-      one,
+  const awardsByKey = new Map(
+    [...(await loadAwards(table, years)), ...pastAwards].map((entry) => [
+      canonicalJson(buildAwardKey(entry)),
+      entry,
     ]),
   );
-  const ids = [...new Set([...all.values()].map(({ organisationId }) => organisationId))];
+  const ids = [...new Set([...awardsByKey.values()].map(({ organisationId }) => organisationId))];
   const registered = await table.getMany(Organisation, ids.map(keys.organisation));
-  const sums = awardSumsOf([...all.values()], [...registered, ...organisations]);
-  const before = await table.all(AwardSum, { partition: keys.awardSum("").PK });
-  return inPlaceOf(
+  const sums = aggregateAwards([...awardsByKey.values()], [...registered, ...organisations]);
+  const before = await table.queryAll(AwardSum, { partition: keys.awardSum("").PK });
+  return buildReplacementWrites(
     before.flatMap((sum) => (years.includes(sum.year) ? [{ ...sum, awarded: 0 }] : [])),
     sums,
-    (sum) => keys.awardSum(placeOfSum(sum)),
+    (sum) => keys.awardSum(awardSumKey(sum)),
   );
 };
 
-/** Whoever loads a registry may not remove anything: what is no sum any more comes to nothing. */
-const inPlaceOf = <Sum extends object>(
+/** The import has no permission to delete, so obsolete totals are overwritten with zeros. */
+const buildReplacementWrites = <Sum extends object>(
   earlier: readonly Sum[],
-  now: readonly Sum[],
-  keyOf: (sum: Sum) => Key,
-): Write[] => {
-  const rows = new Map([...earlier, ...now].map((sum) => [keyOf(sum).SK, sum]));
+  current: readonly Sum[],
+  keyOf: (sum: Sum) => ItemKey,
+): TableWrite[] => {
+  const rows = new Map([...earlier, ...current].map((sum) => [keyOf(sum).SK, sum]));
   return [...rows.values()].map((sum) => ({ put: { ...keyOf(sum), ...sum } }));
 };
 
-const awardsOf = async (table: WorkTable, years: readonly number[]): Promise<PastAward[]> => {
-  const found = await fewAtOnce(years, (year) =>
-    table.all(PastAward, { index: "byPlace", partition: lists.placeOfAwards(year) }),
+const loadAwards = async (table: WorkTable, years: readonly number[]): Promise<PastAward[]> => {
+  const batches = await mapInBatches(years, (year) =>
+    table.queryAll(PastAward, { index: "byPlace", partition: indexPartitions.placeOfAwards(year) }),
   );
-  return found.flat();
+  return batches.flat();
 };
 
-const announced = async (table: WorkTable, seasons: readonly Season[]) => {
+const loadAnnouncedSessions = async (table: WorkTable, seasons: readonly Season[]) => {
   const sessions = dynamoSessions(table);
-  const heads = (await fewAtOnce(seasons, ({ id }) => sessions.ofSeason(id))).flat();
+  const heads = (await mapInBatches(seasons, ({ id }) => sessions.listBySeason(id))).flat();
   const ended = heads.filter(({ state }) => state === "announced");
-  const found = await fewAtOnce(ended, ({ id }) => sessions.find(id));
-  return found.filter((session) => session !== undefined);
+  const batches = await mapInBatches(ended, ({ id }) => sessions.find(id));
+  return batches.filter((session) => session !== undefined);
 };
 
-const withPredecessors = async (
+const loadWithPredecessors = async (
   table: WorkTable,
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, Organisation>> => {
-  const known = new Map<string, Organisation>();
-  let wanted = [...new Set(ids)];
-  while (wanted.length > 0) {
-    const found = await table.getMany(Organisation, wanted.map(keys.organisation));
-    for (const one of found) known.set(one.id, one);
-    wanted = found.flatMap(({ predecessors }) => predecessors).filter((id) => !known.has(id));
+  const organisationsById = new Map<string, Organisation>();
+  let pendingIds = [...new Set(ids)];
+  while (pendingIds.length > 0) {
+    const batches = await table.getMany(Organisation, pendingIds.map(keys.organisation));
+    for (const entry of batches) organisationsById.set(entry.id, entry);
+    pendingIds = batches
+      .flatMap(({ predecessors }) => predecessors)
+      .filter((id) => !organisationsById.has(id));
   }
-  return known;
+  return organisationsById;
 };

@@ -1,34 +1,41 @@
 import { Person, PersonRole } from "../../../../schemas/registry.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { decides, writeSeats } from "../../../../schemas/rules/seat-log.rules.ts";
+import { isDecidingRole, serialiseSeats } from "../../../../schemas/rules/seat-log.rules.ts";
 import type { Registry } from "../../../ports/registry.ts";
-import type { SeatWord } from "../../../ports/seat-log.ts";
+import type { SeatChangeContext } from "../../../ports/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import { mailWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
 import type { WorkTable } from "../work-table.ts";
-import { proposalWrite } from "./dynamo-seat-changes.ts";
-import { writeLogged } from "./dynamo-seat-log.ts";
-import { keyOfRole, personWrite, seatWrites } from "./registry-writes.ts";
+import { buildProposalWrite } from "./dynamo-seat-changes.ts";
+import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildSeatKey, buildPersonWrite, buildSeatWrites } from "./registry-writes.ts";
 
-/** How somebody's holding of a seat ends: passed on to the next, or with nobody to follow. */
-export const dynamoHoldings = (
+/** Creates the registry's methods that end a seat holder's term, with or without a successor. */
+export const createSeatTermMethods = (
   table: WorkTable,
   clock: Clock,
-): Pick<Registry, "endSeat" | "handOver"> => {
-  const person = (id: string) => table.get(Person, keys.person(id));
+): Pick<Registry, "endSeat" | "handOverSeat"> => {
+  const findPerson = (id: string) => table.get(Person, keys.person(id));
 
   return {
-    handOver: (from, to, successor, { actor, facts, proposal, mails, precondition } = bySystem) =>
-      writeLogged(
+    handOverSeat: (
+      from,
+      to,
+      successor,
+      { actor, facts, proposal, mails, precondition } = systemContext,
+    ) =>
+      writeWithSeatLog(
         table,
         async () => {
           const stored = await table.get(PersonRole, keys.seat(from, from.from, from.personId));
           if (stored?.until !== undefined && stored.until < to.from)
-            throw new IllegalMove("passed on");
-          const before = decides(to.role) ? await person(from.personId) : undefined;
-          const seats = before && [
-            { ...from, email: before.email },
+            throw new IllegalMove(
+              `Seat ${from.role} at ${from.organisationId} was already handed over`,
+            );
+          const predecessor = isDecidingRole(to.role) ? await findPerson(from.personId) : undefined;
+          const seats = predecessor && [
+            { ...from, email: predecessor.email },
             { ...to, email: successor.email },
           ];
           return {
@@ -36,29 +43,31 @@ export const dynamoHoldings = (
               kind: "passed",
               at: clock.now(),
               actor,
-              facts: { ...facts, ...(seats && { seats: writeSeats(seats) }) },
+              facts: { ...facts, ...(seats && { seats: serialiseSeats(seats) }) },
             },
             writes: [
-              ...seatWrites(from),
-              ...seatWrites(to),
-              personWrite(successor),
-              ...(proposal ? [proposalWrite(proposal)] : []),
-              ...mailWrites(mails ?? [], clock.now()),
+              ...buildSeatWrites(from),
+              ...buildSeatWrites(to),
+              buildPersonWrite(successor),
+              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildOutboxWrites(mails ?? [], clock.now()),
             ],
           };
         },
         precondition,
       ),
-    endSeat: (held, { actor, facts, proposal, mails = [], precondition }) =>
-      writeLogged(
+    endSeat: (seat, { actor, facts, proposal, mails = [], precondition }) =>
+      writeWithSeatLog(
         table,
         async () => {
-          const stored = await table.get(PersonRole, keyOfRole(held));
-          const { until = "" } = held;
+          const stored = await table.get(PersonRole, buildSeatKey(seat));
+          const { until = "" } = seat;
           if (!stored || (stored.until !== undefined && stored.until <= until))
-            throw new IllegalMove("ended before");
-          const holder = decides(held.role) ? await person(held.personId) : undefined;
-          const seats = holder && writeSeats([{ ...held, email: holder.email }]);
+            throw new IllegalMove(
+              `Seat ${seat.role} at ${seat.organisationId} was not found or has already ended`,
+            );
+          const holder = isDecidingRole(seat.role) ? await findPerson(seat.personId) : undefined;
+          const seats = holder && serialiseSeats([{ ...seat, email: holder.email }]);
           return {
             event: {
               kind: "ended",
@@ -67,9 +76,9 @@ export const dynamoHoldings = (
               facts: { ...facts, ...(seats !== undefined && { seats }) },
             },
             writes: [
-              ...seatWrites(held),
-              ...(proposal ? [proposalWrite(proposal)] : []),
-              ...mailWrites(mails, clock.now()),
+              ...buildSeatWrites(seat),
+              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildOutboxWrites(mails, clock.now()),
             ],
           };
         },
@@ -78,4 +87,4 @@ export const dynamoHoldings = (
   };
 };
 
-const bySystem: SeatWord = { actor: { kind: "system" }, facts: {} };
+const systemContext: SeatChangeContext = { actor: { kind: "system" }, facts: {} };

@@ -1,70 +1,84 @@
 import { Organisation } from "../../../../schemas/registry.ts";
-import { dayBefore, dayOf, inForce } from "../../../../schemas/values/dates.ts";
+import { dayBefore, toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { isToCome } from "../../../../schemas/rules/merger.rules.ts";
-import type { KeptRows, Registry } from "../../../ports/registry.ts";
-import type { SeatWord } from "../../../ports/seat-log.ts";
+import { isPendingMerger } from "../../../../schemas/rules/merger.rules.ts";
+import type { RegistryRows, Registry } from "../../../ports/registry.ts";
+import type { SeatChangeContext } from "../../../ports/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import { mailWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
 import type { WorkTable } from "../work-table.ts";
-import { proposalWrite } from "./dynamo-seat-changes.ts";
-import { writeLogged } from "./dynamo-seat-log.ts";
-import { keptWrites } from "./load-registry-file.ts";
-import { Seats } from "./registry-writes.ts";
+import { buildProposalWrite } from "./dynamo-seat-changes.ts";
+import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildEditedRowWrites } from "./load-registry-file.ts";
+import { SeatListRow } from "./registry-writes.ts";
 
-/** Mergers of alliances. One that was taken back leaves an alliance that never stands. */
-export const dynamoMergers = (
+/**
+ * Creates the registry's methods that merge alliances. A cancelled merger leaves an alliance record
+ * that is never in force.
+ */
+export const createMergerMethods = (
   table: WorkTable,
   clock: Clock,
-): Pick<Registry, "merge" | "unmerge"> => {
+): Pick<Registry, "mergeAlliances" | "cancelMerger"> => {
   const write = (
     kind: "merged" | "unmerged",
-    { actor, facts, proposal, mails = [], precondition }: SeatWord,
-    change: () => Promise<KeptRows>,
+    { actor, facts, proposal, mails = [], precondition }: SeatChangeContext,
+    change: () => Promise<RegistryRows>,
   ) =>
-    writeLogged(
+    writeWithSeatLog(
       table,
       async () => {
         const at = clock.now();
         return {
           event: { kind, at, actor, facts },
           writes: [
-            ...keptWrites(await change()),
-            ...(proposal ? [proposalWrite(proposal)] : []),
-            ...mailWrites(mails, at),
+            ...buildEditedRowWrites(await change()),
+            ...(proposal ? [buildProposalWrite(proposal)] : []),
+            ...buildOutboxWrites(mails, at),
           ],
         };
       },
       precondition,
     );
-  const beforeOf = ({ predecessors }: Organisation) =>
+  const loadPredecessors = ({ predecessors }: Organisation) =>
     table.getMany(Organisation, predecessors.map(keys.organisation));
 
   return {
-    merge: (heir, word) =>
-      write("merged", word, async () => {
-        const standing = (await beforeOf(heir)).filter(({ until }) => until === undefined);
-        if (standing.length < heir.predecessors.length) throw new IllegalMove("merged before");
-        const until = dayBefore(heir.from);
-        return { organisations: [heir, ...standing.map((one) => ({ ...one, until }))] };
-      }),
-    unmerge: (id, word) =>
-      write("unmerged", word, async () => {
-        const today = dayOf(clock.now());
-        const heir = await table.get(Organisation, keys.organisation(id));
-        if (!heir || !isToCome(heir, today)) throw new IllegalMove("no merger is to come");
-        const before = await beforeOf(heir);
-        const seats = (await table.get(Seats, keys.seatsAt(id))) ?? [];
-        const until = dayBefore(heir.from);
+    mergeAlliances: (mergedAlliance, context) =>
+      write("merged", context, async () => {
+        const active = (await loadPredecessors(mergedAlliance)).filter(
+          ({ until }) => until === undefined,
+        );
+        if (active.length < mergedAlliance.predecessors.length)
+          throw new IllegalMove(
+            `A predecessor of alliance ${mergedAlliance.id} is missing, has ended or has already merged`,
+          );
+        const until = dayBefore(mergedAlliance.from);
         return {
           organisations: [
-            { ...heir, predecessors: [], until },
-            ...before.map(({ until: _until, ...one }) => one),
+            mergedAlliance,
+            ...active.map((predecessor) => ({ ...predecessor, until })),
           ],
-          // Whoever was to begin there does not.
+        };
+      }),
+    cancelMerger: (id, context) =>
+      write("unmerged", context, async () => {
+        const today = toLocalDate(clock.now());
+        const mergedAlliance = await table.get(Organisation, keys.organisation(id));
+        if (!mergedAlliance || !isPendingMerger(mergedAlliance, today))
+          throw new IllegalMove(`Alliance ${id} has no pending merger`);
+        const predecessors = await loadPredecessors(mergedAlliance);
+        const seats = (await table.get(SeatListRow, keys.organisationSeats(id))) ?? [];
+        const until = dayBefore(mergedAlliance.from);
+        return {
+          organisations: [
+            { ...mergedAlliance, predecessors: [], until },
+            ...predecessors.map(({ until: _until, ...predecessor }) => predecessor),
+          ],
+          // End the seats that were assigned in the merged alliance.
           roles: seats
-            .filter((seat) => inForce(seat, today) || seat.from > today)
+            .filter((seat) => isInForce(seat, today) || seat.from > today)
             .map((seat) => ({ ...seat, until: dayBefore(today) })),
         };
       }),

@@ -1,47 +1,52 @@
 import { Organisation, PastAward } from "../../../../schemas/registry.ts";
-import { canonical } from "../../../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
-import { awardSumsOf } from "../../../../schemas/rules/fairness-sums.rules.ts";
+import { aggregateAwards } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import { keys } from "../keys.ts";
-import { awardSumWrite } from "../report-sums.ts";
+import { buildAwardSumWrite } from "../report-sums.ts";
 import type { WorkTable } from "../work-table.ts";
-import { keyOfAward, pastAwardWrite } from "./registry-writes.ts";
+import { buildAwardKey, buildPastAwardWrite } from "./registry-writes.ts";
 
-/** Written together, with as many sums at most. */
-const awardsAtOnce = 50;
+/** Awards per transaction. Each may also update one total. */
+const batchSize = 50;
 
-/** What organisations and their people were awarded. */
-export const dynamoPastAwards = (
+/** Creates the registry's methods for the past awards of organisations and their people. */
+export const createPastAwardMethods = (
   table: WorkTable,
-): Pick<Registry, "pastAwards" | "rememberAwards"> => {
-  const remember = async (awards: readonly PastAward[]): Promise<void> => {
+): Pick<Registry, "listPastAwards" | "recordAwards"> => {
+  const recordBatch = async (awards: readonly PastAward[]): Promise<void> => {
     const ids = awards.map(({ organisationId }) => organisationId);
-    const [known, organisations] = await Promise.all([
-      table.getMany(PastAward, awards.map(keyOfAward)),
+    const [existing, organisations] = await Promise.all([
+      table.getMany(PastAward, awards.map(buildAwardKey)),
       table.getMany(Organisation, ids.map(keys.organisation)),
     ]);
-    const counted = new Set(known.map(nameOf));
-    const isNew = (award: PastAward) => !counted.has(nameOf(award));
+    const existingKeys = new Set(existing.map(serialiseKey));
+    const isNew = (award: PastAward) => !existingKeys.has(serialiseKey(award));
     await table.write([
       ...awards.map((award) => ({
-        ...pastAwardWrite({ ...award, decidedHere: true }),
+        ...buildPastAwardWrite({ ...award, decidedHere: true }),
         ...(isNew(award) && { when: "absent" as const }),
       })),
-      ...awardSumsOf(awards.filter(isNew), organisations).map(awardSumWrite),
+      ...aggregateAwards(awards.filter(isNew), organisations).map(buildAwardSumWrite),
     ]);
   };
 
   return {
-    pastAwards: (organisationId) =>
-      table.all(PastAward, { partition: keys.organisation(organisationId).PK, prefix: "AWARD#" }),
-    rememberAwards: async (awards) => {
-      const each = [...new Map(awards.map((award) => [nameOf(award), award])).values()];
-      for (let start = 0; start < each.length; start += awardsAtOnce) {
-        await retryOnConflict(() => remember(each.slice(start, start + awardsAtOnce)));
+    listPastAwards: (organisationId) =>
+      table.queryAll(PastAward, {
+        partition: keys.organisation(organisationId).PK,
+        prefix: "AWARD#",
+      }),
+    recordAwards: async (awards) => {
+      const uniqueAwards = [
+        ...new Map(awards.map((award) => [serialiseKey(award), award])).values(),
+      ];
+      for (let start = 0; start < uniqueAwards.length; start += batchSize) {
+        await retryOnConflict(() => recordBatch(uniqueAwards.slice(start, start + batchSize)));
       }
     },
   };
 };
 
-const nameOf = (award: PastAward): string => canonical(keyOfAward(award));
+const serialiseKey = (award: PastAward): string => canonicalJson(buildAwardKey(award));

@@ -1,53 +1,62 @@
 import { CampaignYear, Pledge, PledgeSum } from "../../../../schemas/pledge.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { plainText } from "../../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../../schemas/values/plain-text.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { keys, lists } from "../keys.ts";
+import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { writeLogged } from "./dynamo-seat-log.ts";
-import { keptWrites } from "./load-registry-file.ts";
+import { writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildEditedRowWrites } from "./load-registry-file.ts";
 
-/** Units on one page of a list. */
 const pageSize = 100;
 
-/** What units registered for the years of campaigns; how many did is added up as they sign. */
-export const dynamoPledges = (
+/**
+ * Creates the registry's methods for campaign years and pledges. An alliance's total is incremented
+ * when a unit signs.
+ */
+export const createPledgeMethods = (
   table: WorkTable,
   clock: Clock,
 ): Pick<
   Registry,
-  "campaignYears" | "keepPledge" | "launch" | "pledges" | "pledgesIn" | "pledgeSums"
+  | "listCampaignYears"
+  | "savePledge"
+  | "launchCampaignYear"
+  | "findPledges"
+  | "listPledgesByAlliance"
+  | "listPledgeSums"
 > => ({
-  campaignYears: async () => {
-    const all = await table.all(CampaignYear, { partition: keys.campaignYear("").PK });
-    return all.toSorted((one, two) => (one.until > two.until ? -1 : 1));
+  listCampaignYears: async () => {
+    const years = await table.queryAll(CampaignYear, { partition: keys.campaignYear("").PK });
+    return years.toSorted((a, b) => (a.until > b.until ? -1 : 1));
   },
-  launch: (year, campaign, word) =>
-    writeLogged(table, async () => {
-      const known = await table.get(CampaignYear, keys.campaignYear(year.id));
-      if (known && (known.pledge !== year.pledge || known.until >= year.until))
-        throw new IllegalMove("open already");
+  launchCampaignYear: (year, campaign, context) =>
+    writeWithSeatLog(table, async () => {
+      const existing = await table.get(CampaignYear, keys.campaignYear(year.id));
+      if (existing && (existing.pledge !== year.pledge || existing.until >= year.until))
+        throw new IllegalMove(
+          `Campaign year ${year.id} is already open until that date or later, or has a different pledge`,
+        );
       return {
-        event: { ...word, kind: known ? "corrected" : "added", at: clock.now() },
+        event: { ...context, kind: existing ? "corrected" : "added", at: clock.now() },
         writes: [
           { put: { ...keys.campaignYear(year.id), ...year } },
-          ...keptWrites({ campaigns: campaign ? [campaign] : [] }),
+          ...buildEditedRowWrites({ campaigns: campaign ? [campaign] : [] }),
         ],
       };
     }),
-  pledges: (of, ids) =>
+  findPledges: (campaignYear, ids) =>
     table.getMany(
       Pledge,
-      ids.map((id) => keys.pledge(of, id)),
+      ids.map((id) => keys.pledge(campaignYear, id)),
     ),
-  keepPledge: async (pledge, before) => {
+  savePledge: async (pledge, before) => {
     const { organisationId, allianceId, name, signed } = pledge;
     const version = (before?.version ?? 0) + 1;
     const put = {
       ...keys.pledge(pledge, organisationId),
-      placePK: lists.placeOfPledges(pledge, allianceId),
-      placeSK: `${plainText(name).slice(0, 200)}#${organisationId}`,
+      placePK: indexPartitions.placeOfPledges(pledge, allianceId),
+      placeSK: `${normaliseForSearch(name).slice(0, 200)}#${organisationId}`,
       ...pledge,
       version,
     };
@@ -60,12 +69,13 @@ export const dynamoPledges = (
       },
     ]);
   },
-  pledgesIn: (of, allianceId, cursor) =>
+  listPledgesByAlliance: (campaignYear, allianceId, cursor) =>
     table.query(Pledge, {
       index: "byPlace",
-      partition: lists.placeOfPledges(of, allianceId),
+      partition: indexPartitions.placeOfPledges(campaignYear, allianceId),
       limit: pageSize,
       cursor,
     }),
-  pledgeSums: (of) => table.all(PledgeSum, { partition: keys.pledgeSum(of, "").PK }),
+  listPledgeSums: (campaignYear) =>
+    table.queryAll(PledgeSum, { partition: keys.pledgeSum(campaignYear, "").PK }),
 });

@@ -1,43 +1,48 @@
 import { SeatEvent } from "../../../../schemas/seat-change.ts";
 import { Organisation, Person, PersonRole } from "../../../../schemas/registry.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import { RegistrySheet, type Unit } from "../../../../schemas/registry-sheet.ts";
-import { inForce } from "../../../../schemas/values/dates.ts";
+import { RegistryImport, type UnitWithOfficers } from "../../../../schemas/registry-sheet.ts";
+import { isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
-import type { RegistrySheets } from "../../../ports/seat-changes.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import type { RegistrySheetStore } from "../../../ports/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { seatLogEnd, writeLogged } from "./dynamo-seat-log.ts";
-import { keys, lists } from "../keys.ts";
-import { listOfRole } from "./registry-writes.ts";
-import { sheetParts, writeSheetOn } from "./sheet-parts.ts";
+import { loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import { buildRoleQuery } from "./registry-writes.ts";
+import { buildSheetPartWrites, applyPendingSheetParts } from "./sheet-parts.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** A list that nobody confirms is gone after that long; one that counts is written long before. */
-const secondsKept = 30 * 86_400;
+/** An unconfirmed import expires after this long. A committed one is fully written long before. */
+const ttlSeconds = 30 * 86_400;
 
-/** Parts are put by this many: a transaction takes 4 MB. */
-const partsAtOnce = 50;
+/** Parts per transaction, which is limited to 4 MB. */
+const batchSize = 50;
 
-/** So many people are not looked up one by one. */
-const asTheyLie = 5_000;
+/** From this many people on, scanning the email index is faster than reading them by key. */
+const indexScanThreshold = 5_000;
 
-/** More events than that since a list was checked are not looked through. */
-const mostNews = 100;
+/**
+ * If more events were logged since validation, the import counts as outdated without checking them.
+ */
+const maxEventsToCheck = 100;
 
-/** Lists of cooperatives in the work table: read for a spreadsheet, kept while one is looked over, then written. */
-export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySheets => {
-  const changedSince = async ({ seen, provinces }: RegistrySheet): Promise<boolean> => {
-    const news = (await seatLogEnd(table)).version - seen;
-    if (news === 0) return false;
-    if (news > mostNews) return true;
-    const { PK: partition } = keys.seatLogEnd();
-    const last = { partition, prefix: "EVENT#", newestFirst: true, limit: news };
-    const { items } = await table.query(SeatEvent, last);
+/**
+ * Creates the DynamoDB store for spreadsheet exports and imports of cooperatives. An import is
+ * stored for review, then committed and written.
+ */
+export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySheetStore => {
+  const hasChangedSince = async ({ seen, provinces }: RegistryImport): Promise<boolean> => {
+    const newEventCount = (await loadSeatLogHead(table)).version - seen;
+    if (newEventCount === 0) return false;
+    if (newEventCount > maxEventsToCheck) return true;
+    const { PK: partition } = keys.seatLogHead();
+    const query = { partition, prefix: "EVENT#", newestFirst: true, limit: newEventCount };
+    const { items } = await table.query(SeatEvent, query);
     const ids = new Set(items.flatMap(({ facts }) => facts["organisation"] ?? []));
     const touched = await table.getMany(Organisation, [...ids].map(keys.organisation));
     return (
-      items.length < news ||
+      items.length < newEventCount ||
       items.some(({ kind }) => kind === "loaded") ||
       touched.some(({ province }) => provinces.includes(province)) ||
       items.some(({ facts }) =>
@@ -46,37 +51,47 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     );
   };
 
-  /** Those of the whole country are read faster as they lie than one by one. */
-  const peopleOf = async (ids: ReadonlySet<string>): Promise<Person[]> => {
-    if (ids.size < asTheyLie) return table.getMany(Person, [...ids].map(keys.person));
-    const found = await fewAtOnce(lists.placesOfEmails(), async (partition) => {
-      const only = Object.keys(Person.shape);
-      const all = await table.all(Person, { index: "byPlace", partition, only });
-      return all.filter(({ id }) => ids.has(id));
+  /** Loads people by id, scanning the email index for nationwide lists. */
+  const loadPeople = async (ids: ReadonlySet<string>): Promise<Person[]> => {
+    if (ids.size < indexScanThreshold) return table.getMany(Person, [...ids].map(keys.person));
+    const batches = await mapInBatches(indexPartitions.placesOfEmails(), async (partition) => {
+      const sheetId = Object.keys(Person.shape);
+      const rows = await table.queryAll(Person, {
+        index: "byPlace",
+        partition,
+        projection: sheetId,
+      });
+      return rows.filter(({ id }) => ids.has(id));
     });
-    const people = found.flat();
-    const known = new Set(people.map(({ id }) => id));
-    // Some lie where they lay before.
-    const others = [...ids].filter((id) => !known.has(id));
-    return [...people, ...(await table.getMany(Person, others.map(keys.person)))];
+    const people = batches.flat();
+    const loadedIds = new Set(people.map(({ id }) => id));
+    // Older rows are not in the sharded email index.
+    const missingIds = [...ids].filter((id) => !loadedIds.has(id));
+    return [...people, ...(await table.getMany(Person, missingIds.map(keys.person)))];
   };
 
-  const unitsOf = async (provinces: readonly string[], day: LocalDate): Promise<Unit[]> => {
+  const listUnits = async (
+    provinces: readonly string[],
+    day: LocalDate,
+  ): Promise<UnitWithOfficers[]> => {
     const [organisations, roles] = await Promise.all([
-      fewAtOnce(provinces, (province) =>
-        table.all(Organisation, {
+      mapInBatches(provinces, (province) =>
+        table.queryAll(Organisation, {
           index: "byPlace",
-          partition: lists.placeOfProvince(province),
-          only: Object.keys(Organisation.shape),
+          partition: indexPartitions.placeOfProvince(province),
+          projection: Object.keys(Organisation.shape),
         }),
       ),
-      table.all(PersonRole, { ...listOfRole("officer"), only: Object.keys(PersonRole.shape) }),
+      table.queryAll(PersonRole, {
+        ...buildRoleQuery("officer"),
+        projection: Object.keys(PersonRole.shape),
+      }),
     ]);
-    const active = organisations.flat().filter((one) => inForce(one, day));
+    const active = organisations.flat().filter((organisation) => isInForce(organisation, day));
     const officers = new Map(active.map(({ id }) => [id, new Set<string>()]));
     for (const role of roles)
-      if (inForce(role, day)) officers.get(role.organisationId)?.add(role.personId);
-    const people = await peopleOf(new Set([...officers.values()].flatMap((all) => [...all])));
+      if (isInForce(role, day)) officers.get(role.organisationId)?.add(role.personId);
+    const people = await loadPeople(new Set([...officers.values()].flatMap((rows) => [...rows])));
     const byId = new Map(people.map((person) => [person.id, person]));
     return active.map((organisation) => ({
       organisation,
@@ -85,33 +100,34 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
   };
 
   return {
-    units: unitsOf,
+    listUnits,
 
-    people: async (emails) => {
-      const wanted = new Set(emails);
-      const places = [...new Set(emails.map(lists.placeOfEmail))];
-      const found = await fewAtOnce(places, async (partition) => {
-        const all = await table.all(Person, { index: "byPlace", partition });
-        return all.filter(({ email }) => wanted.has(email.toLowerCase()));
+    findPeopleByEmail: async (emails) => {
+      const emailSet = new Set(emails);
+      const partitions = [...new Set(emails.map(indexPartitions.placeOfEmail))];
+      const batches = await mapInBatches(partitions, async (partition) => {
+        const rows = await table.queryAll(Person, { index: "byPlace", partition });
+        return rows.filter(({ email }) => emailSet.has(email.toLowerCase()));
       });
-      return found.flat();
+      return batches.flat();
     },
 
-    keep: async (sheet, changes) => {
-      const ttl = Math.floor(Date.parse(sheet.at) / 1000) + secondsKept;
-      const parts = sheetParts(sheet.id, changes, { at: sheet.at, ttl });
-      for (let at = 0; at < parts.length; at += partsAtOnce)
-        await table.write(parts.slice(at, at + partsAtOnce));
+    save: async (sheet, changes) => {
+      const ttl = Math.floor(Date.parse(sheet.at) / 1000) + ttlSeconds;
+      const parts = buildSheetPartWrites(sheet.id, changes, { at: sheet.at, ttl });
+      for (let offset = 0; offset < parts.length; offset += batchSize)
+        await table.write(parts.slice(offset, offset + batchSize));
       await table.write([{ put: { ...keys.sheet(sheet.id), ttl, ...sheet, state: "checked" } }]);
     },
 
-    find: (id) => table.get(RegistrySheet, keys.sheet(id)),
+    find: (id) => table.get(RegistryImport, keys.sheet(id)),
 
-    count: (sheet, word) =>
-      writeLogged(table, async () => {
-        if (await changedSince(sheet)) throw new IllegalMove("the registry has changed");
+    commit: (sheet, event) =>
+      writeWithSeatLog(table, async () => {
+        if (await hasChangedSince(sheet))
+          throw new IllegalMove(`Registry has changed since import ${sheet.id} was validated`);
         return {
-          event: { ...word, at: clock.now() },
+          event: { ...event, at: clock.now() },
           sheet: sheet.id,
           writes: [
             { set: { state: "counted" }, at: keys.sheet(sheet.id), when: { state: "checked" } },
@@ -119,11 +135,11 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
         };
       }),
 
-    writeOn: async (seconds, only) => {
-      const end = performance.now() + seconds * 1000;
-      const { sheet } = await seatLogEnd(table);
-      if (sheet === undefined || (only ?? sheet) !== sheet) return 1;
-      return writeSheetOn(table, sheet, () => performance.now() < end);
+    resumeImport: async (seconds, sheetId) => {
+      const deadline = performance.now() + seconds * 1000;
+      const { sheet } = await loadSeatLogHead(table);
+      if (sheet === undefined || (sheetId ?? sheet) !== sheet) return 1;
+      return applyPendingSheetParts(table, sheet, () => performance.now() < deadline);
     },
   };
 };

@@ -1,43 +1,49 @@
 import { VoteRegulation } from "../../../../schemas/vote-regulation.ts";
-import { dayOf } from "../../../../schemas/values/dates.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { standsAgainst } from "../../../../schemas/rules/regulation-conflicts.rules.ts";
+import { findRegulationConflict } from "../../../../schemas/rules/regulation-conflicts.rules.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import { mailWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
 import type { WorkTable } from "../work-table.ts";
-import { proposalWrite } from "./dynamo-seat-changes.ts";
-import { writeLogged } from "./dynamo-seat-log.ts";
+import { buildProposalWrite } from "./dynamo-seat-changes.ts";
+import { writeWithSeatLog } from "./dynamo-seat-log.ts";
 
-/** Regulations that were entered by hand. A withdrawn one stays, marked, until its number is entered again. */
-export const dynamoRegulations = (
+/**
+ * Creates the registry's methods for manually entered voting regulations. A withdrawn regulation
+ * stays in the table, flagged, until its number is entered again.
+ */
+export const createRegulationMethods = (
   table: WorkTable,
   clock: Clock,
-): Pick<Registry, "regulate" | "regulations"> => {
-  const regulations = async () => {
-    const all = await table.all(VoteRegulation, { partition: keys.regulation("").PK });
-    return all.filter(({ withdrawn }) => !withdrawn);
+): Pick<Registry, "saveRegulation" | "listRegulations"> => {
+  const listRegulations = async () => {
+    const rows = await table.queryAll(VoteRegulation, { partition: keys.regulation("").PK });
+    return rows.filter(({ withdrawn }) => !withdrawn);
   };
   return {
-    regulations,
-    regulate: (regulation, { actor, facts, proposal, mails = [], precondition }) =>
-      writeLogged(
+    listRegulations,
+    saveRegulation: (regulation, { actor, facts, proposal, mails = [], precondition }) =>
+      writeWithSeatLog(
         table,
         async () => {
           const at = clock.now();
-          const standing = await regulations();
-          const known = standing.find(({ id }) => id === regulation.id);
-          const refused = regulation.withdrawn
-            ? known === undefined || known.from <= dayOf(at)
-            : standsAgainst(regulation, standing) !== undefined;
-          if (refused) throw new IllegalMove("the regulations say otherwise");
+          const current = await listRegulations();
+          const existing = current.find(({ id }) => id === regulation.id);
+          const isRejected = regulation.withdrawn
+            ? existing === undefined || existing.from <= toLocalDate(at)
+            : findRegulationConflict(regulation, current) !== undefined;
+          if (isRejected)
+            throw new IllegalMove(
+              `Regulation ${regulation.id} conflicts with another one or cannot be withdrawn`,
+            );
           return {
             event: { kind: regulation.withdrawn ? "withdrawn" : "regulated", at, actor, facts },
             writes: [
               { put: { ...keys.regulation(regulation.id), ...regulation } },
-              ...(proposal ? [proposalWrite(proposal)] : []),
-              ...mailWrites(mails, at),
+              ...(proposal ? [buildProposalWrite(proposal)] : []),
+              ...buildOutboxWrites(mails, at),
             ],
           };
         },

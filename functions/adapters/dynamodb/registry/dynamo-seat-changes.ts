@@ -1,33 +1,37 @@
 import { SeatEvent, SeatProposal } from "../../../../schemas/seat-change.ts";
-import type { SeatChanges } from "../../../ports/seat-changes.ts";
-import { seatEvents, seatLogEnd, writeLogged } from "./dynamo-seat-log.ts";
-import { mailWrites } from "../kept-mail.ts";
-import { keys, lists } from "../keys.ts";
-import type { Write } from "../table-writes.ts";
+import type { SeatChangeStore } from "../../../ports/seat-changes.ts";
+import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
+import { keys, indexPartitions } from "../keys.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** Proposals to change who holds a deciding seat, and the log of all that became of seats. */
-export const dynamoSeatChanges = (table: WorkTable): SeatChanges => ({
+/** Creates the DynamoDB store for the seat log and for proposals to change a deciding seat. */
+export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
   find: (id) => table.get(SeatProposal, keys.seatProposal(id)),
-  waiting: () => table.all(SeatProposal, { index: "byDue", partition: lists.dueOf("SEATS") }),
+  listPending: () =>
+    table.queryAll(SeatProposal, { index: "byDue", partition: indexPartitions.dueOf("SEATS") }),
   save: (proposal, event, mails = [], precondition) => {
-    const writes = [proposalWrite(proposal), ...mailWrites(mails, event.at)];
-    return writeLogged(table, () => Promise.resolve({ event, writes }), precondition);
+    const writes = [buildProposalWrite(proposal), ...buildOutboxWrites(mails, event.at)];
+    return writeWithSeatLog(table, () => Promise.resolve({ event, writes }), precondition);
   },
-  log: async (latest) => {
-    if (latest === undefined) return seatEvents(table);
-    const { PK: partition } = keys.seatLogEnd();
-    const last = { partition, prefix: "EVENT#", newestFirst: true, limit: latest };
-    return (await table.query(SeatEvent, last)).items.toReversed();
+  listEvents: async (latest) => {
+    if (latest === undefined) return loadSeatEvents(table);
+    const { PK: partition } = keys.seatLogHead();
+    const query = { partition, prefix: "EVENT#", newestFirst: true, limit: latest };
+    return (await table.query(SeatEvent, query)).items.toReversed();
   },
-  end: () => seatLogEnd(table),
+  getLogHead: () => loadSeatLogHead(table),
 });
 
-/** A proposal, listed while nobody has answered it. */
-export const proposalWrite = (proposal: SeatProposal): Write => ({
+/**
+ * Builds the write for a seat proposal, with an optimistic lock. It is indexed as pending until it
+ * is answered.
+ */
+export const buildProposalWrite = (proposal: SeatProposal): TableWrite => ({
   put: {
     ...keys.seatProposal(proposal.id),
-    ...(!proposal.answer && { duePK: lists.dueOf("SEATS"), dueSK: proposal.expires }),
+    ...(!proposal.answer && { duePK: indexPartitions.dueOf("SEATS"), dueSK: proposal.expires }),
     ...proposal,
     version: proposal.version + 1,
   },

@@ -2,80 +2,92 @@ import { seatRules } from "../../../../schemas/catalogue/seat-rules.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { Person, PersonRole } from "../../../../schemas/registry.ts";
-import { type NewSeatEvent, SeatEvent, SeatLogEnd } from "../../../../schemas/seat-change.ts";
-import { lookAnew } from "../../../platform/once.ts";
-import { canonical, chained, chainStart } from "../../../../schemas/values/audit-chain.ts";
+import { type NewSeatEvent, SeatEvent, SeatLogHead } from "../../../../schemas/seat-change.ts";
+import { invalidateRequestCache } from "../../../platform/once.ts";
+import {
+  canonicalJson,
+  chainEntries,
+  genesisHash,
+} from "../../../../schemas/values/audit-chain.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import {
-  decides,
-  type HeldSeat,
+  isDecidingRole,
+  type LoggedSeat,
   seatsInLog,
-  writeSeats,
+  serialiseSeats,
 } from "../../../../schemas/rules/seat-log.rules.ts";
 import type { Precondition } from "../../../ports/seat-log.ts";
-import { moved } from "../dynamo-moved-heads.ts";
-import { digest, keys } from "../keys.ts";
-import { listOfRole, Seats } from "./registry-writes.ts";
-import { writeSheetOn } from "./sheet-parts.ts";
-import type { Write } from "../table-writes.ts";
+import { buildChainHeadWrite } from "../dynamo-moved-heads.ts";
+import { sha256Hex, keys } from "../keys.ts";
+import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
+import { applyPendingSheetParts } from "./sheet-parts.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** The events of the log of seats, oldest first. */
-export const seatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
-  table.all(SeatEvent, { partition: keys.seatLogEnd().PK, prefix: "EVENT#" });
+/** Loads all events of the seat log, oldest first. */
+export const loadSeatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
+  table.queryAll(SeatEvent, { partition: keys.seatLogHead().PK, prefix: "EVENT#" });
 
-/** The end of the log of seats; before its first event that of an empty one. */
-export const seatLogEnd = async (table: WorkTable): Promise<SeatLogEnd> =>
-  (await table.get(SeatLogEnd, keys.seatLogEnd())) ?? { version: 0, chainHead: chainStart };
+/** Loads the seat log's version and head hash. An empty log has version 0. */
+export const loadSeatLogHead = async (table: WorkTable): Promise<SeatLogHead> =>
+  (await table.get(SeatLogHead, keys.seatLogHead())) ?? { version: 0, chainHead: genesisHash };
 
 /**
- * Writes something about seats together with the event that tells of it, or neither. Seats change one
- * after the other: whoever comes second reads again, and throws when it cannot be done any more.
+ * Writes a registry change and its seat log event in one transaction. Changes are serialised: if
+ * another is logged first, `change` runs again on fresh data and may throw.
  */
-export const writeLogged = async (
+export const writeWithSeatLog = async (
   table: WorkTable,
   change: () => Promise<{
     readonly event: NewSeatEvent;
-    readonly writes: readonly Write[];
-    /** A list that counts by this event, and is written afterwards. */
+    readonly writes: readonly TableWrite[];
+    /** The id of a spreadsheet import that this event commits. Its rows are written afterwards. */
     readonly sheet?: string;
   }>,
   precondition?: Precondition,
 ): Promise<void> => {
-  // Set just before the write. If the log has not moved since, the conflict lies in the change itself.
+  // Set just before the write. If the log has not advanced since, the conflict is in the change
+  // itself and a retry would not help.
   let logVersion: number | undefined;
   const hasLogMoved = async (): Promise<boolean> =>
-    logVersion !== undefined && (await seatLogEnd(table)).version !== logVersion;
+    logVersion !== undefined && (await loadSeatLogHead(table)).version !== logVersion;
   await retryOnConflict(
     async () => {
       logVersion = undefined;
-      const end = await seatLogEnd(table);
-      if (end.sheet !== undefined) await writeSheetOn(table, end.sheet);
+      const logHead = await loadSeatLogHead(table);
+      if (logHead.sheet !== undefined) await applyPendingSheetParts(table, logHead.sheet);
       if (precondition) {
-        // Cached rows may be older than the end of the log, on which the write is conditional.
-        lookAnew();
+        // Cached rows may be older than the log head, on which the write is conditional.
+        invalidateRequestCache();
         await precondition();
       }
       const { event, writes, sheet } = await change();
-      const first = end.version === 0 ? [await beginning(table, event.at)] : [];
-      const events = chained(
-        { eventCount: end.version, chainHead: end.chainHead },
+      const first = logHead.version === 0 ? [await buildInitialEvent(table, event.at)] : [];
+      const events = chainEntries(
+        { eventCount: logHead.version, chainHead: logHead.chainHead },
         [...first, event],
-        digest,
+        sha256Hex,
       );
       const last = events.at(-1);
-      logVersion = end.version;
+      logVersion = logHead.version;
       await table.write([
         {
-          put: { ...keys.seatLogEnd(), version: last?.number, chainHead: last?.hash, sheet },
-          when: end.version === 0 ? "absent" : { version: end.version },
+          put: { ...keys.seatLogHead(), version: last?.number, chainHead: last?.hash, sheet },
+          when: logHead.version === 0 ? "absent" : { version: logHead.version },
         },
-        ...events.map((one): Write => ({
-          put: { ...keys.seatEvent(one.number), ...one },
+        ...events.map((chainedEvent): TableWrite => ({
+          put: { ...keys.seatEvent(chainedEvent.number), ...chainedEvent },
           when: "absent",
         })),
         ...(last
-          ? [moved({ kind: "seats", id: "seats", count: last.number, head: last.hash })]
+          ? [
+              buildChainHeadWrite({
+                kind: "seats",
+                id: "seats",
+                count: last.number,
+                head: last.hash,
+              }),
+            ]
           : []),
         ...writes,
       ]);
@@ -84,63 +96,70 @@ export const writeLogged = async (
   );
 };
 
-/** What the log of a system begins with that had seats before it had a log. */
-export const beginning = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
+/** Builds the log's first event, which records the deciding seats that existed before the log. */
+export const buildInitialEvent = async (table: WorkTable, at: Instant): Promise<NewSeatEvent> => {
   const roles = await Promise.all(
-    seatRules.deciding.map((role) => table.all(PersonRole, listOfRole(role))),
+    seatRules.deciding.map((role) => table.queryAll(PersonRole, buildRoleQuery(role))),
   );
-  const seats = writeSeats(await withAddresses(table, roles.flat(), []));
+  const seats = serialiseSeats(await attachEmails(table, roles.flat(), []));
   return { kind: "begun", at, actor: { kind: "system" }, facts: { seats } };
 };
 
-/** Deciding seats with the addresses of who holds them; `people` are about to be written. */
-const withAddresses = async (
+/**
+ * Adds each holder's email address to the seats. `people` are about to be written and override the
+ * stored rows.
+ */
+const attachEmails = async (
   table: WorkTable,
   roles: readonly PersonRole[],
   people: readonly Person[],
-): Promise<HeldSeat[]> => {
-  const others = roles
+): Promise<LoggedSeat[]> => {
+  const missingIds = roles
     .map(({ personId }) => personId)
-    .filter((id) => !people.some((one) => one.id === id));
-  const known = await table.getMany(Person, [...new Set(others)].map(keys.person));
-  const all = [...people, ...known];
+    .filter((id) => !people.some((person) => person.id === id));
+  const stored = await table.getMany(Person, [...new Set(missingIds)].map(keys.person));
+  const candidates = [...people, ...stored];
   return roles.flatMap((role) => {
-    const email = all.find(({ id }) => id === role.personId)?.email;
+    const email = candidates.find(({ id }) => id === role.personId)?.email;
     return email === undefined ? [] : [{ ...role, email }];
   });
 };
 
-/** The deciding seats that the log names whose holders get another address. */
-export const readdressed = async (
+/**
+ * Finds the deciding seats in the log whose holders' email addresses differ in `people`, and
+ * returns them with the new address.
+ */
+export const findSeatsWithNewEmail = async (
   table: WorkTable,
   people: readonly Person[],
-): Promise<HeldSeat[]> => {
+): Promise<LoggedSeat[]> => {
   const ids = [...new Set(people.map(({ id }) => id))];
-  const seats = (await table.getMany(Seats, ids.map(keys.seatsOf))).flat();
-  // The log tells of tens of thousands of officers, too.
-  if (!seats.some(({ role }) => decides(role))) return [];
-  return seatsInLog(await seatEvents(table)).flatMap((seat) => {
+  const seats = (await table.getMany(SeatListRow, ids.map(keys.personSeats))).flat();
+  // Avoid reading the log if possible: it also covers tens of thousands of officers.
+  if (!seats.some(({ role }) => isDecidingRole(role))) return [];
+  return seatsInLog(await loadSeatEvents(table)).flatMap((seat) => {
     const email = people.find(({ id }) => id === seat.personId)?.email;
     return email === undefined || email === seat.email ? [] : [{ ...seat, email }];
   });
 };
 
 /**
- * The event of a registry file that is loaded: the deciding seats that it fills, and those whose holders
- * get another address. Nothing when the same file was the last that was loaded.
+ * Builds the log event for importing a registry file: the deciding seats that it fills or whose
+ * holders' addresses change. Returns undefined if it has no people or roles, or they match the last
+ * import.
  */
-export const loadingOf = async (
+export const buildImportEvent = async (
   table: WorkTable,
   { roles, people }: Pick<RegistryFile, "roles" | "people">,
   at: Instant,
 ): Promise<NewSeatEvent | undefined> => {
   if (roles.length + people.length === 0) return undefined;
-  const file = digest(canonical({ roles, people }));
-  const events = await seatEvents(table);
+  const file = sha256Hex(canonicalJson({ roles, people }));
+  const events = await loadSeatEvents(table);
   if (events.findLast(({ kind }) => kind === "loaded")?.facts["file"] === file) return undefined;
-  const filled = roles.filter(({ role }) => decides(role));
-  const moved = await readdressed(table, people);
-  const seats = writeSeats([...moved, ...(await withAddresses(table, filled, people))]);
+  const filled = roles.filter(({ role }) => isDecidingRole(role));
+  const changedEmails = await findSeatsWithNewEmail(table, people);
+  const seats = serialiseSeats([...changedEmails, ...(await attachEmails(table, filled, people))]);
   return {
     kind: "loaded",
     at,

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { fairnessRules } from "../../../../schemas/catalogue/fairness-rules.ts";
 import { Objection } from "../../../../schemas/objection.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import { registryLayout, type RegistryFile } from "../../../../schemas/registry-file.ts";
+import { registryLayoutVersion, type RegistryFile } from "../../../../schemas/registry-file.ts";
 import {
   Organisation,
   PastAward,
@@ -10,88 +10,100 @@ import {
   PersonRole,
   RoleName,
 } from "../../../../schemas/registry.ts";
-import { canonical } from "../../../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import {
-  awardSince,
-  decidingPersonSince,
-  personSince,
-  roleSince,
+  mergeLoadedAward,
+  mergeLoadedDecisionMaker,
+  mergeLoadedPerson,
+  mergeLoadedRole,
 } from "../../../../schemas/rules/kept-changes.rules.ts";
-import { decides } from "../../../../schemas/rules/seat-log.rules.ts";
-import { dayOf } from "../../../../schemas/values/dates.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
-import { isListed } from "../../../platform/pure/listed.ts";
+import { isDecidingRole } from "../../../../schemas/rules/seat-log.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import { isListedOrganisation } from "../../../platform/pure/listed.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { awardsAnew, grantsAnew, nominationsAnew } from "./count-anew.ts";
-import { loadingOf, seatEvents, seatLogEnd, writeLogged } from "./dynamo-seat-log.ts";
-import { type Key, keys, lists } from "../keys.ts";
-import { queueOfName } from "../named.ts";
-import { objectionWrite } from "../public-word.ts";
+import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./count-anew.ts";
 import {
-  besideOthers,
-  keyOfAward,
-  keyOfRole,
-  nameWrites,
-  placeWrite,
-  queueOfSeat,
-  registryWrites,
+  buildImportEvent,
+  loadSeatEvents,
+  loadSeatLogHead,
+  writeWithSeatLog,
+} from "./dynamo-seat-log.ts";
+import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { buildNameIndexKeys } from "../named.ts";
+import { buildObjectionWrite } from "../public-word.ts";
+import {
+  buildSeatListWrites,
+  buildAwardKey,
+  buildSeatKey,
+  buildUnitNameWrites,
+  buildReindexWrite,
+  buildSeatIndexKeys,
+  buildRegistryWrites,
 } from "./registry-writes.ts";
-import type { Write } from "../table-writes.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** Rows written at once, of the hundred that a transaction takes. */
-export const chunk = 90;
+/** Rows per transaction when writing the registry in bulk. DynamoDB allows 100. */
+export const registryBatchSize = 90;
 
-/** What a row is marked by that was written on the pages: no data file changes it. */
-const Marked = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boolean().optional() });
+/** `keptHere` flags a row that was edited in the web UI, which a data file must not overwrite. */
+const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boolean().optional() });
 
-/** Rows as somebody wrote them on the pages. */
-export const keptWrites = (rows: Partial<RegistryFile>): Write[] =>
-  registryWrites({ ...nothing, ...rows }).map((write) =>
+/**
+ * Builds the writes for registry rows edited in the web UI, flagged so that a data file does not
+ * overwrite them.
+ */
+export const buildEditedRowWrites = (rows: Partial<RegistryFile>): TableWrite[] =>
+  buildRegistryWrites({ ...emptyFile, ...rows }).map((write) =>
     "put" in write ? { ...write, put: { ...write.put, keptHere: true } } : write,
   );
 
-/** Loads a data file, but for what people have changed since it was written. */
-export const loadingInto = (table: WorkTable, clock: Clock): Registry["load"] => {
+/**
+ * Creates the function that imports a registry data file, preserving edits made since the file was
+ * written.
+ */
+export const createRegistryImporter = (table: WorkTable, clock: Clock): Registry["importFile"] => {
   const load = async (loaded: RegistryFile): Promise<void> => {
-    const before = await seatLogEnd(table);
-    const file = await asChangedSince(table, loaded, dayOf(clock.now()));
-    const isOutdated = (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayout;
-    const otherwise = isOutdated ? await relisted(table) : [];
+    const before = await loadSeatLogHead(table);
+    const file = await applyLaterChanges(table, loaded, toLocalDate(clock.now()));
+    const isOutdated =
+      (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayoutVersion;
+    const migrationWrites = isOutdated ? await buildMigrationWrites(table) : [];
     const years = isOutdated ? reportedYears(clock) : [];
     const writes = [
-      ...(await notKept(table, file)),
-      ...(await awardsAnew(table, file, years)),
+      ...(await buildUneditedWrites(table, file)),
+      ...(await rebuildAwardSums(table, file, years)),
       // Last, so that an interrupted load rebuilds the indexes and sums again.
-      ...(isOutdated ? [{ put: { ...keys.registryLayout(), layout: registryLayout } }] : []),
+      ...(isOutdated ? [{ put: { ...keys.registryLayout(), layout: registryLayoutVersion } }] : []),
     ];
-    const event = await loadingOf(table, file, clock.now());
-    if (event) await writeLogged(table, () => Promise.resolve({ event, writes: [] }));
-    // Its first event brings another, with which the log begins.
+    const event = await buildImportEvent(table, file, clock.now());
+    if (event) await writeWithSeatLog(table, () => Promise.resolve({ event, writes: [] }));
+    // The first event also writes the log's initial event.
     const version = before.version + (event ? (before.version === 0 ? 2 : 1) : 0);
     const when = version === 0 ? "absent" : { version };
     try {
-      // What lies otherwise now may be in the file too, and no transaction takes a row twice.
-      for (const part of [...inParts(otherwise), ...inParts(writes)]) {
-        await table.write([{ check: keys.seatLogEnd(), when }, ...part]);
+      // Migrated rows may also be in the file, and a transaction cannot include a row twice.
+      for (const batch of [...toBatches(migrationWrites), ...toBatches(writes)]) {
+        await table.write([{ check: keys.seatLogHead(), when }, ...batch]);
       }
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
-      // Somebody changed something meanwhile, which has to stay.
+      // The registry changed concurrently. Start again so that the change is preserved.
       await load(loaded);
     }
   };
   return load;
 };
 
-const inParts = (writes: readonly Write[]): Write[][] =>
-  Array.from({ length: Math.ceil(writes.length / chunk) }, (_, at) =>
-    writes.slice(at * chunk, (at + 1) * chunk),
+const toBatches = (writes: readonly TableWrite[]): TableWrite[][] =>
+  Array.from({ length: Math.ceil(writes.length / registryBatchSize) }, (_, index) =>
+    writes.slice(index * registryBatchSize, (index + 1) * registryBatchSize),
   );
 
-const nothing: RegistryFile = {
+const emptyFile: RegistryFile = {
   organisations: [],
   people: [],
   roles: [],
@@ -101,81 +113,96 @@ const nothing: RegistryFile = {
   pastAwards: [],
 };
 
-/** The writes of a data file, without the organisations, clusters and seasons that were changed on the pages. */
-const notKept = async (table: WorkTable, file: RegistryFile): Promise<Write[]> => {
+/**
+ * Builds the writes for a data file, skipping organisations, clusters and seasons that were edited
+ * in the web UI.
+ */
+const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promise<TableWrite[]> => {
   const { people, roles, pastAwards, ...others } = file;
-  const writes = registryWrites({ ...nothing, ...others }).filter((write) => "put" in write);
-  const keyOf = ({ PK, SK }: Key) => ({ PK, SK });
-  const known = await table.getMany(
-    Marked,
+  const writes = buildRegistryWrites({ ...emptyFile, ...others }).filter((write) => "put" in write);
+  const keyOf = ({ PK, SK }: ItemKey) => ({ PK, SK });
+  const stored = await table.getMany(
+    EditFlagRow,
     writes.map(({ put }) => keyOf(put)),
   );
-  const kept = new Set(
-    known.filter(({ keptHere }) => keptHere).map((row) => canonical(keyOf(row))),
+  const editedKeys = new Set(
+    stored.filter(({ keptHere }) => keptHere).map((row) => canonicalJson(keyOf(row))),
   );
   return [
-    ...writes.filter(({ put }) => !kept.has(canonical(keyOf(put)))),
-    ...registryWrites({ ...nothing, people, roles, pastAwards }),
+    ...writes.filter(({ put }) => !editedKeys.has(canonicalJson(keyOf(put)))),
+    ...buildRegistryWrites({ ...emptyFile, people, roles, pastAwards }),
   ];
 };
 
-/** Those of which a report may tell, and those that they are compared with. */
+/** Returns the years that reports can cover, including the earlier years used for comparison. */
 const reportedYears = (clock: Clock): number[] => {
   const first = fairnessRules.firstYear - fairnessRules.restYears;
   const last = Number(clock.now().slice(0, 4));
-  return Array.from({ length: last - first + 1 }, (_, at) => first + at);
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 };
 
 const Layout = z.object({ layout: z.int() });
 
-/** Once for each way in which the store keeps the registry: the rows that lay otherwise before. */
-const relisted = async (table: WorkTable): Promise<Write[]> => {
-  const alliances = await table.all(Organisation, {
+/**
+ * Builds the writes that migrate stored rows to the current registry layout. Empty if they are up
+ * to date.
+ */
+const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => {
+  const alliances = await table.queryAll(Organisation, {
     index: "byQueue",
-    partition: lists.queueOfAlliances(),
+    partition: indexPartitions.queueOfAlliances(),
   });
   const provinces = [...new Set(alliances.map(({ province }) => province))];
-  const units = await fewAtOnce(provinces, (province) =>
-    table.all(Organisation, { index: "byPlace", partition: lists.placeOfProvince(province) }),
+  const units = await mapInBatches(provinces, (province) =>
+    table.queryAll(Organisation, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfProvince(province),
+    }),
   );
-  const listsOfRoles = new Set(
-    RoleName.options.flatMap((role) => [lists.queueOfRole(role), lists.queueOfRoleBefore(role)]),
+  const rolePartitions = new Set(
+    RoleName.options.flatMap((role) => [
+      indexPartitions.queueOfRole(role),
+      indexPartitions.queueOfLegacyRole(role),
+    ]),
   );
-  const roles = await fewAtOnce([...listsOfRoles], (partition) =>
-    table.all(PersonRole, { index: "byQueue", partition }),
+  const roles = await mapInBatches([...rolePartitions], (partition) =>
+    table.queryAll(PersonRole, { index: "byQueue", partition }),
   );
   const people = await table.getMany(
     Person,
     [...new Set(roles.flat().map(({ personId }) => personId))].map(keys.person),
   );
-  const asking = await table.all(Organisation, { index: "byDue", partition: lists.dueOf("UNITS") });
-  const objections = await table.all(Objection, {
+  const joinRequests = await table.queryAll(Organisation, {
+    index: "byDue",
+    partition: indexPartitions.dueOf("UNITS"),
+  });
+  const objections = await table.queryAll(Objection, {
     index: "byHolder",
-    partition: lists.holderOfObjectionsBefore(),
+    partition: indexPartitions.holderOfLegacyObjections(),
   });
   return [
-    ...objections.map(objectionWrite),
-    ...units.flat().flatMap(nameWrites),
-    ...[...units.flat(), ...asking.filter((unit) => !isListed(unit))].map((unit) =>
-      placeWrite(unit),
+    ...objections.map(buildObjectionWrite),
+    ...units.flat().flatMap(buildUnitNameWrites),
+    ...[...units.flat(), ...joinRequests.filter((unit) => !isListedOrganisation(unit))].map(
+      (unit) => buildReindexWrite(unit),
     ),
-    ...people.map((person): Write => ({
+    ...people.map((person): TableWrite => ({
       at: keys.person(person.id),
-      set: queueOfName("PEOPLE", person),
+      set: buildNameIndexKeys("PEOPLE", person),
     })),
     ...roles
       .flat()
-      .flatMap((role): Write[] => [
-        { at: keyOfRole(role), set: queueOfSeat(role) },
-        ...besideOthers(role),
+      .flatMap((role): TableWrite[] => [
+        { at: buildSeatKey(role), set: buildSeatIndexKeys(role) },
+        ...buildSeatListWrites(role),
       ]),
-    ...(await nominationsAnew(table)),
-    ...(await grantsAnew(table)),
+    ...(await rebuildNominationSums(table)),
+    ...(await rebuildGrantSums(table)),
   ];
 };
 
-/** A data file after what people changed since it was written. */
-const asChangedSince = async (
+/** Merges later changes to people, roles and awards into a data file. */
+const applyLaterChanges = async (
   table: WorkTable,
   file: RegistryFile,
   today: LocalDate,
@@ -183,27 +210,27 @@ const asChangedSince = async (
   const { people, roles, pastAwards } = file;
   if (people.length + roles.length + pastAwards.length === 0) return file;
   const [log, knownRoles, knownAwards] = await Promise.all([
-    seatEvents(table),
-    table.getMany(PersonRole, roles.map(keyOfRole)),
-    table.getMany(PastAward, pastAwards.map(keyOfAward)),
+    loadSeatEvents(table),
+    table.getMany(PersonRole, roles.map(buildSeatKey)),
+    table.getMany(PastAward, pastAwards.map(buildAwardKey)),
   ]);
-  const before = <Row>(rows: readonly Row[], keyOf: (row: Row) => Key) => {
-    const known = new Map(rows.map((row) => [canonical(keyOf(row)), row]));
-    return (row: Row) => known.get(canonical(keyOf(row)));
+  const createLookup = <Row>(rows: readonly Row[], keyOf: (row: Row) => ItemKey) => {
+    const stored = new Map(rows.map((row) => [canonicalJson(keyOf(row)), row]));
+    return (row: Row) => stored.get(canonicalJson(keyOf(row)));
   };
-  const roleBefore = before(knownRoles, keyOfRole);
-  const awardBefore = before(knownAwards, keyOfAward);
+  const findStoredRole = createLookup(knownRoles, buildSeatKey);
+  const findStoredAward = createLookup(knownAwards, buildAwardKey);
   const deciding = new Set(
     roles
-      .filter(({ role, until = today }) => decides(role) && until >= today)
+      .filter(({ role, until = today }) => isDecidingRole(role) && until >= today)
       .map(({ personId }) => personId),
   );
   return {
     ...file,
     people: people.map((row) =>
-      (deciding.has(row.id) ? decidingPersonSince : personSince)(row, log),
+      (deciding.has(row.id) ? mergeLoadedDecisionMaker : mergeLoadedPerson)(row, log),
     ),
-    roles: roles.map((row) => roleSince(row, roleBefore(row), log)),
-    pastAwards: pastAwards.map((row) => awardSince(row, awardBefore(row))),
+    roles: roles.map((row) => mergeLoadedRole(row, findStoredRole(row), log)),
+    pastAwards: pastAwards.map((row) => mergeLoadedAward(row, findStoredAward(row))),
   };
 };

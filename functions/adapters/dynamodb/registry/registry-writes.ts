@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { bareName, plainText } from "../../../../schemas/values/plain-text.ts";
+import { normaliseUnitName, normaliseForSearch } from "../../../../schemas/values/plain-text.ts";
 import type { RegistryFile } from "../../../../schemas/registry-file.ts";
 import {
   type Organisation,
@@ -8,166 +8,196 @@ import {
   PersonRole,
   type RoleName,
 } from "../../../../schemas/registry.ts";
-import { isListed, isWaiting } from "../../../platform/pure/listed.ts";
-import { bareNumber } from "../../../../schemas/rules/twin.rules.ts";
-import { type Key, keys, lists } from "../keys.ts";
-import { queueOfName } from "../named.ts";
-import type { Write } from "../table-writes.ts";
+import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/listed.ts";
+import { normaliseRegistrationNumber } from "../../../../schemas/rules/twin.rules.ts";
+import { type ItemKey, keys, indexPartitions } from "../keys.ts";
+import { buildNameIndexKeys } from "../named.ts";
+import type { TableWrite } from "../table-writes.ts";
 
-/** One row, in place of what was there. */
-type Put = Extract<Write, { readonly put: unknown }>;
+/** A write that replaces a whole row. */
+type Put = Extract<TableWrite, { readonly put: unknown }>;
 
-/** Where a seat's holding is kept. */
-export const keyOfRole = (role: PersonRole): Key => keys.seat(role, role.from, role.personId);
-/** Where a past award is kept. */
-export const keyOfAward = ({ organisationId, year, award, nominee }: PastAward): Key =>
+/** Builds the primary key of a person's term in a seat. */
+export const buildSeatKey = (role: PersonRole): ItemKey =>
+  keys.seat(role, role.from, role.personId);
+/** Builds the primary key of a past award. */
+export const buildAwardKey = ({ organisationId, year, award, nominee }: PastAward): ItemKey =>
   keys.pastAward(organisationId, year, award, nominee);
 
-/** A name as a part of a key, by which lists are in order. */
-const inOrder = (name: string): string => plainText(name).slice(0, 200);
+/** Normalises a name for use in a sort key. */
+const toSortableName = (name: string): string => normaliseForSearch(name).slice(0, 200);
 
-/** A person, found by address and by name. */
-export const personWrite = (person: Person): Put => ({
+/** Builds the write for a person, indexed by email address and name. */
+export const buildPersonWrite = (person: Person): Put => ({
   put: {
     ...keys.person(person.id),
-    placePK: lists.placeOfEmail(person.email),
+    placePK: indexPartitions.placeOfEmail(person.email),
     placeSK: `${person.email.toLowerCase()}#${person.id}`,
-    ...queueOfName("PEOPLE", person),
+    ...buildNameIndexKeys("PEOPLE", person),
     ...person,
   },
 });
 
-/** Where a seat's holding is listed with all others but officers, or with those. */
-export const queueOfSeat = ({ role, organisationId, personId }: PersonRole) => ({
-  queuePK: lists.queueOfRole(role),
+/** Builds the index keys that list a seat by role. Officers have their own partition. */
+export const buildSeatIndexKeys = ({ role, organisationId, personId }: PersonRole) => ({
+  queuePK: indexPartitions.queueOfRole(role),
   queueSK: `${role === "officer" ? "" : `${role}#`}${organisationId}#${personId}`,
 });
 
-/** Everybody who ever held a role. */
-export const listOfRole = (role: RoleName) => ({
+/** Builds the query for all seats of a role, past and present. */
+export const buildRoleQuery = (role: RoleName) => ({
   index: "byQueue" as const,
-  partition: lists.queueOfRole(role),
+  partition: indexPartitions.queueOfRole(role),
   ...(role !== "officer" && { prefix: `${role}#` }),
 });
 
-/** A seat's holding, found by the role, and with all others of the person and of the organisation. */
-export const seatWrites = (role: PersonRole): Write[] => [
-  { put: { ...keyOfRole(role), ...queueOfSeat(role), ...role } },
-  ...besideOthers(role),
+/**
+ * Builds the writes for a seat: its own row, indexed by role, and its copies in the person's and
+ * organisation's seat lists.
+ */
+export const buildSeatWrites = (role: PersonRole): TableWrite[] => [
+  { put: { ...buildSeatKey(role), ...buildSeatIndexKeys(role), ...role } },
+  ...buildSeatListWrites(role),
 ];
 
-/** Each under a name of its own, so that of two that are written at once both stay. */
-export const besideOthers = (held: PersonRole): Write[] => {
-  const { role, organisationId, from, personId } = held;
-  const set = { [[role, organisationId, from, personId].join("#")]: held };
+/**
+ * Builds the writes that copy a seat into the person's and the organisation's seat lists. Each seat
+ * is a separate attribute, so concurrent writes do not overwrite each other.
+ */
+export const buildSeatListWrites = (seat: PersonRole): TableWrite[] => {
+  const { role, organisationId, from, personId } = seat;
+  const set = { [[role, organisationId, from, personId].join("#")]: seat };
   return [
-    { at: keys.seatsOf(personId), set },
-    { at: keys.seatsAt(organisationId), set },
+    { at: keys.personSeats(personId), set },
+    { at: keys.organisationSeats(organisationId), set },
   ];
 };
 
-/** What such a row holds, in the order of the names. */
-export const Seats = z
+/** Parses a person's or organisation's seat list row into seats, ordered by attribute name. */
+export const SeatListRow = z
   .looseObject({ PK: z.string(), SK: z.string() })
-  .transform(({ PK: _of, SK: _what, ...seats }) =>
+  .transform(({ PK: _pk, SK: _sk, ...seats }) =>
     Object.entries(seats)
-      .toSorted(([one], [two]) => (one < two ? -1 : 1))
+      .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([, seat]) => PersonRole.parse(seat)),
   );
 
-/** What an organisation is found by, as soon as it counts. */
-export const nameWrites = (organisation: Organisation): Put[] => {
+/**
+ * Builds the write for an organisation's lookup row by name and registration number. Empty until
+ * the organisation is admitted.
+ */
+export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
   const { id, name, province, registrationNumber, from, until } = organisation;
-  if (!isListed(organisation)) return [];
-  const facts = { id, name: bareName(name), registrationNumber, from, until };
-  const called = { placePK: lists.placeOfCalled(province, bareName(name)), placeSK: id };
-  const number = bareNumber(registrationNumber ?? "");
-  const numbered = number !== "" && {
-    queuePK: lists.queueOfNumbered(province, number),
+  if (!isListedOrganisation(organisation)) return [];
+  const fields = { id, name: normaliseUnitName(name), registrationNumber, from, until };
+  const nameKeys = {
+    placePK: indexPartitions.placeOfUnitName(province, normaliseUnitName(name)),
+    placeSK: id,
+  };
+  const number = normaliseRegistrationNumber(registrationNumber ?? "");
+  const numberKeys = number !== "" && {
+    queuePK: indexPartitions.queueOfRegistrationNumber(province, number),
     queueSK: id,
   };
-  return [{ put: { ...keys.unitName(province, id), ...called, ...numbered, ...facts } }];
+  return [{ put: { ...keys.unitName(province, id), ...nameKeys, ...numberKeys, ...fields } }];
 };
 
-/** Where an organisation is listed: in its province, and by its name as soon as it counts. */
-export const placesOf = (organisation: Organisation) => {
+/**
+ * Builds an organisation's index keys: by province and name once admitted, and as a join request
+ * while that is open.
+ */
+export const buildOrganisationIndexKeys = (organisation: Organisation) => {
   const { id, kind, name, province, joining } = organisation;
   return {
-    ...(isListed(organisation) && {
-      placePK: lists.placeOfProvince(province),
-      placeSK: `${kind}#${inOrder(name)}#${id}`,
+    ...(isListedOrganisation(organisation) && {
+      placePK: indexPartitions.placeOfProvince(province),
+      placeSK: `${kind}#${toSortableName(name)}#${id}`,
       ...(kind === "provincial-alliance"
-        ? { queuePK: lists.queueOfAlliances(), queueSK: id }
-        : queueOfName("UNITS", organisation)),
+        ? { queuePK: indexPartitions.queueOfAlliances(), queueSK: id }
+        : buildNameIndexKeys("UNITS", organisation)),
     }),
     ...(joining &&
       !joining.answer && {
-        placePK: lists.placeOfAsking(province),
+        placePK: indexPartitions.placeOfJoinRequests(province),
         placeSK: `${joining.at}#${id}`,
       }),
     ...(joining &&
-      isWaiting(joining) && { duePK: lists.dueOf("UNITS"), dueSK: `${joining.at}#${id}` }),
+      isJoinRequestPending(joining) && {
+        duePK: indexPartitions.dueOf("UNITS"),
+        dueSK: `${joining.at}#${id}`,
+      }),
   };
 };
 
 /**
- * An organisation where it is listed. What became of its request is written on the condition that nobody wrote
- * of it since `seen` (0: it must not exist yet).
+ * Builds the write for an organisation with its index keys. `expectedVersion` is an optimistic lock
+ * on its join request (0 if it must not exist).
  */
-export const organisationWrite = (organisation: Organisation, seen?: number): Put => {
+export const buildOrganisationWrite = (
+  organisation: Organisation,
+  expectedVersion?: number,
+): Put => {
   const { id, joining } = organisation;
   return {
     put: {
       ...keys.organisation(id),
-      ...placesOf(organisation),
+      ...buildOrganisationIndexKeys(organisation),
       ...organisation,
       ...(joining && { version: joining.version }),
     },
-    ...(seen !== undefined && { when: seen === 0 ? "absent" : { version: seen } }),
+    ...(expectedVersion !== undefined && {
+      when: expectedVersion === 0 ? "absent" : { version: expectedVersion },
+    }),
   };
 };
 
-/** Lists an organisation that is there where it belongs, unless its request has just moved on. */
-export const placeWrite = (
+/**
+ * Builds the update that refreshes an existing organisation's index keys. Fails if its join request
+ * has changed.
+ */
+export const buildReindexWrite = (
   organisation: Organisation,
   set: Partial<Organisation & { keptHere: true }> = {},
-): Write => ({
+): TableWrite => ({
   at: keys.organisation(organisation.id),
-  set: { ...set, ...placesOf(organisation) },
+  set: { ...set, ...buildOrganisationIndexKeys(organisation) },
   when: organisation.joining ? { version: organisation.joining.version } : "present",
 });
 
-/** What follows of an organisation from a merger. */
-export const followWrites = (organisation: Organisation): Write[] => {
+/** Builds the writes that apply a merger's effects to an organisation. */
+export const buildMergerEffectWrites = (organisation: Organisation): TableWrite[] => {
   const { province, followed = false } = organisation;
   return [
-    placeWrite(organisation, { province, followed, keptHere: true }),
-    ...nameWrites(organisation),
+    buildReindexWrite(organisation, { province, followed, keptHere: true }),
+    ...buildUnitNameWrites(organisation),
   ];
 };
 
-/** An award, found from whom it went to and from its year. */
-export const pastAwardWrite = (award: PastAward): Put => ({
+/** Builds the write for a past award, stored under its organisation and indexed by year. */
+export const buildPastAwardWrite = (award: PastAward): Put => ({
   put: {
-    ...keyOfAward(award),
-    placePK: lists.placeOfAwards(award.year),
+    ...buildAwardKey(award),
+    placePK: indexPartitions.placeOfAwards(award.year),
     placeSK: `${award.award}#${award.organisationId}`,
     ...award,
   },
 });
 
-/** Every write of a data file. Each is a plain replacement, so loading twice changes nothing. */
-export const registryWrites = (file: RegistryFile): Write[] => [
+/**
+ * Builds all writes for a registry data file. They are idempotent, so importing twice changes
+ * nothing.
+ */
+export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
   ...file.organisations.flatMap((organisation) => [
-    organisationWrite(organisation),
-    ...nameWrites(organisation),
+    buildOrganisationWrite(organisation),
+    ...buildUnitNameWrites(organisation),
   ]),
-  ...file.people.map(personWrite),
-  ...file.roles.flatMap(seatWrites),
+  ...file.people.map(buildPersonWrite),
+  ...file.roles.flatMap(buildSeatWrites),
   ...file.clusters.map((cluster) => ({
     put: {
       ...keys.cluster(cluster.id, cluster.year),
-      placePK: lists.placeOfClusters(cluster.year),
+      placePK: indexPartitions.placeOfClusters(cluster.year),
       placeSK: cluster.id,
       ...cluster,
     },
@@ -176,10 +206,10 @@ export const registryWrites = (file: RegistryFile): Write[] => [
   ...file.seasons.map((season) => ({
     put: {
       ...keys.season(season.id),
-      placePK: lists.placeOfSeasons(),
+      placePK: indexPartitions.placeOfSeasons(),
       placeSK: `${season.closes}#${season.id}`,
       ...season,
     },
   })),
-  ...file.pastAwards.map(pastAwardWrite),
+  ...file.pastAwards.map(buildPastAwardWrite),
 ];

@@ -1,30 +1,30 @@
 import type * as z from "zod";
 import { Organisation, Person } from "../../../../schemas/registry.ts";
 import { keys } from "../keys.ts";
-import { listNamed } from "../named.ts";
+import { buildNameQuery } from "../named.ts";
 import type { WorkTable } from "../work-table.ts";
-import { Seats } from "./registry-writes.ts";
+import { SeatListRow } from "./registry-writes.ts";
 
-/** People, and units, of one name whose seats are looked for. */
-const most = 50;
+/** Maximum number of matching people, and of matching units, whose seats are loaded. */
+const maxMatches = 50;
 
 /**
- * Every seat of people whose name ends so, and at units whose name does, past ones included, with those people;
- * of very many, the seats of some.
+ * Finds all seats, including past ones, of the people and units whose name ends with the text. Also
+ * returns the matching people and whether the result is truncated.
  */
-export const seatsNamed = async (table: WorkTable, name: string) => {
-  const list = async <Named extends z.ZodType>(what: "PEOPLE" | "UNITS", schema: Named) => {
-    const named = listNamed(what, name);
-    const only = ["id", "name", "email"];
-    return named ? table.all(schema, { ...named, only }, most + 1) : [];
+export const searchSeatsByName = async (table: WorkTable, name: string) => {
+  const search = async <Schema extends z.ZodType>(kind: "PEOPLE" | "UNITS", schema: Schema) => {
+    const query = buildNameQuery(kind, name);
+    const projection = ["id", "name", "email"];
+    return query ? table.queryAll(schema, { ...query, projection }, maxMatches + 1) : [];
   };
   const [people, units] = await Promise.all([
-    list("PEOPLE", Person),
-    list("UNITS", Organisation.pick({ id: true })),
+    search("PEOPLE", Person),
+    search("UNITS", Organisation.pick({ id: true })),
   ]);
-  const seats = await table.getMany(Seats, [
-    ...people.slice(0, most).map(({ id }) => keys.seatsOf(id)),
-    ...units.slice(0, most).map(({ id }) => keys.seatsAt(id)),
+  const seats = await table.getMany(SeatListRow, [
+    ...people.slice(0, maxMatches).map(({ id }) => keys.personSeats(id)),
+    ...units.slice(0, maxMatches).map(({ id }) => keys.organisationSeats(id)),
   ]);
-  return { seats: seats.flat(), people, more: Math.max(people.length, units.length) > most };
+  return { seats: seats.flat(), people, more: Math.max(people.length, units.length) > maxMatches };
 };

@@ -1,15 +1,17 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import * as z from "zod";
-import { SheetChange } from "../../../../schemas/registry-sheet.ts";
+import { RegistryImportChange } from "../../../../schemas/registry-sheet.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
-import { fewAtOnce } from "../../../platform/pure/few-at-once.ts";
-import { mailWrites } from "../kept-mail.ts";
-import { type Key, keys } from "../keys.ts";
-import { registryWrites } from "./registry-writes.ts";
-import type { Write } from "../table-writes.ts";
+import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import { buildOutboxWrites } from "../kept-mail.ts";
+import { type ItemKey, keys } from "../keys.ts";
+import { buildRegistryWrites } from "./registry-writes.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** One transaction of a list: what it writes, or that it was written. */
+/**
+ * One transaction of a spreadsheet import: its pending changes, or a flag that they were written.
+ */
 const SheetPart = z.object({
   PK: z.string(),
   SK: z.string(),
@@ -19,25 +21,29 @@ const SheetPart = z.object({
 });
 type SheetPart = z.infer<typeof SheetPart>;
 
-/** A transaction holds 100 items, one of which is the part itself. */
-const mostWrites = 99;
+/** A transaction holds 100 items, and one of them is the part itself. */
+const maxWritesPerPart = 99;
 
-/** Cuts a list into parts of one cooperative after the other, each small enough to be written at once. */
-export const sheetParts = (
+/**
+ * Splits a spreadsheet import into parts that each fit in one transaction, and builds the writes
+ * that store them. A cooperative's changes stay in one part.
+ */
+export const buildSheetPartWrites = (
   id: string,
-  changes: readonly SheetChange[],
+  changes: readonly RegistryImportChange[],
   { at, ttl }: { readonly at: string; readonly ttl: number },
-): Write[] => {
-  const parts: SheetChange[][] = [];
-  let room = 0;
+): TableWrite[] => {
+  const parts: RegistryImportChange[][] = [];
+  let capacity = 0;
   for (const change of changes) {
     const { organisations, people, roles, mails } = change;
-    // Each organisation with what it is found by, each seat with the person's and the organisation's.
+    // An organisation also writes its name row. A seat also writes the person's and the
+    // organisation's seat lists.
     const size = 2 * organisations.length + people.length + 3 * roles.length + mails.length;
-    room -= size;
-    if (room < 0) {
+    capacity -= size;
+    if (capacity < 0) {
       parts.push([]);
-      room = mostWrites - size;
+      capacity = maxWritesPerPart - size;
     }
     parts.at(-1)?.push(change);
   }
@@ -53,26 +59,26 @@ export const sheetParts = (
 };
 
 /**
- * Writes the parts of a list that are not written yet, until there is no time left; answers the share that is
- * written. Each part goes in once, whoever else writes at the same time.
+ * Applies an import's pending parts while `hasTimeLeft` is true, and returns the fraction written
+ * (0 to 1). Each part is applied exactly once, even with concurrent callers.
  */
-export const writeSheetOn = async (
+export const applyPendingSheetParts = async (
   table: WorkTable,
   id: string,
-  isTime: () => boolean = () => true,
+  hasTimeLeft: () => boolean = () => true,
 ): Promise<number> => {
   const { PK: partition } = keys.sheet(id);
   let cursor: string | undefined;
   let written = 0;
-  let left = 0;
+  let remaining = 0;
   do {
     const page = await table.query(SheetPart, { partition, prefix: "PART#", cursor });
-    await fewAtOnce(
+    await mapInBatches(
       page.items,
       async (part) => {
-        if (part.state === "waiting" && !isTime()) left += 1;
+        if (part.state === "waiting" && !hasTimeLeft()) remaining += 1;
         else {
-          if (part.state === "waiting") await writePart(table, part);
+          if (part.state === "waiting") await applyPart(table, part);
           written += 1;
         }
       },
@@ -80,31 +86,31 @@ export const writeSheetOn = async (
     );
     cursor = page.next;
   } while (cursor !== undefined);
-  return left === 0 ? 1 : written / (written + left);
+  return remaining === 0 ? 1 : written / (written + remaining);
 };
 
-const writePart = async (table: WorkTable, { PK, SK, at, changes }: SheetPart): Promise<void> => {
-  const key: Key = { PK, SK };
+const applyPart = async (table: WorkTable, { PK, SK, at, changes }: SheetPart): Promise<void> => {
+  const key: ItemKey = { PK, SK };
   const text = inflateRawSync(Buffer.from(changes, "base64")).toString();
-  const all = z.array(SheetChange).parse(JSON.parse(text));
+  const partChanges = z.array(RegistryImportChange).parse(JSON.parse(text));
   const rows = {
-    organisations: all.flatMap(({ organisations }) => organisations),
-    people: all.flatMap(({ people }) => people),
-    roles: all.flatMap(({ roles }) => roles),
+    organisations: partChanges.flatMap(({ organisations }) => organisations),
+    people: partChanges.flatMap(({ people }) => people),
+    roles: partChanges.flatMap(({ roles }) => roles),
     clusters: [],
     campaigns: [],
     seasons: [],
     pastAwards: [],
   };
-  const mails = all.flatMap((change) => change.mails);
+  const mails = partChanges.flatMap((change) => change.mails);
   try {
     await table.write([
       { put: { ...key, at, state: "written" }, when: { state: "waiting" } },
-      ...registryWrites(rows),
-      ...mailWrites(mails, at),
+      ...buildRegistryWrites(rows),
+      ...buildOutboxWrites(mails, at),
     ]);
   } catch (error) {
-    // Somebody else has written it meanwhile.
+    // A concurrent caller already applied this part.
     if (!(error instanceof StaleWrite)) throw error;
   }
 };

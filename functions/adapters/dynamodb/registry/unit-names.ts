@@ -1,50 +1,58 @@
 import { UnitName } from "../../../../schemas/registry.ts";
-import { inForce } from "../../../../schemas/values/dates.ts";
-import { bareName } from "../../../../schemas/values/plain-text.ts";
-import { bareNumber, twinOf } from "../../../../schemas/rules/twin.rules.ts";
+import { isInForce } from "../../../../schemas/values/dates.ts";
+import { normaliseUnitName } from "../../../../schemas/values/plain-text.ts";
+import {
+  normaliseRegistrationNumber,
+  findDuplicateUnit,
+} from "../../../../schemas/rules/twin.rules.ts";
 import type { Registry } from "../../../ports/registry.ts";
-import { keys, lists } from "../keys.ts";
+import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** Units of one name in a province, those of the past included. */
-const mostTwins = 50;
+/** Maximum number of units read per name or registration number, including past ones. */
+const maxDuplicates = 50;
 
-/** Names that are read to show some of them in order. */
-const mostNames = 200;
+/** The approximate number of names that a search reads. */
+const maxNames = 200;
 
-/** What the units of a province are called: rows that are much smaller than the units. */
-export const unitNames = (
+/**
+ * Creates the registry's methods that count and search a province's units. They read name rows,
+ * which are much smaller than the units.
+ */
+export const createUnitNameMethods = (
   table: WorkTable,
-): Pick<Registry, "twinOf" | "unitsIn" | "unitsNamed"> => ({
-  unitsIn: async (province, day) =>
-    (await table.count({ partition: keys.unitName(province, "").PK, inForceOn: day })).fitting,
-  unitsNamed: async (province, day, name) => {
+): Pick<Registry, "findDuplicateUnit" | "countUnits" | "searchUnits"> => ({
+  countUnits: async (province, day) =>
+    (await table.count({ partition: keys.unitName(province, "").PK, inForceOn: day })).matched,
+  searchUnits: async (province, day, name) => {
     const { PK: partition } = keys.unitName(province, "");
-    const list = { partition, named: bareName(name), inForceOn: day };
-    const { fitting, looked } = await table.count(list);
-    // Of a word that very many have, as far as about so many of them lie.
-    const enough = fitting > mostNames ? Math.ceil((looked * mostNames) / fitting) : undefined;
-    const names = fitting === 0 ? [] : await table.all(UnitName, list, enough);
-    return { names, all: fitting };
+    const query = { partition, nameContains: normaliseUnitName(name), inForceOn: day };
+    const { matched, scanned } = await table.count(query);
+    // For a common word, scan only far enough to find about `maxNames` matches.
+    const scanLimit = matched > maxNames ? Math.ceil((scanned * maxNames) / matched) : undefined;
+    const names = matched === 0 ? [] : await table.queryAll(UnitName, query, scanLimit);
+    return { names, total: matched };
   },
-  twinOf: async (unit, day) => {
+  findDuplicateUnit: async (unit, day) => {
     const { province, name, registrationNumber = "" } = unit;
-    const number = bareNumber(registrationNumber);
-    const [called, numbered] = await Promise.all([
+    const number = normaliseRegistrationNumber(registrationNumber);
+    const [byName, byNumber] = await Promise.all([
       table.query(UnitName, {
         index: "byPlace",
-        partition: lists.placeOfCalled(province, bareName(name)),
-        limit: mostTwins,
+        partition: indexPartitions.placeOfUnitName(province, normaliseUnitName(name)),
+        limit: maxDuplicates,
       }),
       number === ""
         ? { items: [] }
         : table.query(UnitName, {
             index: "byQueue",
-            partition: lists.queueOfNumbered(province, number),
-            limit: mostTwins,
+            partition: indexPartitions.queueOfRegistrationNumber(province, number),
+            limit: maxDuplicates,
           }),
     ]);
-    const units = [...called.items, ...numbered.items].filter((one) => inForce(one, day));
-    return twinOf(units, unit);
+    const units = [...byName.items, ...byNumber.items].filter((candidate) =>
+      isInForce(candidate, day),
+    );
+    return findDuplicateUnit(units, unit);
   },
 });

@@ -5,60 +5,63 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
-/** The database process, whichever of them lives now. */
-export type Database = {
-  /** The living process; waits while a crashed one is replaced. */
-  readonly current: () => Promise<Child>;
-  readonly living: () => Child | undefined;
-  /** The last process there was. */
+/** A handle on the supervised dynoxide process, which is replaced when it crashes. */
+export type DatabaseSupervisor = {
+  /** The running process. Waits while a crashed one is being replaced. */
+  readonly current: () => Promise<DatabaseProcess>;
+  readonly running: () => DatabaseProcess | undefined;
+  /** The id of the most recently started process. */
   readonly pid: () => number;
   readonly stop: () => Promise<void>;
 };
 
-/** Runs the database and starts it again whenever it ends without being asked to. */
-export const runDatabase = async (binary: string, file: string): Promise<Database> => {
+/** Starts the dynoxide database process and restarts it whenever it exits unexpectedly. */
+export const superviseDatabase = async (
+  binary: string,
+  file: string,
+): Promise<DatabaseSupervisor> => {
   let stopping = false;
   let latest = await startChild(binary, file);
-  let living: Child | undefined = latest;
+  let running: DatabaseProcess | undefined = latest;
   let current = Promise.resolve(latest);
 
-  const replace = async (): Promise<Child> => {
+  const replace = async (): Promise<DatabaseProcess> => {
     while (!stopping) {
       try {
         return await startChild(binary, file);
       } catch (error) {
-        console.error("the embedded database does not start again, trying once more", error);
+        console.error("the embedded database failed to restart; retrying", error);
         await pause(1_000, undefined, { ref: false });
       }
     }
     throw new Error("the embedded database was stopped");
   };
-  const watch = (child: Child) => {
+  const watch = (child: DatabaseProcess) => {
     latest = child;
-    living = child;
+    running = child;
     child.process.once("exit", (code) => {
-      living = undefined;
+      running = undefined;
       if (stopping) return;
-      // Ctrl-C reaches it as well as the host, which still needs it to finish what is under way.
+      // Ctrl-C also reaches the database, which the host still needs to finish in-flight work.
       if (code !== 0)
         console.error(`the embedded database (process ${child.pid}) ended; starting it again`);
       current = replace();
       current.then(watch, () => undefined);
     });
   };
-  const endWithHost = () => latest.process.kill("SIGKILL");
+  const killOnHostExit = () => latest.process.kill("SIGKILL");
 
   watch(latest);
-  process.once("exit", endWithHost);
+  process.once("exit", killOnHostExit);
   return {
     current: () => current,
-    living: () => living,
+    running: () => running,
     pid: () => latest.pid,
     stop: async () => {
       stopping = true;
       const child = await current.then(({ process }) => process).catch(() => undefined);
-      process.off("exit", endWithHost);
-      if (!child || !living) return;
+      process.off("exit", killOnHostExit);
+      if (!child || !running) return;
       const ended = once(child, "exit");
       child.kill("SIGTERM");
       const timer = setTimeout(() => child.kill("SIGKILL"), 3_000);
@@ -68,13 +71,16 @@ export const runDatabase = async (binary: string, file: string): Promise<Databas
   };
 };
 
-/** Path of the embedded database's program, or an error that says what to do without it. */
-export const databaseBinary = (
+/**
+ * Returns the path of the dynoxide binary. On an unsupported platform, throws an error that
+ * explains the alternative.
+ */
+export const findDatabaseBinary = (
   platform: string = process.platform,
   arch = process.arch,
 ): string => {
   const packageName = `@dynoxide/${platform}-${arch}`;
-  const folder = platform === "linux" && folderOf(packageName);
+  const folder = platform === "linux" && findPackageFolder(packageName);
   if (folder) return join(folder, "dynoxide");
   throw new Error(
     `There is no embedded database for this machine (${packageName} is not installed). ` +
@@ -82,7 +88,7 @@ export const databaseBinary = (
   );
 };
 
-const folderOf = (packageName: string) => {
+const findPackageFolder = (packageName: string) => {
   try {
     return dirname(createRequire(import.meta.url).resolve(`${packageName}/package.json`));
   } catch {
@@ -90,11 +96,18 @@ const folderOf = (packageName: string) => {
   }
 };
 
-/** A database process that answers requests on its port. */
-type Child = { readonly pid: number; readonly port: number; readonly process: ChildProcess };
+/** A database process and the port it listens on. */
+type DatabaseProcess = {
+  readonly pid: number;
+  readonly port: number;
+  readonly process: ChildProcess;
+};
 
-/** Starts the database on a file and waits until it listens; says what it said if it will not. */
-const startChild = async (binary: string, file: string): Promise<Child> => {
+/**
+ * Starts the database on a file and waits until it listens. On failure, the error includes its
+ * stderr.
+ */
+const startChild = async (binary: string, file: string): Promise<DatabaseProcess> => {
   const child = spawn(binary, ["serve", "--port", "0", "--db-path", file], {
     stdio: ["ignore", "ignore", "pipe"],
     // One worker thread takes about a fifth less CPU per request than one for each core.
@@ -103,28 +116,30 @@ const startChild = async (binary: string, file: string): Promise<Child> => {
       TOKIO_WORKER_THREADS: "1",
     },
   });
-  await listensOrFails(child, file);
+  await waitUntilListening(child, file);
   if (child.pid === undefined) throw new Error("the database has no process id");
-  return { pid: child.pid, port: await listeningPort(child.pid), process: child };
+  return { pid: child.pid, port: await findListeningPort(child.pid), process: child };
 };
 
-const listensOrFails = (child: ChildProcess, file: string) =>
+const waitUntilListening = (child: ChildProcess, file: string) =>
   new Promise<void>((resolve, reject) => {
-    let said = "";
+    let stderrTail = "";
     child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      said = (said + text).slice(-2_000);
-      if (said.includes("listening on")) resolve();
+      stderrTail = (stderrTail + text).slice(-2_000);
+      if (stderrTail.includes("listening on")) resolve();
     });
     child.once("error", reject);
     child.once("exit", () => {
-      reject(new Error(`The embedded database did not start on ${file}: ${said.trim()}`));
+      reject(new Error(`The embedded database did not start on ${file}: ${stderrTail.trim()}`));
     });
   });
 
-const listens = "0A";
+const tcpListenState = "0A";
 
-/** The TCP port that a process listens on, from the kernel: it cannot be another's port by mistake. */
-const listeningPort = async (pid: number): Promise<number> => {
+/**
+ * Finds a process's listening TCP port through /proc, which cannot return another process's port.
+ */
+const findListeningPort = async (pid: number): Promise<number> => {
   const descriptors = await readdir(`/proc/${pid}/fd`);
   const links = await Promise.all(
     descriptors.map((descriptor) => readlink(`/proc/${pid}/fd/${descriptor}`).catch(() => "")),
@@ -132,7 +147,7 @@ const listeningPort = async (pid: number): Promise<number> => {
   const sockets = await readFile(`/proc/${pid}/net/tcp`, "utf8");
   for (const line of sockets.split("\n").slice(1)) {
     const [, local = "", , state, , , , , , inode] = line.trim().split(/\s+/);
-    if (state === listens && links.includes(`socket:[${inode}]`)) {
+    if (state === tcpListenState && links.includes(`socket:[${inode}]`)) {
       return Number.parseInt(local.split(":")[1] ?? "", 16);
     }
   }

@@ -7,22 +7,25 @@ import { writeDurably } from "../write-durably.ts";
 const Owner = z.object({ pid: z.int().positive(), start: z.string() });
 
 /**
- * Takes a data folder for this process: refuses while another host lives on it, and ends the
- * database that a killed host left behind. The answer gives the folder back.
+ * Claims the database folder for this process and kills any database left by a killed host. Throws
+ * if another host is using it. Returns a function that releases the folder.
  */
-export const takeFolder = async (folder: string, file: string): Promise<() => Promise<void>> => {
+export const claimDatabaseFolder = async (
+  folder: string,
+  file: string,
+): Promise<() => Promise<void>> => {
   const pidFile = join(folder, "host.pid");
-  const owner = await ownerIn(pidFile);
-  if (owner && (await startOf(owner.pid)) === owner.start) {
+  const owner = await readOwner(pidFile);
+  if (owner && (await readProcessStartTime(owner.pid)) === owner.start) {
     throw new Error(`${folder} is in use by process ${owner.pid}: stop it, or set DATA_DIR.`);
   }
-  await endOrphans(file);
-  const start = (await startOf(process.pid)) ?? "";
+  await killOrphans(file);
+  const start = (await readProcessStartTime(process.pid)) ?? "";
   await writeDurably(pidFile, JSON.stringify({ pid: process.pid, start }));
   return () => rm(pidFile, { force: true });
 };
 
-const ownerIn = async (pidFile: string) => {
+const readOwner = async (pidFile: string) => {
   try {
     return Owner.safeParse(JSON.parse(await readFile(pidFile, "utf8"))).data;
   } catch {
@@ -30,28 +33,28 @@ const ownerIn = async (pidFile: string) => {
   }
 };
 
-const endOrphans = async (file: string) => {
-  const find = () => processesWith("--db-path", file);
+const killOrphans = async (file: string) => {
+  const find = () => findProcessesWithArgs("--db-path", file);
   const deadline = Date.now() + 5_000;
   for (let orphans = await find(); orphans.length > 0; orphans = await find()) {
     if (Date.now() > deadline) {
       throw new Error(`The database process ${orphans.join(", ")} holds ${file} and does not end.`);
     }
-    // Acknowledged writes survive this signal, and a database that hangs obeys no other.
-    for (const pid of orphans) endIfAlive(pid);
+    // Acknowledged writes survive SIGKILL, and a hung database responds to no other signal.
+    for (const pid of orphans) killIfAlive(pid);
     await pause(5);
   }
 };
 
-const endIfAlive = (pid: number) => {
+const killIfAlive = (pid: number) => {
   try {
     process.kill(pid, "SIGKILL");
   } catch {
-    // It ended between the look and the signal.
+    // The process exited in the meantime.
   }
 };
 
-const textOf = async (path: string) => {
+const readTextOrEmpty = async (path: string) => {
   try {
     return await readFile(path, "utf8");
   } catch {
@@ -59,22 +62,26 @@ const textOf = async (path: string) => {
   }
 };
 
-/** When a living process began, in ticks since the machine did: tells it from a later one with its id. */
-export const startOf = async (pid: number): Promise<string | undefined> => {
-  const stat = await textOf(`/proc/${pid}/stat`);
-  // The second field is the program's name in brackets, and may hold spaces and brackets itself.
+/**
+ * Returns a live process's start time in ticks since boot, which distinguishes it from a later
+ * process with the same id.
+ */
+export const readProcessStartTime = async (pid: number): Promise<string | undefined> => {
+  const stat = await readTextOrEmpty(`/proc/${pid}/stat`);
+  // The second field is the program name in parentheses, and may itself contain spaces and
+  // parentheses.
   const [state, ...fields] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  // A killed process stays listed until its parent asks, which in many containers nobody does.
+  // A killed process remains a zombie until it is reaped, which many containers never do.
   return state === "Z" || state === "X" ? undefined : fields[18];
 };
 
-/** Ids of the living processes whose command line has these arguments side by side. */
-export const processesWith = async (...sought: readonly string[]): Promise<number[]> => {
+/** Returns the ids of running processes whose command line contains these consecutive arguments. */
+export const findProcessesWithArgs = async (...args: readonly string[]): Promise<number[]> => {
   const pids = (await readdir("/proc")).map(Number).filter(Number.isInteger);
   const matches = await Promise.all(
     pids.map(async (pid) => {
-      const line = await textOf(`/proc/${pid}/cmdline`);
-      return `\0${line}`.includes(`\0${sought.join("\0")}\0`) ? [pid] : [];
+      const line = await readTextOrEmpty(`/proc/${pid}/cmdline`);
+      return `\0${line}`.includes(`\0${args.join("\0")}\0`) ? [pid] : [];
     }),
   );
   return matches.flat();

@@ -1,34 +1,39 @@
 import { Agent, request } from "node:http";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Database } from "./database.ts";
+import type { DatabaseSupervisor } from "./database.ts";
 
-/** Passes one request on; `repeatable` when asking twice changes nothing. */
-export type Forward = (
+/**
+ * Sends one request to the database process. Only `idempotent` requests are retried once they may
+ * have been received.
+ */
+export type ForwardRequest = (
   operation: string,
   body: string,
-  repeatable: boolean,
+  idempotent: boolean,
 ) => Promise<{ readonly status: number; readonly body: string }>;
 
-/** The break of a connection is seen before the end of the process behind it: wait for that. */
-const pauses = [5, 20, 80, 320, 1_280];
-const patience = 10_000;
+/** A connection breaks before the process exit is noticed, so retries back off. */
+const retryDelaysMs = [5, 20, 80, 320, 1_280];
+const restartTimeoutMs = 10_000;
 
-/** Passes requests on to the database; one that may be repeated outlives a crash in between. */
-export const forwarding = (database: Database): { forward: Forward; close: () => void } => {
-  // Few at once: they are the only ones of which nobody knows, after a crash, whether they were done.
+/** Creates a forwarder to the database process. Idempotent requests are retried across a crash. */
+export const createForwarder = (
+  database: DatabaseSupervisor,
+): { forward: ForwardRequest; close: () => void } => {
+  // Limit the requests in flight: after a crash, only their outcome is unknown.
   const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
-  const forward: Forward = async (operation, body, repeatable) => {
-    for (const wait of [...pauses, undefined]) {
-      const { port } = database.living() ?? (await inTime(database.current()));
+  const forward: ForwardRequest = async (operation, body, idempotent) => {
+    for (const wait of [...retryDelaysMs, undefined]) {
+      const { port } = database.running() ?? (await withRestartTimeout(database.current()));
       try {
-        return await ask(agent, port, operation, body);
+        return await sendRequest(agent, port, operation, body);
       } catch (error) {
-        if (wait === undefined || !(repeatable || neverSent(error))) throw error;
+        if (wait === undefined || !(idempotent || wasNeverSent(error))) throw error;
         await pause(wait);
       }
     }
-    throw new Error("the database does not answer");
+    throw new Error("The embedded database did not respond");
   };
   return {
     forward,
@@ -38,30 +43,30 @@ export const forwarding = (database: Database): { forward: Forward; close: () =>
   };
 };
 
-const inTime = async <T>(promise: Promise<T>): Promise<T> => {
-  const bound = new AbortController();
-  const late = pause(patience, undefined, { signal: bound.signal }).then(() => {
-    throw new Error("the database does not come back");
+const withRestartTimeout = async <T>(promise: Promise<T>): Promise<T> => {
+  const abort = new AbortController();
+  const timeout = pause(restartTimeoutMs, undefined, { signal: abort.signal }).then(() => {
+    throw new Error("Timed out waiting for the embedded database to restart");
   });
-  // The loser of the race is aborted, and nobody waits for it.
-  late.catch(() => undefined);
-  return Promise.race([promise, late]).finally(() => {
-    bound.abort();
+  // The timer is aborted if it loses the race; ignore that rejection.
+  timeout.catch(() => undefined);
+  return Promise.race([promise, timeout]).finally(() => {
+    abort.abort();
   });
 };
 
-/** The database wants a signature to be there, and does not read it. */
-const signed = {
+/** The database requires a signature header but does not verify it. */
+const dummySignatureHeaders = {
   "content-type": "application/x-amz-json-1.0",
   "x-amz-date": "20260101T000000Z",
   authorization:
     "AWS4-HMAC-SHA256 Credential=LOCAL/20260101/local/dynamodb/aws4_request, SignedHeaders=host;x-amz-date, Signature=0",
 };
 
-const ask = (agent: Agent, port: number, operation: string, body: string) =>
-  new Promise<Awaited<ReturnType<Forward>>>((resolve, reject) => {
-    const headers = { ...signed, "x-amz-target": `DynamoDB_20120810.${operation}` };
-    const asked = request(
+const sendRequest = (agent: Agent, port: number, operation: string, body: string) =>
+  new Promise<Awaited<ReturnType<ForwardRequest>>>((resolve, reject) => {
+    const headers = { ...dummySignatureHeaders, "x-amz-target": `DynamoDB_20120810.${operation}` };
+    const outgoing = request(
       { agent, host: "127.0.0.1", port, method: "POST", headers },
       (response) => {
         // Events take about a quarter less CPU per request than `text()` of node:stream/consumers.
@@ -77,9 +82,9 @@ const ask = (agent: Agent, port: number, operation: string, body: string) =>
           });
       },
     );
-    asked.once("error", reject);
-    asked.end(body);
+    outgoing.once("error", reject);
+    outgoing.end(body);
   });
 
-const neverSent = (error: unknown) =>
+const wasNeverSent = (error: unknown) =>
   error instanceof Error && "code" in error && error.code === "ECONNREFUSED";

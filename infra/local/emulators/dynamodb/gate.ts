@@ -2,36 +2,39 @@ import * as z from "zod";
 import type { Grants, TableAction } from "../../../../functions/manifest.ts";
 import type { Caller } from "../../access.ts";
 import { Refusal } from "../emulator.ts";
-import type { Forward } from "./forward.ts";
+import type { ForwardRequest } from "./forward.ts";
 
-const reads = /^(Get|Query|Scan|BatchGet|TransactGet|Describe|List)/;
+const readOperations = /^(Get|Query|Scan|BatchGet|TransactGet|Describe|List)/;
 
 const Body = z.looseObject({});
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What the database says: an answer, or an error with its type. */
-type Said = { readonly status: number; readonly body: Fields };
+/** A DynamoDB response: a result, or an error with its type. */
+type DynamodbResponse = { readonly status: number; readonly body: Fields };
 
-/** Asks the database as somebody, who may do so much and no more. */
-export type AskDatabase = (operation: string, input: unknown) => Promise<Said>;
+/** Sends a DynamoDB operation on behalf of one caller, subject to that caller's grants. */
+export type SendDynamodbRequest = (operation: string, input: unknown) => Promise<DynamodbResponse>;
 
-/** Asks the database for a caller if that one may, and answers what AWS would if not. */
-export const gate =
-  (names: TableNames, forward: Forward) =>
-  (caller: Caller): AskDatabase =>
+/**
+ * Creates per-caller DynamoDB clients that enforce the manifest's grants and deny as AWS would.
+ * Supported reads are served straight from the SQLite file.
+ */
+export const createAuthorizer =
+  (names: TableNames, forward: ForwardRequest) =>
+  (caller: Caller): SendDynamodbRequest =>
   async (operation, input) => {
     try {
-      refuseUnlessGranted(caller, names, operation, input);
-      const asked = forward(operation, JSON.stringify(input), reads.test(operation));
-      const { status, body } = await asked.catch(unavailable);
+      assertAuthorized(caller, names, operation, input);
+      const pending = forward(operation, JSON.stringify(input), readOperations.test(operation));
+      const { status, body } = await pending.catch(throwUnavailable);
       return { status, body: Body.parse(JSON.parse(body)) };
     } catch (error) {
-      if (error instanceof Refusal) return refused(error);
+      if (error instanceof Refusal) return toDynamodbError(error);
       throw error;
     }
   };
 
-const refuseUnlessGranted = (
+const assertAuthorized = (
   { name, grants }: Caller,
   names: TableNames,
   operation: string,
@@ -43,46 +46,55 @@ const refuseUnlessGranted = (
   throw new Refusal("AccessDeniedException", `${name} is not authorized to perform: ${missing}`);
 };
 
-const unavailable = () => {
-  // Whether a write was done is not known now, as with AWS: the SDK asks again.
+const throwUnavailable = () => {
+  // As on AWS, the outcome of a write is now unknown; the SDK retries.
   throw new Refusal("InternalServerError", "The database is starting again.", 500);
 };
 
-/** An error as the database would say it. */
-export const refused = ({ name, message, status }: Refusal): Said => ({
-  // DynamoDB answers a stranger with 400 where other services say 403.
+/** Converts a `Refusal` to a DynamoDB error response. */
+export const toDynamodbError = ({ name, message, status }: Refusal): DynamodbResponse => ({
+  // DynamoDB rejects unknown callers with 400, where other services use 403.
   status: status === 403 ? 400 : status,
   body: { __type: `com.amazon.coral.service#${name}`, message },
 });
 
-/** The names of the two tables of the product. */
 type TableNames = { readonly work: string; readonly ballots: string };
 
-type Need = { readonly table: string; readonly action: TableAction };
+type Permission = { readonly table: string; readonly action: TableAction };
 
-/** What a caller lacks for an operation, as AWS would name it; undefined when it lacks nothing. */
+/**
+ * Returns the permission that a caller lacks for an operation, in AWS's wording, or undefined if it
+ * is allowed.
+ */
 const missingPermission = (
   grants: Grants,
   names: TableNames,
   operation: string,
   input: unknown,
 ): string | undefined => {
-  const needs = needsOf(operation, input);
-  if (needs.length === 0) return `dynamodb:${operation}`;
+  const required = requiredPermissions(operation, input);
+  if (required.length === 0) return `dynamodb:${operation}`;
   const allowed = new Map([
     [names.work, grants.table ?? []],
     [names.ballots, grants.ballots ?? []],
   ]);
-  const lacking = needs.find(({ table, action }) => !allowed.get(table)?.includes(action));
-  return lacking && `dynamodb:${lacking.action} on table ${lacking.table}`;
+  const missing = required.find(({ table, action }) => !allowed.get(table)?.includes(action));
+  return missing && `dynamodb:${missing.action} on table ${missing.table}`;
 };
 
-const OnTable = z.object({ TableName: z.string() });
+const TableInput = z.object({ TableName: z.string() });
 const Batch = z.object({ RequestItems: z.record(z.string(), z.unknown()) });
 const Writes = z.array(z.record(z.string(), z.unknown()));
-const Transaction = z.object({ TransactItems: z.array(z.record(z.string(), OnTable)) });
+const Transaction = z.object({ TransactItems: z.array(z.record(z.string(), TableInput)) });
 
-const singles = ["GetItem", "Query", "Scan", "PutItem", "UpdateItem", "DeleteItem"] as const;
+const singleTableActions = [
+  "GetItem",
+  "Query",
+  "Scan",
+  "PutItem",
+  "UpdateItem",
+  "DeleteItem",
+] as const;
 const actionOfItem = new Map<string, TableAction>([
   ["Get", "GetItem"],
   ["Put", "PutItem"],
@@ -93,36 +105,36 @@ const actionOfItem = new Map<string, TableAction>([
   ["DeleteRequest", "DeleteItem"],
 ]);
 
-/** No needs at all means that no grant covers the operation: it is the operator's alone. */
-const needsOf = (operation: string, input: unknown): readonly Need[] => {
-  const single = singles.find((action) => action === operation);
+/** An empty result means that no grant covers the operation, so only the operator may call it. */
+const requiredPermissions = (operation: string, input: unknown): readonly Permission[] => {
+  const single = singleTableActions.find((action) => action === operation);
   if (single) {
-    const { success, data } = OnTable.safeParse(input);
+    const { success, data } = TableInput.safeParse(input);
     return success ? [{ table: data.TableName, action: single }] : [];
   }
   switch (operation) {
     case "BatchGetItem":
-      return tablesOf(input).map(([table]) => ({ table, action: "BatchGetItem" }));
+      return batchTables(input).map(([table]) => ({ table, action: "BatchGetItem" }));
     case "BatchWriteItem":
-      return tablesOf(input).flatMap(([table, writes]) =>
+      return batchTables(input).flatMap(([table, writes]) =>
         (Writes.safeParse(writes).data ?? []).flatMap((write) =>
-          Object.keys(write).flatMap((kind) => needOf(kind, table)),
+          Object.keys(write).flatMap((kind) => itemPermission(kind, table)),
         ),
       );
     case "TransactGetItems":
     case "TransactWriteItems":
       return (Transaction.safeParse(input).data?.TransactItems ?? []).flatMap((item) =>
-        Object.entries(item).flatMap(([kind, { TableName }]) => needOf(kind, TableName)),
+        Object.entries(item).flatMap(([kind, { TableName }]) => itemPermission(kind, TableName)),
       );
     default:
       return [];
   }
 };
 
-const tablesOf = (input: unknown) =>
+const batchTables = (input: unknown) =>
   Object.entries(Batch.safeParse(input).data?.RequestItems ?? {});
 
-const needOf = (kind: string, table: string): Need[] => {
+const itemPermission = (kind: string, table: string): Permission[] => {
   const action = actionOfItem.get(kind);
   return action ? [{ table, action }] : [];
 };

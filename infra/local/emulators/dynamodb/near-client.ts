@@ -1,19 +1,19 @@
 /*
- * What the product's stores use of `@aws-sdk/client-dynamodb` and `@aws-sdk/lib-dynamodb`, for functions that
- * live beside their database: the same commands, answers and errors, without the signatures and sockets that
- * took most of their time here. The real ones are in the bundles for the cloud.
+ * An in-process replacement for the parts of `@aws-sdk/client-dynamodb` and `@aws-sdk/lib-dynamodb`
+ * that the stores use. It has the same commands, results and errors, but skips signing and sockets,
+ * which dominate the cost of a local call. The bundles for AWS contain the real SDK.
  */
 import { marshall, unmarshall, type NativeAttributeValue } from "@aws-sdk/util-dynamodb";
 import { setTimeout as pause } from "node:timers/promises";
 import { isRecord } from "../../is-record.ts";
-import type { AskDatabase } from "./gate.ts";
+import type { SendDynamodbRequest } from "./gate.ts";
 
-/** Under this name the host leaves the database in the globals of whoever may ask it. */
-export const placeOfDatabase: unique symbol = /* @__PURE__ */ Symbol.for("suy-ton.database");
+/** The global key under which the host gives a function its in-process DynamoDB connection. */
+export const databaseGlobalKey: unique symbol = /* @__PURE__ */ Symbol.for("suy-ton.database");
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** One operation and its input, in plain values. */
+/** An operation and its unmarshalled input. */
 class Command {
   readonly operation: string;
   readonly input: Fields;
@@ -24,22 +24,22 @@ class Command {
   }
 }
 
-const commandOf = (operation: string) =>
+const defineCommand = (operation: string) =>
   class extends Command {
     constructor(input: Fields) {
       super(operation, input);
     }
   };
 
-export const BatchGetCommand = /* @__PURE__ */ commandOf("BatchGetItem");
-export const GetCommand = /* @__PURE__ */ commandOf("GetItem");
-export const PutCommand = /* @__PURE__ */ commandOf("PutItem");
-export const QueryCommand = /* @__PURE__ */ commandOf("Query");
-export const ScanCommand = /* @__PURE__ */ commandOf("Scan");
-export const TransactWriteCommand = /* @__PURE__ */ commandOf("TransactWriteItems");
-export const UpdateCommand = /* @__PURE__ */ commandOf("UpdateItem");
+export const BatchGetCommand = /* @__PURE__ */ defineCommand("BatchGetItem");
+export const GetCommand = /* @__PURE__ */ defineCommand("GetItem");
+export const PutCommand = /* @__PURE__ */ defineCommand("PutItem");
+export const QueryCommand = /* @__PURE__ */ defineCommand("Query");
+export const ScanCommand = /* @__PURE__ */ defineCommand("Scan");
+export const TransactWriteCommand = /* @__PURE__ */ defineCommand("TransactWriteItems");
+export const UpdateCommand = /* @__PURE__ */ defineCommand("UpdateItem");
 
-/** An answer that says no, under the name that the SDK throws. */
+/** An error response, with the name that the SDK would throw. */
 class DatabaseError extends Error {
   readonly CancellationReasons: unknown;
   readonly $metadata: { readonly attempts: number };
@@ -52,53 +52,55 @@ class DatabaseError extends Error {
   }
 }
 
-/** A single write whose condition did not hold. */
+/** Thrown when the condition of a single write fails. */
 export class ConditionalCheckFailedException extends DatabaseError {}
 
-/** A transaction that was not made, and why. */
+/** Thrown when a transaction is cancelled; `CancellationReasons` says why. */
 export class TransactionCanceledException extends DatabaseError {}
 
-const isDatabase = (found: unknown): found is AskDatabase => typeof found === "function";
-const tries = 3;
+const isDatabase = (found: unknown): found is SendDynamodbRequest => typeof found === "function";
+const maxAttempts = 3;
 
-const besideUs = (): AskDatabase | undefined => {
-  const found: unknown = Reflect.get(globalThis, placeOfDatabase);
+const findGlobalDatabase = (): SendDynamodbRequest | undefined => {
+  const found: unknown = Reflect.get(globalThis, databaseGlobalKey);
   return isDatabase(found) ? found : undefined;
 };
 
-/** Asks the database that lies beside it. */
+/** A stand-in for the SDK client that calls the embedded database in process. */
 export class DynamoDBClient {
-  /** Found at the first question, as the SDK finds its endpoint. */
-  #ask = besideUs();
+  /** Resolved at the first request at the latest, as the SDK resolves its endpoint. */
+  #ask = findGlobalDatabase();
 
   async send({ operation, input }: Command): Promise<Fields> {
-    this.#ask ??= besideUs();
-    if (!this.#ask) throw new Error("no database lives beside this function");
-    const asked = within(input, (values) => marshall(values, { removeUndefinedValues: true }));
-    for (let tried = 1; ; tried += 1) {
-      const { status, body } = await this.#ask(operation, asked);
-      if (status === 200) return within(body, unmarshall);
-      if (status < 500 || tried === tries) throw errorOf(body, tried);
-      await pause(50 * tried);
+    this.#ask ??= findGlobalDatabase();
+    if (!this.#ask) throw new Error("No in-process database is available to this function");
+    const marshalled = convertFields(input, (values) =>
+      marshall(values, { removeUndefinedValues: true }),
+    );
+    for (let attempt = 1; ; attempt += 1) {
+      const { status, body } = await this.#ask(operation, marshalled);
+      if (status === 200) return convertFields(body, unmarshall);
+      if (status < 500 || attempt === maxAttempts) throw toSdkError(body, attempt);
+      await pause(50 * attempt);
     }
   }
 }
 
-const errorOf = (body: Fields, attempts: number) => {
+const toSdkError = (body: Fields, attempts: number) => {
   const name = String(body["__type"]).replace(/^.*#/, "");
-  return new (errors.get(name) ?? DatabaseError)(name, body, attempts);
+  return new (errorClasses.get(name) ?? DatabaseError)(name, body, attempts);
 };
 
-/** Those that the stores tell apart. */
-const errors = new Map<string, typeof DatabaseError>([
+/** The error types that the stores distinguish. */
+const errorClasses = new Map<string, typeof DatabaseError>([
   ["ConditionalCheckFailedException", ConditionalCheckFailedException],
   ["TransactionCanceledException", TransactionCanceledException],
 ]);
 
-/** The client itself: it speaks in plain values. */
+/** Returns the client unchanged, since it already marshals plain values. */
 export const DynamoDBDocumentClient = { from: (client: DynamoDBClient): DynamoDBClient => client };
 
-/** All pages of a query. */
+/** Yields every page of a query. */
 export async function* paginateQuery(
   { client }: { readonly client: DynamoDBClient },
   input: Fields,
@@ -111,8 +113,8 @@ export async function* paginateQuery(
   } while (ExclusiveStartKey !== undefined);
 }
 
-/** Where inputs and answers hold the attributes of items. */
-const holders = new Set([
+/** The request and response fields that contain item attributes. */
+const attributeFields = new Set([
   "Attributes",
   "ExclusiveStartKey",
   "ExpressionAttributeValues",
@@ -123,22 +125,23 @@ const holders = new Set([
   "LastEvaluatedKey",
 ]);
 
-type Change = (attributes: Record<string, NativeAttributeValue>) => Fields;
+type ConvertAttributes = (attributes: Record<string, NativeAttributeValue>) => Fields;
 
-/** Changes the attributes of items within an input or an answer. */
-const within = (fields: Fields, change: Change): Fields =>
+/** Applies `convert` to every attribute map in a request or response. */
+const convertFields = (fields: Fields, convert: ConvertAttributes): Fields =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, changed(name, value, change)]],
+      value === undefined ? [] : [[name, convertValue(name, value, convert)]],
     ),
   );
 
-const changed = (name: string, value: unknown, change: Change): unknown => {
-  if (Array.isArray(value)) return value.map((one) => changed(name, one, change));
+const convertValue = (name: string, value: unknown, convert: ConvertAttributes): unknown => {
+  if (Array.isArray(value)) return value.map((element) => convertValue(name, element, convert));
   if (!isRecord(value)) return value;
-  if (name !== "Responses") return holders.has(name) ? change(value) : within(value, change);
-  // A batch has its items under the names of their tables.
+  if (name !== "Responses")
+    return attributeFields.has(name) ? convert(value) : convertFields(value, convert);
+  // A batch response lists its items by table name.
   return Object.fromEntries(
-    Object.entries(value).map(([table, items]) => [table, changed("Items", items, change)]),
+    Object.entries(value).map(([table, items]) => [table, convertValue("Items", items, convert)]),
   );
 };

@@ -2,84 +2,93 @@ import { mkdir, realpath } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import type { Access, Caller } from "../../access.ts";
-import { bodyOf, type Emulator, listening, Refusal, signedBy } from "../emulator.ts";
-import { databaseBinary, runDatabase } from "./database.ts";
-import { takeFolder } from "./folder-owner.ts";
-import { forwarding } from "./forward.ts";
-import { type AskDatabase, gate, refused } from "./gate.ts";
+import {
+  readRequestBody,
+  type Emulator,
+  startLoopbackServer,
+  Refusal,
+  identifyCaller,
+} from "../emulator.ts";
+import { findDatabaseBinary, superviseDatabase } from "./database.ts";
+import { claimDatabaseFolder } from "./folder-owner.ts";
+import { createForwarder } from "./forward.ts";
+import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./gate.ts";
 import { ensureTable, type TableDefinition } from "./tables.ts";
-import { unordered } from "./unordered.ts";
+import { createRowShuffler } from "./unordered.ts";
 
-const mostBytes = 16 * 1024 * 1024;
+const maxBodyBytes = 16 * 1024 * 1024;
 
 type Options = {
-  /** Where the database keeps its file; one host at a time. */
+  /** The folder of the database file. Only one host may use it at a time. */
   readonly folder: string;
   readonly access: Access;
   readonly tables: { readonly work: TableDefinition; readonly ballots: TableDefinition };
   readonly port?: number;
 };
 
-/** The database, also for whoever lives in this process. */
-export type Dynamodb = Emulator & {
+/** The DynamoDB emulator, with direct access for functions that run in this process. */
+export type DynamodbEmulator = Emulator & {
   readonly pid: number;
-  readonly as: (caller: Caller) => AskDatabase;
-  /** How often whoever lives in this process has asked. */
-  readonly asked: () => number;
+  readonly clientFor: (caller: Caller) => SendDynamodbRequest;
+  /** The number of in-process requests so far. */
+  readonly requestCount: () => number;
 };
 
-/** DynamoDB on this machine: a child process, behind a gate that knows who may do what. */
+/**
+ * Starts the DynamoDB emulator: a dynoxide child process behind a proxy that enforces each caller's
+ * grants.
+ */
 export const startDynamodb = async ({
   folder,
   access,
   tables,
   port = 0,
-}: Options): Promise<Dynamodb> => {
-  const binary = databaseBinary();
+}: Options): Promise<DynamodbEmulator> => {
+  const binary = findDatabaseBinary();
   await mkdir(folder, { recursive: true });
   const file = join(await realpath(folder), "tables.sqlite");
 
-  await using started = new AsyncDisposableStack();
-  started.defer(await takeFolder(folder, file));
-  const order = unordered(file, tables.ballots.TableName);
-  started.defer(order.end);
-  const database = await runDatabase(binary, file);
-  started.defer(database.stop);
-  const { forward, close } = forwarding(database);
-  started.defer(close);
+  await using cleanup = new AsyncDisposableStack();
+  cleanup.defer(await claimDatabaseFolder(folder, file));
+  const shuffler = createRowShuffler(file, tables.ballots.TableName);
+  cleanup.defer(shuffler.end);
+  const database = await superviseDatabase(binary, file);
+  cleanup.defer(database.stop);
+  const { forward, close } = createForwarder(database);
+  cleanup.defer(close);
 
   const operate = (operation: string, input: unknown) =>
     forward(operation, JSON.stringify(input), false);
   await Promise.all([ensureTable(operate, tables.work), ensureTable(operate, tables.ballots)]);
-  order.begin();
+  shuffler.begin();
   const names = { work: tables.work.TableName, ballots: tables.ballots.TableName };
-  const as = gate(names, order.watching(forward));
-  const answer = async (request: IncomingMessage) => {
-    const body = await bodyOf(request, mostBytes);
-    return as(signedBy(request, access))(operationOf(request), jsonOf(body));
+  const clientFor = createAuthorizer(names, shuffler.wrap(forward));
+  const handle = async (request: IncomingMessage) => {
+    const body = await readRequestBody(request, maxBodyBytes);
+    return clientFor(identifyCaller(request, access))(parseOperation(request), parseJsonBody(body));
   };
-  const proxy = await listening(async (request, response) => {
-    const { status, body } = await answer(request).catch((error: unknown) => {
-      if (error instanceof Refusal) return refused(error);
+  const proxy = await startLoopbackServer(async (request, response) => {
+    const { status, body } = await handle(request).catch((error: unknown) => {
+      if (error instanceof Refusal) return toDynamodbError(error);
       throw error;
     });
     response.writeHead(status, { "content-type": "application/x-amz-json-1.0" });
     response.end(JSON.stringify(body));
   }, port);
-  started.defer(proxy.close);
+  cleanup.defer(proxy.close);
 
-  const running = started.move();
-  let asked = 0;
+  const running = cleanup.move();
+  let requestCount = 0;
   return {
     url: proxy.url,
-    as: (caller) => {
-      const ask = as(caller);
+    clientFor: (caller) => {
+      const send = clientFor(caller);
       return (operation, input) => {
-        asked += 1;
-        return ask(operation, input);
+        requestCount += 1;
+        return send(operation, input);
       };
     },
-    asked: () => asked,
+    requestCount: () => requestCount,
     get pid() {
       return database.pid();
     },
@@ -87,12 +96,12 @@ export const startDynamodb = async ({
   };
 };
 
-const operationOf = ({ headers }: IncomingMessage) => {
+const parseOperation = ({ headers }: IncomingMessage) => {
   const target = headers["x-amz-target"];
   return typeof target === "string" ? target.slice(target.indexOf(".") + 1) : "";
 };
 
-const jsonOf = (body: Buffer): unknown => {
+const parseJsonBody = (body: Buffer): unknown => {
   try {
     return JSON.parse(body.toString());
   } catch {

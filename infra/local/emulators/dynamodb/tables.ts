@@ -1,10 +1,10 @@
 import type { CreateTableInput } from "@aws-sdk/client-dynamodb";
 import * as z from "zod";
 
-type Frozen<T> = T extends object ? { readonly [Key in keyof T]: Frozen<T[Key]> } : T;
+type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
 
-/** A table as CreateTable takes it. */
-export type TableDefinition = Frozen<CreateTableInput> & { readonly TableName: string };
+/** A table definition in the shape of CreateTable's input. */
+export type TableDefinition = DeepReadonly<CreateTableInput> & { readonly TableName: string };
 
 type Operate = (operation: string, input: unknown) => Promise<{ status: number; body: string }>;
 
@@ -15,29 +15,29 @@ const Description = z.object({
 });
 const Problem = z.object({ __type: z.string() });
 
-/** Creates a table, or whatever indexes a table of an earlier version still lacks. */
+/** Creates a table if it is missing, or adds the indexes that an existing one lacks. */
 export const ensureTable = async (operate: Operate, table: TableDefinition): Promise<void> => {
   const { TableName } = table;
   const described = await operate("DescribeTable", { TableName });
   if (described.status !== 200) {
     const { __type } = Problem.parse(JSON.parse(described.body));
-    if (!__type.endsWith("#ResourceNotFoundException")) throw failed(TableName, described.body);
+    if (!__type.endsWith("#ResourceNotFoundException")) throw setupError(TableName, described.body);
     const created = await operate("CreateTable", table);
-    if (created.status !== 200) throw failed(TableName, created.body);
+    if (created.status !== 200) throw setupError(TableName, created.body);
     return;
   }
   const { Table } = Description.parse(JSON.parse(described.body));
-  const there = Table.GlobalSecondaryIndexes.map(({ IndexName }) => IndexName);
+  const existingIndexes = Table.GlobalSecondaryIndexes.map(({ IndexName }) => IndexName);
   for (const index of table.GlobalSecondaryIndexes ?? []) {
-    if (index.IndexName === undefined || there.includes(index.IndexName)) continue;
+    if (index.IndexName === undefined || existingIndexes.includes(index.IndexName)) continue;
     const added = await operate("UpdateTable", {
       TableName,
       AttributeDefinitions: table.AttributeDefinitions,
       GlobalSecondaryIndexUpdates: [{ Create: index }],
     });
-    if (added.status !== 200) throw failed(TableName, added.body);
+    if (added.status !== 200) throw setupError(TableName, added.body);
   }
 };
 
-const failed = (table: string, answer: string) =>
-  new Error(`The embedded database did not prepare the table ${table}: ${answer}`);
+const setupError = (table: string, responseBody: string) =>
+  new Error(`The embedded database did not prepare the table ${table}: ${responseBody}`);

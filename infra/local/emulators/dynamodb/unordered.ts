@@ -1,90 +1,101 @@
 import { rmSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import { readKept, writeKept } from "../../kept-file.ts";
-import type { Forward } from "./forward.ts";
+import { readTextFile, writeFileAtomically } from "../../kept-file.ts";
+import type { ForwardRequest } from "./forward.ts";
 
-/** How long nothing is written to a table before its rows are laid out anew. */
-const quiet = 3_000;
+/** How long the table must be idle before its rows are shuffled. */
+const idleDelayMs = 3_000;
 
 /**
- * Keeps the file of a table from telling the order of writing: soon after every write, at the end,
- * and at the beginning where a host was killed before it could.
+ * Hides the write order of a table's rows in the SQLite file, for ballot secrecy. It shuffles
+ * written partitions soon after a write, at shutdown, and at startup if the last host was killed
+ * first.
  */
-export const unordered = (file: string, table: string) => {
-  const note = `${file}-ordered`;
-  const ordered = new Set((readKept(note) ?? "").split("\n").filter(Boolean));
+export const createRowShuffler = (file: string, table: string) => {
+  const pendingFile = `${file}-ordered`;
+  const pendingPartitions = new Set((readTextFile(pendingFile) ?? "").split("\n").filter(Boolean));
   let timer: NodeJS.Timeout | undefined;
 
-  const forget = () => {
-    if (ordered.size === 0) return;
+  const shufflePending = () => {
+    if (pendingPartitions.size === 0) return;
     try {
-      forgetOrder(file, table, [...ordered]);
-      ordered.clear();
-      rmSync(note, { force: true });
+      shufflePartitions(file, table, [...pendingPartitions]);
+      pendingPartitions.clear();
+      rmSync(pendingFile, { force: true });
     } catch (error) {
-      console.error("the order of ballots stays in the database file for now", error);
+      console.error(
+        "shuffling the ballot rows failed; the database file still shows their write order",
+        error,
+      );
     }
   };
-  const remember = (body: string) => {
-    const known = ordered.size;
-    for (const [, partition = ""] of body.matchAll(partitions)) ordered.add(partition);
-    if (ordered.size > known) writeKept(note, [...ordered].join("\n"));
+  const recordPartitions = (body: string) => {
+    const known = pendingPartitions.size;
+    for (const [, partition = ""] of body.matchAll(partitionKeyPattern))
+      pendingPartitions.add(partition);
+    if (pendingPartitions.size > known)
+      writeFileAtomically(pendingFile, [...pendingPartitions].join("\n"));
   };
-  const soon = () => {
+  const scheduleShuffle = () => {
     clearTimeout(timer);
-    timer = setTimeout(forget, quiet).unref();
+    timer = setTimeout(shufflePending, idleDelayMs).unref();
   };
   return {
-    /** When the table is there. */
+    /** Call once the table exists. */
     begin: () => {
-      layByKey(file, table);
-      forget();
+      removeRowIds(file, table);
+      shufflePending();
     },
-    watching:
-      (forward: Forward): Forward =>
-      async (operation, body, repeatable) => {
-        const writes = !repeatable && body.includes(table);
-        // Noted first: whatever becomes of this host, the next one knows.
-        if (writes) remember(body);
+    wrap:
+      (forward: ForwardRequest): ForwardRequest =>
+      async (operation, body, idempotent) => {
+        const writes = !idempotent && body.includes(table);
+        // Record the partitions before writing, so that the next host shuffles them if this one
+        // crashes.
+        if (writes) recordPartitions(body);
         try {
-          return await forward(operation, body, repeatable);
+          return await forward(operation, body, idempotent);
         } finally {
-          if (writes) soon();
+          if (writes) scheduleShuffle();
         }
       },
-    /** When the database has stopped. */
+    /** Call after the database has stopped. */
     end: () => {
       clearTimeout(timer);
-      forget();
+      shufflePending();
     },
   };
 };
 
-/** Where a write goes; what it writes to another table beside has no rows in this one. */
-const partitions = /"PK":\{"S":"([^"\\]+)"/g;
+/** Matches the partition keys in a write. Keys meant for another table have no rows in this one. */
+const partitionKeyPattern = /"PK":\{"S":"([^"\\]+)"/g;
 
-/** So many rows on both sides have shared a page with the ones between them. */
-const neighbours = 300;
+/** How many rows on each side of a partition may have shared a SQLite page with it. */
+const neighbourRows = 300;
 
 /**
- * Lays the rows of partitions out anew, in an order of chance, and empties the journal. The database
- * gives rows room as they come, leaves parts of them where they were moved from, and notes together
- * what was written together: whoever reads the file would see which ballot came with which voter.
+ * Rewrites the rows of partitions in random order and truncates the WAL. SQLite allocates space in
+ * arrival order, leaves fragments of moved rows behind and logs a transaction's writes together, so
+ * the file would otherwise reveal which ballot came with which voter.
  */
-const forgetOrder = (file: string, table: string, ordered: readonly string[]): void => {
+const shufflePartitions = (
+  file: string,
+  table: string,
+  pendingPartitions: readonly string[],
+): void => {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
-    // What is taken away is overwritten; what is moved is not written elsewhere.
+    // Overwrite deleted content, and keep the temporary table off the disk.
     database.exec("PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY; BEGIN IMMEDIATE");
-    const beside = (after: boolean, partition: string) =>
+    const findBoundary = (after: boolean, partition: string) =>
       database
         .prepare(
           `SELECT pk, sk FROM "${table}" WHERE pk ${after ? "> ? ORDER BY pk, sk" : "< ? ORDER BY pk DESC, sk DESC"}
-           LIMIT 1 OFFSET ${neighbours}`,
+           LIMIT 1 OFFSET ${neighbourRows}`,
         )
         .get(`S:${partition}`) ?? { pk: after ? "T" : "", sk: "" };
-    for (const partition of ordered) {
-      const [first, last] = [beside(false, partition), beside(true, partition)];
+    for (const partition of pendingPartitions) {
+      const [first, last] = [findBoundary(false, partition), findBoundary(true, partition)];
       const between = "(pk, sk) > (:a, :b) AND (pk, sk) < (:c, :d)";
       const ends = {
         a: first["pk"] ?? "",
@@ -106,8 +117,8 @@ const forgetOrder = (file: string, table: string, ordered: readonly string[]): v
   }
 };
 
-/** Gives a table that numbers its rows as they come another shape, once. */
-const layByKey = (file: string, table: string): void => {
+/** Converts the table to WITHOUT ROWID, once, because row ids reveal the insertion order. */
+const removeRowIds = (file: string, table: string): void => {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
     const find = database.prepare(

@@ -9,8 +9,8 @@ const Blob = (limit: number) =>
     .refine(({ length }) => length >= 1 && length <= limit, `must hold 1 to ${limit} bytes`);
 const symmetric = z.literal("SYMMETRIC_DEFAULT").default("SYMMETRIC_DEFAULT");
 
-/** What each operation takes. A field that is not here is refused, never ignored. */
-export const inputs = {
+/** The input schema of each KMS operation. Unknown fields are rejected, never ignored. */
+export const kmsInputSchemas = {
   Encrypt: z.strictObject({
     KeyId,
     Plaintext: Blob(4096),
@@ -51,5 +51,5 @@ export const inputs = {
   DescribeKey: z.strictObject({ KeyId }),
 };
 
-/** The operations that the embedded KMS knows. */
-export type Operation = keyof typeof inputs;
+/** An operation that the KMS emulator supports. */
+export type KmsOperation = keyof typeof kmsInputSchemas;

@@ -21,101 +21,109 @@ export type WrappingKey = {
   readonly bytes: Buffer;
 };
 
-/** A pair that signs: the RSA key of the organisation's signature, and those over P-256 beside it. */
+/** An asymmetric signing key: RSA for decisions, P-256 for the others. */
 export type SigningKey = {
   readonly id: string;
-  readonly alias: "decisions" | EllipticName;
+  readonly alias: "decisions" | EllipticAlias;
   readonly pair: KeyObject;
 };
 
-const ellipticNames = ["stamps", "access", "checkpoints"] as const;
-type EllipticName = (typeof ellipticNames)[number];
+const ellipticAliases = ["stamps", "access", "checkpoints"] as const;
+type EllipticAlias = (typeof ellipticAliases)[number];
 
-/** The file of a key. */
-const fileOf = (alias: Key["alias"]) => `${alias}.key.json`;
+const keyFileName = (alias: Key["alias"]) => `${alias}.key.json`;
 
 /** The files of the P-256 signing keys, which data format 1 did not have. */
-export const stampFiles: readonly string[] = ellipticNames.map(fileOf);
+export const ellipticKeyFiles: readonly string[] = ellipticAliases.map(keyFileName);
 
-/** The files that a folder has from its first start on; the signing key comes when it is needed. */
-export const keyFiles: readonly string[] = [fileOf("ballots"), ...stampFiles];
+/**
+ * The key files that exist from the first start. The decision signing key is created on first use.
+ */
+export const requiredKeyFiles: readonly string[] = [keyFileName("ballots"), ...ellipticKeyFiles];
 
-/** Any key of the product. */
+/** Any key held by the KMS emulator. */
 export type Key = WrappingKey | SigningKey;
 
-/** The keys of the product, by any of the names that KMS knows a key under. */
+/** The KMS emulator's keys, looked up by alias, key id or ARN. */
 export type KeyRing = {
   readonly wrapping: WrappingKey;
-  readonly named: (name: string) => Promise<Key>;
+  readonly findKey: (name: string) => Promise<Key>;
 };
 
 const account = "arn:aws:kms:local:000000000000";
 
-const wrappingLength = 32;
+const wrappingKeyBytes = 32;
 
-/** Opens the keys of a folder. The signing key takes a while to make: that waits until it is needed. */
-export const keyRing = async (folder: string, given?: KeyObject): Promise<KeyRing> => {
-  const wrapping = await keyIn({
-    path: join(folder, fileOf("ballots")),
-    make: () => Promise.resolve(randomBytes(wrappingLength)),
-    read: wrappingKey,
+/**
+ * Opens or creates the keys in a folder. The RSA signing key is slow to generate, so it is created
+ * on first use.
+ */
+export const openKeyRing = async (folder: string, externalKey?: KeyObject): Promise<KeyRing> => {
+  const wrapping = await loadOrCreateKey({
+    path: join(folder, keyFileName("ballots")),
+    make: () => Promise.resolve(randomBytes(wrappingKeyBytes)),
+    read: toWrappingKey,
   });
   const elliptic = await Promise.all(
-    ellipticNames.map((alias) =>
-      keyIn({
-        path: join(folder, fileOf(alias)),
-        make: async () => (await keyPair("ECC_NIST_P256")).privateKey,
-        read: pairNamed(alias),
+    ellipticAliases.map((alias) =>
+      loadOrCreateKey({
+        path: join(folder, keyFileName(alias)),
+        make: async () => (await generateDerKeyPair("ECC_NIST_P256")).privateKey,
+        read: signingKeyParser(alias),
       }),
     ),
   );
-  const path = join(folder, fileOf("decisions"));
-  const make = async () => (await keyPair("RSA_3072")).privateKey;
-  let opened = given && Promise.resolve(givenKey(given));
-  // Two callers at the same moment must get one key and not make two.
-  const signing = () =>
-    (opened ??= keyIn({ path, make, read: pairNamed("decisions") }).catch((error: unknown) => {
-      opened = undefined;
+  const path = join(folder, keyFileName("decisions"));
+  const make = async () => (await generateDerKeyPair("RSA_3072")).privateKey;
+  let signingKeyPromise = externalKey && Promise.resolve(wrapExternalKey(externalKey));
+  // Concurrent callers share one promise, so only one key is generated.
+  const loadSigningKey = () =>
+    (signingKeyPromise ??= loadOrCreateKey({
+      path,
+      make,
+      read: signingKeyParser("decisions"),
+    }).catch((error: unknown) => {
+      signingKeyPromise = undefined;
       throw error;
     }));
-  if (existsSync(path)) await signing();
+  if (existsSync(path)) await loadSigningKey();
 
-  const keyNamed = async (name: string): Promise<Key> => {
+  const findKey = async (name: string): Promise<Key> => {
     const short = name.startsWith(`${account}:`) ? name.slice(account.length + 1) : name;
     if (short === "alias/ballots") return wrapping;
-    if (short === "alias/decisions") return signing();
+    if (short === "alias/decisions") return loadSigningKey();
     const id = short.replace(/^key\//, "");
     const known = [wrapping, ...elliptic].find(
       (key) => key.id === id || short === `alias/${key.alias}`,
     );
-    const found = known ?? [await signing()].find((key) => key.id === id);
+    const found = known ?? [await loadSigningKey()].find((key) => key.id === id);
     if (!found) throw new Refusal("NotFoundException", `Key '${name}' does not exist`);
     return found;
   };
-  return { wrapping, named: keyNamed };
+  return { wrapping, findKey };
 };
 
 /** Creates the key files that a folder lacks. Existing ones stay as they are. */
 export const createMissingKeys = async (folder: string): Promise<void> => {
-  await keyRing(folder);
+  await openKeyRing(folder);
 };
 
-/** The ARN of a key, as answers spell it. */
-export const arnOf = ({ id }: Key) => `${account}:key/${id}`;
+/** Returns a key's ARN in the KMS emulator. */
+export const keyArn = ({ id }: Key) => `${account}:key/${id}`;
 
-/** A key from outside, under an id that follows from it. */
-const givenKey = (pair: KeyObject): SigningKey => {
+/** Wraps an externally supplied signing key. Its id is derived from the public key. */
+const wrapExternalKey = (pair: KeyObject): SigningKey => {
   const spki = createPublicKey(pair).export({ type: "spki", format: "der" });
   const id = createHash("sha256").update(spki).digest("hex").slice(0, 32);
   return { id, alias: "decisions", pair };
 };
 
-const wrappingKey = (id: string, bytes: Buffer): WrappingKey => {
-  if (bytes.length !== wrappingLength) throw new Error("not a key of 256 bits");
+const toWrappingKey = (id: string, bytes: Buffer): WrappingKey => {
+  if (bytes.length !== wrappingKeyBytes) throw new Error("not a key of 256 bits");
   return { id, alias: "ballots", bytes };
 };
 
-const pairNamed =
+const signingKeyParser =
   (alias: SigningKey["alias"]) =>
   (id: string, key: Buffer): SigningKey => ({
     id,
@@ -127,8 +135,10 @@ type Pair = { readonly privateKey: Buffer; readonly publicKey: Buffer };
 
 const generate = promisify(generateKeyPair);
 
-/** Makes a key pair as KMS hands it out: PKCS #8 and SPKI, both DER. */
-export const keyPair = async (spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072"): Promise<Pair> => {
+/** Generates a key pair in the formats that KMS returns: PKCS #8 and SPKI, both DER. */
+export const generateDerKeyPair = async (
+  spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072",
+): Promise<Pair> => {
   const { privateKey, publicKey } =
     spec === "ECC_NIST_P256"
       ? await generate("ec", { namedCurve: "P-256" })
@@ -142,16 +152,16 @@ export const keyPair = async (spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072"): 
 type KeyFile<Key> = {
   readonly path: string;
   readonly make: () => Promise<Buffer>;
-  /** Throws when the bytes are no such key. */
+  /** Throws if the bytes are not a key of the expected type. */
   readonly read: (id: string, bytes: Buffer) => Key;
 };
 
-const Stored = z.object({ id: z.uuid(), material: z.base64() });
+const StoredKey = z.object({ id: z.uuid(), material: z.base64() });
 
-/** The key of a file, readable by its owner only; made once, when the file is not there. */
-const keyIn = async <Key>({ path, make, read }: KeyFile<Key>): Promise<Key> => {
-  const kept = await textOf(path);
-  if (kept !== undefined) return parsed(path, kept, read);
+/** Reads a key file, or creates it with owner-only permissions if it is missing. */
+const loadOrCreateKey = async <Key>({ path, make, read }: KeyFile<Key>): Promise<Key> => {
+  const stored = await readTextIfExists(path);
+  if (stored !== undefined) return parseKeyFile(path, stored, read);
   const id = crypto.randomUUID();
   const bytes = await make();
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
@@ -159,7 +169,7 @@ const keyIn = async <Key>({ path, make, read }: KeyFile<Key>): Promise<Key> => {
   return read(id, bytes);
 };
 
-const textOf = async (path: string) => {
+const readTextIfExists = async (path: string) => {
   try {
     return await readFile(path, "utf8");
   } catch (error) {
@@ -168,12 +178,12 @@ const textOf = async (path: string) => {
   }
 };
 
-const parsed = <Key>(path: string, text: string, read: KeyFile<Key>["read"]): Key => {
+const parseKeyFile = <Key>(path: string, text: string, read: KeyFile<Key>["read"]): Key => {
   try {
-    const { id, material } = Stored.parse(JSON.parse(text));
+    const { id, material } = StoredKey.parse(JSON.parse(text));
     return read(id, Buffer.from(material, "base64"));
   } catch {
-    // A new key in its place would make every sealed ballot unreadable for ever.
+    // Never replace the key: every encrypted ballot would become unreadable for good.
     throw new Error(`The key file ${path} is damaged: put it back from a copy of the data folder.`);
   }
 };

@@ -10,73 +10,82 @@ import {
 } from "node:crypto";
 import * as z from "zod";
 import { Refusal } from "../emulator.ts";
-import { inputs, type Operation } from "./inputs.ts";
-import { arnOf, keyPair, type KeyRing, type SigningKey, type WrappingKey } from "./key-ring.ts";
+import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
+import {
+  keyArn,
+  generateDerKeyPair,
+  type KeyRing,
+  type SigningKey,
+  type WrappingKey,
+} from "./key-ring.ts";
 
-type Operations = Readonly<Record<Operation, (input: unknown) => Promise<object>>>;
+type Operations = Readonly<Record<KmsOperation, (input: unknown) => Promise<object>>>;
 
-/** What KMS does with the keys of a ring; buffers in the answers are to be sent in base 64. */
-export const operations = (keys: KeyRing): Operations => ({
-  Encrypt: taking(
-    inputs.Encrypt,
+/** Implements the KMS operations on a key ring. Binary fields in the results are base64. */
+export const createKmsOperations = (keys: KeyRing): Operations => ({
+  Encrypt: withInput(
+    kmsInputSchemas.Encrypt,
     async ({ KeyId, Plaintext, EncryptionContext, EncryptionAlgorithm }) => {
-      const key = await wrappingKey(keys, KeyId);
-      const CiphertextBlob = base64(seal(key, EncryptionContext, Plaintext));
-      return { KeyId: arnOf(key), CiphertextBlob, EncryptionAlgorithm };
+      const key = await findWrappingKey(keys, KeyId);
+      const CiphertextBlob = base64(encrypt(key, EncryptionContext, Plaintext));
+      return { KeyId: keyArn(key), CiphertextBlob, EncryptionAlgorithm };
     },
   ),
-  Decrypt: taking(
-    inputs.Decrypt,
+  Decrypt: withInput(
+    kmsInputSchemas.Decrypt,
     async ({ KeyId, CiphertextBlob, EncryptionContext, EncryptionAlgorithm }) => {
-      const key = KeyId === undefined ? keys.wrapping : await wrappingKey(keys, KeyId);
-      const Plaintext = base64(open(key, EncryptionContext, CiphertextBlob));
-      return { KeyId: arnOf(key), Plaintext, EncryptionAlgorithm };
+      const key = KeyId === undefined ? keys.wrapping : await findWrappingKey(keys, KeyId);
+      const Plaintext = base64(decrypt(key, EncryptionContext, CiphertextBlob));
+      return { KeyId: keyArn(key), Plaintext, EncryptionAlgorithm };
     },
   ),
-  GenerateDataKey: taking(
-    inputs.GenerateDataKey,
+  GenerateDataKey: withInput(
+    kmsInputSchemas.GenerateDataKey,
     async ({ KeyId, KeySpec, NumberOfBytes, EncryptionContext }) => {
-      const key = await wrappingKey(keys, KeyId);
+      const key = await findWrappingKey(keys, KeyId);
       const plain = randomBytes(NumberOfBytes ?? (KeySpec === "AES_128" ? 16 : 32));
-      const CiphertextBlob = base64(seal(key, EncryptionContext, plain));
-      return { KeyId: arnOf(key), Plaintext: base64(plain), CiphertextBlob };
+      const CiphertextBlob = base64(encrypt(key, EncryptionContext, plain));
+      return { KeyId: keyArn(key), Plaintext: base64(plain), CiphertextBlob };
     },
   ),
-  GenerateDataKeyPairWithoutPlaintext: taking(
-    inputs.GenerateDataKeyPairWithoutPlaintext,
+  GenerateDataKeyPairWithoutPlaintext: withInput(
+    kmsInputSchemas.GenerateDataKeyPairWithoutPlaintext,
     async ({ KeyId, KeyPairSpec, EncryptionContext }) => {
-      const key = await wrappingKey(keys, KeyId);
-      const { privateKey, publicKey } = await keyPair(KeyPairSpec);
-      const PrivateKeyCiphertextBlob = base64(seal(key, EncryptionContext, privateKey));
+      const key = await findWrappingKey(keys, KeyId);
+      const { privateKey, publicKey } = await generateDerKeyPair(KeyPairSpec);
+      const PrivateKeyCiphertextBlob = base64(encrypt(key, EncryptionContext, privateKey));
       const PublicKey = base64(publicKey);
-      return { KeyId: arnOf(key), KeyPairSpec, PrivateKeyCiphertextBlob, PublicKey };
+      return { KeyId: keyArn(key), KeyPairSpec, PrivateKeyCiphertextBlob, PublicKey };
     },
   ),
-  Sign: taking(inputs.Sign, async ({ KeyId, Message, MessageType, SigningAlgorithm }) => {
-    const key = await signingKey(keys, KeyId);
-    if (!specOf(key).SigningAlgorithms.includes(SigningAlgorithm)) {
-      throw new Refusal(
-        "InvalidKeyUsageException",
-        `${arnOf(key)} does not sign by ${SigningAlgorithm}.`,
+  Sign: withInput(
+    kmsInputSchemas.Sign,
+    async ({ KeyId, Message, MessageType, SigningAlgorithm }) => {
+      const key = await findSigningKey(keys, KeyId);
+      if (!specOf(key).SigningAlgorithms.includes(SigningAlgorithm)) {
+        throw new Refusal(
+          "InvalidKeyUsageException",
+          `${keyArn(key)} does not sign by ${SigningAlgorithm}.`,
+        );
+      }
+      const Signature = base64(
+        key.alias === "decisions"
+          ? signRsa(key, Message, MessageType)
+          : signEcdsa(key, Message, MessageType),
       );
-    }
-    const Signature = base64(
-      key.alias === "decisions"
-        ? signature(key, Message, MessageType)
-        : ellipticSignature(key, Message, MessageType),
-    );
-    return { KeyId: arnOf(key), Signature, SigningAlgorithm };
-  }),
-  GetPublicKey: taking(inputs.GetPublicKey, async ({ KeyId }) => {
-    const key = await signingKey(keys, KeyId);
+      return { KeyId: keyArn(key), Signature, SigningAlgorithm };
+    },
+  ),
+  GetPublicKey: withInput(kmsInputSchemas.GetPublicKey, async ({ KeyId }) => {
+    const key = await findSigningKey(keys, KeyId);
     const PublicKey = base64(createPublicKey(key.pair).export({ format: "der", type: "spki" }));
-    return { KeyId: arnOf(key), PublicKey, ...specOf(key) };
+    return { KeyId: keyArn(key), PublicKey, ...specOf(key) };
   }),
-  DescribeKey: taking(inputs.DescribeKey, async ({ KeyId }) => {
-    const key = await keys.named(KeyId);
+  DescribeKey: withInput(kmsInputSchemas.DescribeKey, async ({ KeyId }) => {
+    const key = await keys.findKey(KeyId);
     const spec = key.alias === "ballots" ? wrappingSpec : specOf(key);
     const state = { Enabled: true, KeyState: "Enabled", KeyManager: "CUSTOMER", Origin: "AWS_KMS" };
-    return { KeyMetadata: { KeyId: key.id, Arn: arnOf(key), ...state, ...spec } };
+    return { KeyMetadata: { KeyId: key.id, Arn: keyArn(key), ...state, ...spec } };
   }),
 });
 
@@ -94,7 +103,7 @@ const wrappingSpec = {
   EncryptionAlgorithms: ["SYMMETRIC_DEFAULT"],
 };
 
-const taking =
+const withInput =
   <Schema extends z.ZodType>(
     schema: Schema,
     run: (input: z.output<Schema>) => Promise<object>,
@@ -107,25 +116,25 @@ const taking =
 
 const base64 = (bytes: Buffer) => bytes.toString("base64");
 
-const wrappingKey = async (keys: KeyRing, name: string): Promise<WrappingKey> => {
-  const key = await keys.named(name);
+const findWrappingKey = async (keys: KeyRing, name: string): Promise<WrappingKey> => {
+  const key = await keys.findKey(name);
   if (key.alias === "ballots") return key;
-  throw new Refusal("InvalidKeyUsageException", `${arnOf(key)} signs, it does not encrypt.`);
+  throw new Refusal("InvalidKeyUsageException", `${keyArn(key)} signs, it does not encrypt.`);
 };
 
-const signingKey = async (keys: KeyRing, name: string): Promise<SigningKey> => {
-  const key = await keys.named(name);
+const findSigningKey = async (keys: KeyRing, name: string): Promise<SigningKey> => {
+  const key = await keys.findKey(name);
   if (key.alias !== "ballots") return key;
-  throw new Refusal("InvalidKeyUsageException", `${arnOf(key)} encrypts, it does not sign.`);
+  throw new Refusal("InvalidKeyUsageException", `${keyArn(key)} encrypts, it does not sign.`);
 };
 
 const sha256Length = 32;
 
-/** What PKCS #1 puts before a SHA-256 digest to say that it is one (RFC 8017, 9.2). */
+/** The DigestInfo prefix of a SHA-256 digest in PKCS #1 (RFC 8017, 9.2). */
 const digestInfo = Buffer.from("3031300d060960864801650304020105000420", "hex");
 
-/** Signs a message, or a digest made elsewhere, with RSASSA-PKCS1-v1_5 and SHA-256. */
-const signature = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
+/** Signs a message or a precomputed digest with RSASSA-PKCS1-v1_5 and SHA-256. */
+const signRsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
   const digest = type === "RAW" ? createHash("sha256").update(message).digest() : message;
   if (digest.length !== sha256Length) {
     throw new Refusal("ValidationException", "Digest is invalid length for algorithm SHA_256.");
@@ -134,59 +143,58 @@ const signature = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"
   return privateEncrypt({ key: pair, padding }, Buffer.concat([digestInfo, digest]));
 };
 
-/** Signs a message over P-256 with SHA-256; Node signs no digest that was made elsewhere. */
-const ellipticSignature = (
-  { pair }: SigningKey,
-  message: Buffer,
-  type: "RAW" | "DIGEST",
-): Buffer => {
+/** Signs a message with ECDSA P-256 and SHA-256. Node cannot sign a precomputed digest. */
+const signEcdsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
   if (type === "RAW") return sign("sha256", message, pair);
   throw new Refusal("UnsupportedOperationException", "Elliptic keys sign raw messages here.");
 };
 
-/** Words bound to a ciphertext, to be given again when it is opened. */
+/** A KMS encryption context: bound to a ciphertext and required to decrypt it. */
 type Context = Readonly<Record<string, string>>;
 
 const version = 1;
 const sizes = { version: 1, id: 36, nonce: 12, tag: 16 };
-const header = sizes.version + sizes.id + sizes.nonce + sizes.tag;
+const headerBytes = sizes.version + sizes.id + sizes.nonce + sizes.tag;
 
-/** Encrypts under a key and a context, as one blob that names its key. */
-const seal = (key: WrappingKey, context: Context, plain: Uint8Array): Buffer => {
+/** Encrypts with AES-256-GCM, bound to the context. The blob includes the key id. */
+const encrypt = (key: WrappingKey, context: Context, plain: Uint8Array): Buffer => {
   const nonce = randomBytes(sizes.nonce);
-  const cipher = createCipheriv("aes-256-gcm", key.bytes, nonce).setAAD(canonical(context));
-  const sealed = Buffer.concat([cipher.update(plain), cipher.final()]);
+  const cipher = createCipheriv("aes-256-gcm", key.bytes, nonce).setAAD(canonicalContext(context));
+  const ciphertext = Buffer.concat([cipher.update(plain), cipher.final()]);
   return Buffer.concat([
     Buffer.from([version]),
     Buffer.from(key.id),
     nonce,
     cipher.getAuthTag(),
-    sealed,
+    ciphertext,
   ]);
 };
 
-/** Decrypts a blob of `seal`; another key, another context and any changed bit are one refusal. */
-const open = (key: WrappingKey, context: Context, blob: Buffer): Buffer => {
-  const cut = (from: number, length: number) => blob.subarray(from, from + length);
-  const nonceAt = sizes.version + sizes.id;
-  const ours = blob[0] === version && cut(sizes.version, sizes.id).toString() === key.id;
-  if (!ours || blob.length < header) throw invalid();
+/**
+ * Decrypts a blob from `encrypt`. A wrong key, a wrong context and tampering all give the same
+ * error.
+ */
+const decrypt = (key: WrappingKey, context: Context, blob: Buffer): Buffer => {
+  const slice = (from: number, length: number) => blob.subarray(from, from + length);
+  const nonceOffset = sizes.version + sizes.id;
+  const matchesKey = blob[0] === version && slice(sizes.version, sizes.id).toString() === key.id;
+  if (!matchesKey || blob.length < headerBytes) throw invalidCiphertext();
   try {
-    const nonce = cut(nonceAt, sizes.nonce);
+    const nonce = slice(nonceOffset, sizes.nonce);
     const cipher = createDecipheriv("aes-256-gcm", key.bytes, nonce)
-      .setAAD(canonical(context))
-      .setAuthTag(cut(nonceAt + sizes.nonce, sizes.tag));
-    return Buffer.concat([cipher.update(blob.subarray(header)), cipher.final()]);
+      .setAAD(canonicalContext(context))
+      .setAuthTag(slice(nonceOffset + sizes.nonce, sizes.tag));
+    return Buffer.concat([cipher.update(blob.subarray(headerBytes)), cipher.final()]);
   } catch {
-    throw invalid();
+    throw invalidCiphertext();
   }
 };
 
-/** The order in which a context was written does not matter to KMS. */
-const canonical = (context: Context) =>
-  Buffer.from(JSON.stringify(Object.entries(context).sort(([one], [two]) => (one < two ? -1 : 1))));
+/** KMS ignores the order of context entries. */
+const canonicalContext = (context: Context) =>
+  Buffer.from(JSON.stringify(Object.entries(context).sort(([a], [b]) => (a < b ? -1 : 1))));
 
-const invalid = () =>
+const invalidCiphertext = () =>
   new Refusal(
     "InvalidCiphertextException",
     "The ciphertext or its encryption context is not right.",

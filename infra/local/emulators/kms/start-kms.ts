@@ -3,38 +3,47 @@ import type { IncomingMessage } from "node:http";
 import * as z from "zod";
 import type { Grants } from "../../../../functions/manifest.ts";
 import type { Access, Caller } from "../../access.ts";
-import { bodyOf, type Emulator, listening, Refusal, signedBy } from "../emulator.ts";
-import { inputs, type Operation } from "./inputs.ts";
-import { type Key, keyRing, type KeyRing } from "./key-ring.ts";
-import { operations } from "./operations.ts";
+import {
+  readRequestBody,
+  type Emulator,
+  startLoopbackServer,
+  Refusal,
+  identifyCaller,
+} from "../emulator.ts";
+import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
+import { type Key, openKeyRing, type KeyRing } from "./key-ring.ts";
+import { createKmsOperations } from "./operations.ts";
 
 type Options = {
-  /** Where the keys are kept: whoever reads it can open every ballot. */
+  /** The folder of the key files. Read access to it is enough to decrypt every ballot. */
   readonly folder: string;
   readonly access: Access;
   readonly port?: number;
-  /** In place of the one that the folder keeps. */
+  /** Replaces the decision signing key stored in the folder. */
   readonly signingKey?: KeyObject | undefined;
 };
 
-const bodyLimit = 32 * 1024;
-const isOperation = (name: string): name is Operation => Object.hasOwn(inputs, name);
+const maxBodyBytes = 32 * 1024;
+const isOperation = (name: string): name is KmsOperation => Object.hasOwn(kmsInputSchemas, name);
 
-/** KMS on this machine, with the aliases of the product's keys. */
+/**
+ * Starts the KMS emulator, which holds the product's keys under their aliases and enforces each
+ * caller's grants.
+ */
 export const startKms = async (options: Options): Promise<Emulator> => {
   const { folder, access, port = 0, signingKey } = options;
-  const keys = await keyRing(folder, signingKey);
-  const run = operations(keys);
+  const keys = await openKeyRing(folder, signingKey);
+  const run = createKmsOperations(keys);
 
-  const answer = async (request: IncomingMessage): Promise<object> => {
-    const caller = signedBy(request, access);
-    const operation = operationOf(request);
-    const input = jsonOf(await bodyOf(request, bodyLimit));
-    await refuseUnlessGranted(keys, caller, operation, input);
+  const handle = async (request: IncomingMessage): Promise<object> => {
+    const caller = identifyCaller(request, access);
+    const operation = parseOperation(request);
+    const input = parseJsonBody(await readRequestBody(request, maxBodyBytes));
+    await assertAuthorized(keys, caller, operation, input);
     return run[operation](input);
   };
-  return listening(async (request, response) => {
-    const { status, body } = await answer(request).then(
+  return startLoopbackServer(async (request, response) => {
+    const { status, body } = await handle(request).then(
       (body) => ({ status: 200, body }),
       (error: unknown) => {
         if (!(error instanceof Refusal)) throw error;
@@ -46,13 +55,13 @@ export const startKms = async (options: Options): Promise<Emulator> => {
   }, port);
 };
 
-const operationOf = ({ headers }: IncomingMessage): Operation => {
+const parseOperation = ({ headers }: IncomingMessage): KmsOperation => {
   const [service, name = ""] = String(headers["x-amz-target"]).split(".");
   if (service === "TrentService" && isOperation(name)) return name;
   throw new Refusal("UnsupportedOperationException", `The embedded KMS does not know ${name}.`);
 };
 
-const jsonOf = (body: Buffer): unknown => {
+const parseJsonBody = (body: Buffer): unknown => {
   try {
     return JSON.parse(body.toString());
   } catch {
@@ -60,31 +69,30 @@ const jsonOf = (body: Buffer): unknown => {
   }
 };
 
-/** Decrypt may leave its key out: then it is the one that the ciphertext names. */
-const Named = z.object({ KeyId: z.string() });
+/** Decrypt may omit KeyId; the ciphertext then identifies the key. */
+const KeyIdInput = z.object({ KeyId: z.string() });
 
-const refuseUnlessGranted = async (
+const assertAuthorized = async (
   keys: KeyRing,
   { name, grants }: Caller,
-  operation: Operation,
+  operation: KmsOperation,
   input: unknown,
 ) => {
   if (grants === "everything") return;
-  const { KeyId } = Named.safeParse(input).data ?? { KeyId: "alias/ballots" };
-  const { alias } = await keys.named(KeyId);
-  if (mayUseKey(grants, operation, alias)) return;
+  const { KeyId } = KeyIdInput.safeParse(input).data ?? { KeyId: "alias/ballots" };
+  const { alias } = await keys.findKey(KeyId);
+  if (canUseKey(grants, operation, alias)) return;
   const message = `${name} is not authorized to perform: kms:${operation} on alias/${alias}`;
   throw new Refusal("AccessDeniedException", message);
 };
 
-/** Whether grants cover an operation on one of the product's keys. */
-const mayUseKey = (grants: Grants, operation: Operation, alias: Key["alias"]): boolean =>
+const canUseKey = (grants: Grants, operation: KmsOperation, alias: Key["alias"]): boolean =>
   (grants.keys ?? []).some((grant) => {
     const covered = coverage[grant];
     return covered.alias === alias && covered.operations.includes(operation);
   });
 
-type Coverage = { alias: Key["alias"]; operations: readonly Operation[] };
+type Coverage = { alias: Key["alias"]; operations: readonly KmsOperation[] };
 
 const coverage: Readonly<Record<NonNullable<Grants["keys"]>[number], Coverage>> = {
   "make ballot key": { alias: "ballots", operations: ["GenerateDataKeyPairWithoutPlaintext"] },

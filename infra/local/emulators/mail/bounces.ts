@@ -1,27 +1,30 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type MailFile, type MailFiles, readEnvelope } from "./mail-files.ts";
-import { readHead } from "./outgoing.ts";
+import { parseMailHeaders } from "./outgoing.ts";
 
-/** A mail that came back from one of its recipients. */
+/** A simulated bounce of an email from one recipient. */
 export type Bounce = {
   readonly mailId?: string;
   readonly messageId: string;
   readonly recipient: string;
-  /** When it came back, in ISO 8601. */
+  /** When it bounced, in ISO 8601. */
   readonly at: string;
 };
 
-/** Takes a bounce to whoever is concerned; it is repeated until it does not throw. */
+/** Handles a bounce. It is retried until it does not throw. */
 export type OnBounced = (bounce: Bounce) => unknown;
 
-const longestPause = 60_000;
+const maxRetryDelayMs = 60_000;
 
-/** Tells of bounces until each was heard: at once, and after a crash again from the files. */
-export const tellingOfBounces = (files: MailFiles, onBounced: OnBounced) => {
+/**
+ * Delivers bounces to `onBounced` at least once, with backoff. Undelivered bounces are marked in
+ * their file names, so they survive a crash.
+ */
+export const createBounceNotifier = (files: MailFiles, onBounced: OnBounced) => {
   const stopped = new AbortController();
 
-  const tell = async (mail: MailFile) => {
-    const { headers } = await readHead(await files.contentOf(mail));
+  const notify = async (mail: MailFile) => {
+    const { headers } = await parseMailHeaders(await files.readContent(mail));
     const { bounced, mailId } = readEnvelope(headers);
     const at = new Date(mail.at).toISOString();
     for (const recipient of bounced) {
@@ -32,16 +35,16 @@ export const tellingOfBounces = (files: MailFiles, onBounced: OnBounced) => {
         at,
       });
     }
-    await files.told(mail);
+    await files.markBounceReported(mail);
   };
 
-  const tellUntilHeard = async (mail: MailFile) => {
-    for (let wait = 1_000; !stopped.signal.aborted; wait = Math.min(wait * 2, longestPause)) {
+  const notifyWithRetries = async (mail: MailFile) => {
+    for (let wait = 1_000; !stopped.signal.aborted; wait = Math.min(wait * 2, maxRetryDelayMs)) {
       try {
-        await tell(mail);
+        await notify(mail);
         return;
       } catch (error) {
-        console.error(`nobody could be told yet that the mail ${mail.id} came back`, error);
+        console.error(`reporting the bounce of email ${mail.id} failed; retrying`, error);
         const options = { ref: false, signal: stopped.signal };
         await pause(wait, undefined, options).catch(() => undefined);
       }
@@ -49,8 +52,8 @@ export const tellingOfBounces = (files: MailFiles, onBounced: OnBounced) => {
   };
 
   return {
-    tell: (mail: MailFile) => {
-      if (mail.fate === ".bouncing") void tellUntilHeard(mail);
+    notify: (mail: MailFile) => {
+      if (mail.bounceSuffix === ".bouncing") void notifyWithRetries(mail);
     },
     stop: () => {
       stopped.abort();

@@ -1,58 +1,66 @@
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { writeDurably } from "../write-durably.ts";
-import type { Outgoing } from "./outgoing.ts";
+import type { OutgoingMail } from "./outgoing.ts";
 
-/** Whether mails came back: not, came back but nobody was told yet, or came back and was told. */
-type Fate = "" | ".bouncing" | ".bounced";
+/**
+ * The file name suffix for an email's bounce status: none, bounce not yet reported, or bounce
+ * reported.
+ */
+type BounceSuffix = "" | ".bouncing" | ".bounced";
 
-/** A kept mail, known by its file's name alone. */
-export type MailFile = { readonly id: string; readonly at: number; readonly fate: Fate };
+/** A stored email's metadata, all of which is encoded in its file name. */
+export type MailFile = {
+  readonly id: string;
+  readonly at: number;
+  readonly bounceSuffix: BounceSuffix;
+};
 
-/** The mails of a folder, one `.eml` file each; oldest first. */
+/** The emulator's email store: one `.eml` file per email, oldest first. */
 export type MailFiles = {
   readonly all: () => readonly MailFile[];
   readonly find: (id: string) => MailFile | undefined;
-  readonly keep: (mail: MailFile, content: Uint8Array) => Promise<void>;
-  readonly contentOf: (mail: MailFile) => Promise<Buffer>;
-  /** Notes, once and for all, that those concerned were told of the bounce. */
-  readonly told: (mail: MailFile) => Promise<void>;
+  readonly save: (mail: MailFile, content: Uint8Array) => Promise<void>;
+  readonly readContent: (mail: MailFile) => Promise<Buffer>;
+  /** Durably records that the bounce was reported. */
+  readonly markBounceReported: (mail: MailFile) => Promise<void>;
 };
 
-const shape = /^(\d{15})-([0-9a-f-]+)(|\.bouncing|\.bounced)\.eml$/;
-const nameOf = ({ id, at, fate }: MailFile) => `${String(at).padStart(15, "0")}-${id}${fate}.eml`;
+const fileNamePattern = /^(\d{15})-([0-9a-f-]+)(|\.bouncing|\.bounced)\.eml$/;
+const toFileName = ({ id, at, bounceSuffix }: MailFile) =>
+  `${String(at).padStart(15, "0")}-${id}${bounceSuffix}.eml`;
 
-/** Opens a folder of mails. What a mail is and what became of it stands in its file's name. */
-export const mailFiles = async (folder: string): Promise<MailFiles> => {
+/** Opens a folder of stored emails, indexing them by file name. */
+export const openMailFiles = async (folder: string): Promise<MailFiles> => {
   await mkdir(folder, { recursive: true });
   const names = (await readdir(folder)).sort();
-  const kept = new Map(names.flatMap(mailOf).map((mail) => [mail.id, mail]));
-  const pathOf = (mail: MailFile) => join(folder, nameOf(mail));
+  const byId = new Map(names.flatMap(parseFileName).map((mail) => [mail.id, mail]));
+  const pathOf = (mail: MailFile) => join(folder, toFileName(mail));
 
   return {
-    all: () => [...kept.values()],
-    find: (id) => kept.get(id),
-    keep: async (mail, content) => {
+    all: () => [...byId.values()],
+    find: (id) => byId.get(id),
+    save: async (mail, content) => {
       await writeDurably(pathOf(mail), content);
-      kept.set(mail.id, mail);
+      byId.set(mail.id, mail);
     },
-    contentOf: (mail) => readFile(pathOf(kept.get(mail.id) ?? mail)),
-    told: async (mail) => {
-      const after: MailFile = { ...mail, fate: ".bounced" };
-      await rename(pathOf(mail), pathOf(after));
-      kept.set(mail.id, after);
+    readContent: (mail) => readFile(pathOf(byId.get(mail.id) ?? mail)),
+    markBounceReported: async (mail) => {
+      const reported: MailFile = { ...mail, bounceSuffix: ".bounced" };
+      await rename(pathOf(mail), pathOf(reported));
+      byId.set(mail.id, reported);
     },
   };
 };
 
-const mailOf = (name: string): MailFile[] => {
-  const [, at, id, suffix] = shape.exec(name) ?? [];
+const parseFileName = (name: string): MailFile[] => {
+  const [, at, id, suffix] = fileNamePattern.exec(name) ?? [];
   if (id === undefined) return [];
-  const fate = suffix === ".bouncing" || suffix === ".bounced" ? suffix : "";
-  return [{ id, at: Number(at), fate }];
+  const bounceSuffix = suffix === ".bouncing" || suffix === ".bounced" ? suffix : "";
+  return [{ id, at: Number(at), bounceSuffix }];
 };
 
-/** What the outside of a kept mail says. */
+/** The delivery information stored in front of a message. */
 type Envelope = {
   readonly delivered: readonly string[];
   readonly bounced: readonly string[];
@@ -61,18 +69,18 @@ type Envelope = {
 
 type Headers = readonly { readonly key: string; readonly value: string }[];
 
-/** Sorts recipients into those whom the mail reaches and those from whom it comes back. */
-export const envelopeOf = ({ recipients, mailId }: Outgoing): Envelope => ({
-  delivered: recipients.filter((address) => !returnsMail(address)),
-  bounced: recipients.filter(returnsMail),
+/** Splits an email's recipients into delivered and bounced. */
+export const buildEnvelope = ({ recipients, mailId }: OutgoingMail): Envelope => ({
+  delivered: recipients.filter((address) => !isBouncingAddress(address)),
+  bounced: recipients.filter(isBouncingAddress),
   mailId,
 });
 
-/** Whether the other side returns what is sent to an address: it begins with `bounce` here. */
-const returnsMail = (address: string): boolean => /^bounce/i.test(address);
+/** The emulator bounces every address that starts with `bounce`. */
+const isBouncingAddress = (address: string): boolean => /^bounce/i.test(address);
 
-/** Puts the envelope before a message, as a mail server puts its trace. */
-export const inEnvelope = (from: string, envelope: Envelope, message: Buffer): Buffer => {
+/** Prepends the envelope to a message as trace headers, as a mail server would. */
+export const prependEnvelope = (from: string, envelope: Envelope, message: Buffer): Buffer => {
   const lines = [
     `Return-Path: <${from}>`,
     `X-Local-Delivered: ${envelope.delivered.join(", ")}`,
@@ -82,11 +90,11 @@ export const inEnvelope = (from: string, envelope: Envelope, message: Buffer): B
   return Buffer.concat([Buffer.from(lines.map((line) => `${line}\r\n`).join("")), message]);
 };
 
-/** Reads the envelope back. Ours comes first, whatever the message itself may claim. */
+/** Parses the envelope headers. The emulator's come first, so a message cannot forge them. */
 export const readEnvelope = (headers: Headers): Envelope => {
-  const valueOf = (key: string) => headers.find((header) => header.key === key)?.value ?? "";
-  const addresses = (key: string) => valueOf(key).split(", ").filter(Boolean);
-  const mailId = decodeURIComponent(valueOf("x-local-mail"));
+  const headerValue = (key: string) => headers.find((header) => header.key === key)?.value ?? "";
+  const addresses = (key: string) => headerValue(key).split(", ").filter(Boolean);
+  const mailId = decodeURIComponent(headerValue("x-local-mail"));
   return {
     delivered: addresses("x-local-delivered"),
     bounced: addresses("x-local-bounced"),

@@ -1,18 +1,18 @@
-import { markup, type Markup, plainPage } from "../plain-page.ts";
+import { markup, type Markup, renderPlainPage } from "../plain-page.ts";
 import type { Mail } from "./mailbox.ts";
 
-type Shown = {
+type MailboxPageProps = {
   /** Newest first. */
   readonly mails: readonly Mail[];
-  /** Address of this page; a mail is at `<base>/<id>`. */
+  /** The URL of this page. An email is at `<base>/<id>`. */
   readonly base: string;
-  /** Only mails to this address are shown. */
+  /** The recipient filter. */
   readonly to?: string | undefined;
 };
 
-/** The mailbox: every mail that the product sent on this machine, newest first. */
-export const mailboxPage = ({ mails, base, to = "" }: Shown): string =>
-  plainPage({
+/** Renders the local mailbox: the emails that the product sent on this machine, newest first. */
+export const renderMailboxPage = ({ mails, base, to = "" }: MailboxPageProps): string =>
+  renderPlainPage({
     title: "Hộp thư thử nghiệm",
     body: markup`
 <h1>Hộp thư thử nghiệm</h1>
@@ -23,48 +23,48 @@ export const mailboxPage = ({ mails, base, to = "" }: Shown): string =>
 <button class="button">Lọc</button>
 </form>
 <h2>${mails.length === 0 ? "Chưa có thư nào" : `${mails.length} thư, mới nhất ở trên`}</h2>
-<ul class="rows">${mails.map((mail) => row(mail, base))}</ul>`,
+<ul class="rows">${mails.map((mail) => renderRow(mail, base))}</ul>`,
   });
 
-const row = ({ id, to, subject, at }: Mail, base: string) =>
-  markup`<li><a class="row" href="${base}/${id}"><b>${subject === "" ? "(không có tiêu đề)" : subject}</b><small>Đến ${to}</small><small><time datetime="${at}">${shownTime(at)}</time></small></a></li>`;
+const renderRow = ({ id, to, subject, at }: Mail, base: string) =>
+  markup`<li><a class="row" href="${base}/${id}"><b>${subject === "" ? "(không có tiêu đề)" : subject}</b><small>Đến ${to}</small><small><time datetime="${at}">${formatVietnamTime(at)}</time></small></a></li>`;
 
-type Page = {
+type MailPageProps = {
   readonly mail: Mail;
-  /** Address of the mailbox. */
+  /** The URL of the mailbox. */
   readonly base: string;
 };
 
-/** One mail as its reader sees it: the designed version, and the plain one below. */
-export const mailPage = ({ mail, base }: Page): string =>
-  plainPage({
+/** Renders one email: its HTML version, then its plain text. */
+export const renderMailPage = ({ mail, base }: MailPageProps): string =>
+  renderPlainPage({
     title: mail.subject,
     body: markup`
 <p><a href="${base}">Về hộp thư thử nghiệm</a></p>
 <h1>${mail.subject}</h1>
 <dl>
 <dt>Đến</dt><dd>${mail.to}</dd>
-<dt>Lúc</dt><dd><time datetime="${mail.at}">${shownTime(mail.at)}</time></dd>
+<dt>Lúc</dt><dd><time datetime="${mail.at}">${formatVietnamTime(mail.at)}</time></dd>
 </dl>
-${mail.html !== "" && designed(mail.html)}
-${mail.text !== "" && markup`<h2>Bản chữ thuần</h2><pre>${linked(mail.text)}</pre>`}`,
+${mail.html !== "" && renderHtmlFrame(mail.html)}
+${mail.text !== "" && markup`<h2>Bản chữ thuần</h2><pre>${linkify(mail.text)}</pre>`}`,
   });
 
-/** Sandboxed: no script, no form; a link that a person presses leaves the frame for the window. */
-const designed = (html: string) =>
-  markup`<iframe title="Nội dung thư" sandbox="allow-top-navigation-by-user-activation allow-popups allow-popups-to-escape-sandbox" referrerpolicy="no-referrer" srcdoc="${head + html}"></iframe>`;
+/** Sandboxed: no scripts or forms. A clicked link opens in the top window. */
+const renderHtmlFrame = (html: string) =>
+  markup`<iframe title="Nội dung thư" sandbox="allow-top-navigation-by-user-activation allow-popups allow-popups-to-escape-sandbox" referrerpolicy="no-referrer" srcdoc="${frameHead + html}"></iframe>`;
 
-const head = '<base target="_top"><meta name="referrer" content="no-referrer">';
+const frameHead = '<base target="_top"><meta name="referrer" content="no-referrer">';
 
-const linked = (text: string): Markup[] =>
+const linkify = (text: string): Markup[] =>
   text
     .split(/(https?:\/\/[^\s<>"]+[^\s<>".,;:!?)\]])/)
-    .map((piece, place) =>
-      place % 2 === 1 ? markup`<a href="${piece}">${piece}</a>` : markup`${piece}`,
+    .map((piece, index) =>
+      index % 2 === 1 ? markup`<a href="${piece}">${piece}</a>` : markup`${piece}`,
     );
 
-/** A moment as people in Vietnam read it: weekday, date, then the hour. */
-const shownTime = (at: string): string => {
+/** Formats a timestamp in Vietnam time as weekday, date and time. */
+const formatVietnamTime = (at: string): string => {
   const parts = Object.fromEntries(
     format.formatToParts(new Date(at)).map(({ type, value }) => [type, value]),
   );

@@ -1,11 +1,11 @@
 import PostalMime from "postal-mime";
 import { type MailFile, type MailFiles, readEnvelope } from "./mail-files.ts";
-import { readHead } from "./outgoing.ts";
+import { parseMailHeaders } from "./outgoing.ts";
 
-/** A mail as the mailbox shows it. */
+/** A parsed email in the local mailbox. */
 export type Mail = {
   readonly id: string;
-  /** Whom it reached, separated by commas. */
+  /** The recipients it was delivered to, separated by commas. */
   readonly to: string;
   readonly subject: string;
   readonly text: string;
@@ -14,85 +14,90 @@ export type Mail = {
   readonly at: string;
 };
 
-/** Which mails to show: so many of the newest, or of those that came before one, or to one address only. */
-type Wanted = {
+/** Paging options and a recipient filter. `before` is the id of the last email already read. */
+type MailQuery = {
   readonly limit?: number;
   readonly skip?: number;
   readonly before?: string;
   readonly to?: string;
 };
 
-/** What was delivered, to be read. */
+/** Read access to the emails that the SES emulator delivered. */
 export type Mailbox = {
   /** Newest first. */
-  readonly list: (wanted?: Wanted) => Promise<Mail[]>;
+  readonly list: (selection?: MailQuery) => Promise<Mail[]>;
   readonly find: (id: string) => Promise<Mail | undefined>;
-  /** How many mails went out, those that came back included. */
+  /** The number of emails sent, including bounced ones. */
   readonly size: () => number;
 };
 
-const remembered = 400;
+const maxCachedMails = 400;
 
 /**
- * Reads mails from their files, and remembers those that were looked at last. Of every mail it knows whom it
- * reached, so that looking for somebody's reads nobody else's.
+ * Creates a mailbox over the stored emails, with an LRU cache and an index by recipient, so that
+ * listing one address parses no other emails.
  */
-export const mailbox = (files: MailFiles): Mailbox => {
+export const createMailbox = (files: MailFiles): Mailbox => {
   const cache = new Map<string, Mail>();
-  /** The mails of each address, and under no address all that reached anybody; oldest first. */
-  const reaching = new Map<string, string[]>([["", []]]);
-  let sorted = 0;
-  let sorting = Promise.resolve();
+  /** Email ids by recipient, oldest first. The key "" holds every delivered email. */
+  const idsByRecipient = new Map<string, string[]>([["", []]]);
+  let indexedCount = 0;
+  let indexing = Promise.resolve();
 
-  const sortIn = async () => {
-    for (const file of files.all().slice(sorted)) {
-      const addresses = deliveredTo(await readHead(await files.contentOf(file)));
+  const indexNewMails = async () => {
+    for (const file of files.all().slice(indexedCount)) {
+      const addresses = deliveredTo(await parseMailHeaders(await files.readContent(file)));
       for (const address of addresses.length > 0 ? ["", ...addresses] : []) {
-        const mails = reaching.get(address) ?? [];
-        reaching.set(address, mails);
+        const mails = idsByRecipient.get(address) ?? [];
+        idsByRecipient.set(address, mails);
         mails.push(file.id);
       }
-      sorted += 1;
+      indexedCount += 1;
     }
   };
-  /** The mails of an address; whoever asks meanwhile waits for the same look at what is new. */
-  const mailsOf = async (address: string): Promise<readonly string[]> => {
-    sorting = sorting.catch(() => undefined).then(sortIn);
-    await sorting;
-    return reaching.get(address.toLowerCase()) ?? [];
+  /** Indexing is serialized, so concurrent callers do not index an email twice. */
+  const findMailIds = async (address: string): Promise<readonly string[]> => {
+    indexing = indexing.catch(() => undefined).then(indexNewMails);
+    await indexing;
+    return idsByRecipient.get(address.toLowerCase()) ?? [];
   };
   const read = async (id: string): Promise<Mail[]> => {
     const file = files.find(id);
     if (!file) return [];
-    const mail = cache.get(id) ?? (await parsed(file, await files.contentOf(file)));
+    const mail = cache.get(id) ?? (await parseMail(file, await files.readContent(file)));
     cache.delete(id);
     cache.set(id, mail);
     const [oldest = id] = cache.keys();
-    if (cache.size > remembered) cache.delete(oldest);
+    if (cache.size > maxCachedMails) cache.delete(oldest);
     return [mail];
   };
 
   return {
     list: async ({ limit = Infinity, skip = 0, before = "", to = "" } = {}) => {
-      const ids = await mailsOf(to);
-      // Others may have come since that one was read: it is known by its name, not by its place.
+      const ids = await findMailIds(to);
+      // The cursor is an id, not an offset, because new emails may have arrived since.
       const last = ids.lastIndexOf(before);
-      const wanted = (last < 0 ? ids : ids.slice(0, last)).toReversed().slice(skip).slice(0, limit);
+      const selection = (last < 0 ? ids : ids.slice(0, last))
+        .toReversed()
+        .slice(skip)
+        .slice(0, limit);
       const mails: Mail[] = [];
-      for (const id of wanted) mails.push(...(await read(id)));
+      for (const id of selection) mails.push(...(await read(id)));
       return mails;
     },
-    find: async (id) => ((await mailsOf("")).includes(id) ? (await read(id))[0] : undefined),
+    find: async (id) => ((await findMailIds("")).includes(id) ? (await read(id))[0] : undefined),
     size: () => files.all().length,
   };
 };
 
-const parsed = async ({ id, at }: MailFile, content: Buffer): Promise<Mail> => {
+const parseMail = async ({ id, at }: MailFile, content: Buffer): Promise<Mail> => {
   const { headers, subject = "", text = "", html = "" } = await PostalMime.parse(content);
   const to = readEnvelope(headers).delivered.join(", ");
-  // The parser ends every text with a line break of its own.
+  // The parser appends a line break to every text.
   return { id, to, subject, text: text.replace(/\n$/, ""), html, at: new Date(at).toISOString() };
 };
 
-const deliveredTo = ({ headers }: Awaited<ReturnType<typeof readHead>>): readonly string[] =>
+const deliveredTo = ({
+  headers,
+}: Awaited<ReturnType<typeof parseMailHeaders>>): readonly string[] =>
   readEnvelope(headers).delivered.map((address) => address.toLowerCase());

@@ -2,14 +2,20 @@ import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Access } from "../../access.ts";
 import type { VirtualClock } from "../../clock.ts";
-import { bodyOf, type Emulator, listening, Refusal, signedBy } from "../emulator.ts";
-import { tellingOfBounces, type OnBounced } from "./bounces.ts";
-import { envelopeOf, inEnvelope, type MailFile, mailFiles } from "./mail-files.ts";
-import { mailbox, type Mailbox } from "./mailbox.ts";
-import { outgoing, type Outgoing } from "./outgoing.ts";
+import {
+  readRequestBody,
+  type Emulator,
+  startLoopbackServer,
+  Refusal,
+  identifyCaller,
+} from "../emulator.ts";
+import { createBounceNotifier, type OnBounced } from "./bounces.ts";
+import { buildEnvelope, prependEnvelope, type MailFile, openMailFiles } from "./mail-files.ts";
+import { createMailbox, type Mailbox } from "./mailbox.ts";
+import { parseOutgoingMail, type OutgoingMail } from "./outgoing.ts";
 
 type Options = {
-  /** Where the mails are kept, one `.eml` file each. */
+  /** The folder that stores the emails, one `.eml` file each. */
   readonly folder: string;
   readonly clock: Pick<VirtualClock, "now">;
   readonly access: Access;
@@ -17,10 +23,10 @@ type Options = {
   readonly port?: number;
 };
 
-/** The base64 of the longest message that is taken, and what stands around it. */
-const bodyLimit = 14 * 1024 * 1024;
+/** Room for the largest message in base64, plus the JSON around it. */
+const maxBodyBytes = 14 * 1024 * 1024;
 
-/** SES on this machine: keeps every mail instead of sending it. */
+/** Starts the SES emulator, which stores every email in a local mailbox instead of sending it. */
 export const startMail = async ({
   folder,
   clock,
@@ -28,29 +34,29 @@ export const startMail = async ({
   onBounced = () => undefined,
   port = 0,
 }: Options): Promise<Emulator & Mailbox> => {
-  const files = await mailFiles(folder);
-  const bounces = tellingOfBounces(files, onBounced);
+  const files = await openMailFiles(folder);
+  const bounces = createBounceNotifier(files, onBounced);
   const sending = new Map<string, Promise<MailFile>>();
 
-  const keep = async (id: string, mail: Outgoing): Promise<MailFile> => {
-    const envelope = envelopeOf(mail);
-    const fate = envelope.bounced.length > 0 ? ".bouncing" : "";
-    const file = { id, at: Math.round(clock.now()), fate } as const;
-    await files.keep(file, inEnvelope(mail.from, envelope, mail.message));
-    bounces.tell(file);
+  const store = async (id: string, mail: OutgoingMail): Promise<MailFile> => {
+    const envelope = buildEnvelope(mail);
+    const bounceSuffix = envelope.bounced.length > 0 ? ".bouncing" : "";
+    const file = { id, at: Math.round(clock.now()), bounceSuffix } as const;
+    await files.save(file, prependEnvelope(mail.from, envelope, mail.message));
+    bounces.notify(file);
     return file;
   };
-  const send = async (mail: Outgoing): Promise<string> => {
-    const id = messageIdOf(mail.mailId);
+  const send = async (mail: OutgoingMail): Promise<string> => {
+    const id = buildMessageId(mail.mailId);
     if (files.find(id)) return id;
-    // Two requests for one mail at the same moment are one mail.
-    const kept = sending.get(id) ?? keep(id, mail).finally(() => sending.delete(id));
-    sending.set(id, kept);
-    await kept;
+    // Concurrent requests with the same id store one email.
+    const pending = sending.get(id) ?? store(id, mail).finally(() => sending.delete(id));
+    sending.set(id, pending);
+    await pending;
     return id;
   };
-  const answer = async (request: IncomingMessage): Promise<object> => {
-    const { name, grants } = signedBy(request, access);
+  const handle = async (request: IncomingMessage): Promise<object> => {
+    const { name, grants } = identifyCaller(request, access);
     if (request.method !== "POST" || request.url !== "/v2/email/outbound-emails") {
       throw new Refusal("NotFoundException", "The embedded SES only sends.", 404);
     }
@@ -58,18 +64,18 @@ export const startMail = async ({
       const message = `${name} is not authorized to perform: ses:SendEmail`;
       throw new Refusal("AccessDeniedException", message, 403);
     }
-    const body = await bodyOf(request, bodyLimit);
-    return { MessageId: await send(await outgoing(body)) };
+    const body = await readRequestBody(request, maxBodyBytes);
+    return { MessageId: await send(await parseOutgoingMail(body)) };
   };
 
-  const server = await listening(async (request, response) => {
-    const { status, headers, body } = await answer(request).then(succeeded, refused);
+  const server = await startLoopbackServer(async (request, response) => {
+    const { status, headers, body } = await handle(request).then(successReply, errorReply);
     response.writeHead(status, { "content-type": "application/json", ...headers });
     response.end(JSON.stringify(body));
   }, port);
-  for (const file of files.all()) bounces.tell(file);
+  for (const file of files.all()) bounces.notify(file);
   return {
-    ...mailbox(files),
+    ...createMailbox(files),
     url: server.url,
     close: async () => {
       bounces.stop();
@@ -78,8 +84,11 @@ export const startMail = async ({
   };
 };
 
-/** As SES shapes them; derived from the product's own id, so that a repeat gets the same one. */
-const messageIdOf = (mailId: string | undefined) => {
+/**
+ * Builds a message id in SES's format. It is derived from the product's own id, so a retry gets the
+ * same one.
+ */
+const buildMessageId = (mailId: string | undefined) => {
   const seed = mailId === undefined ? randomBytes(32) : Buffer.from(mailId);
   const hex = createHash("sha256").update(seed).digest("hex");
   const groups = [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20)];
@@ -88,9 +97,9 @@ const messageIdOf = (mailId: string | undefined) => {
 
 type Reply = { status: number; headers: Record<string, string>; body: object };
 
-const succeeded = (body: object): Reply => ({ status: 200, headers: {}, body });
+const successReply = (body: object): Reply => ({ status: 200, headers: {}, body });
 
-const refused = (error: unknown): Reply => {
+const errorReply = (error: unknown): Reply => {
   if (!(error instanceof Refusal)) throw error;
   const { name, message, status } = error;
   return { status, headers: { "x-amzn-errortype": name }, body: { message } };

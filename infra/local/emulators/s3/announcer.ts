@@ -1,16 +1,19 @@
 import type { DatabaseSync } from "node:sqlite";
 import * as z from "zod";
 
-const Announcement = z.object({
+const CreatedEvent = z.object({
   sequence: z.int(),
   bucket: z.string(),
   key: z.string(),
   version: z.string(),
   size: z.int(),
 });
-type Announcement = z.infer<typeof Announcement>;
+type CreatedEvent = z.infer<typeof CreatedEvent>;
 
-/** Told of every stored object, at least once; the object counts as announced when it resolves. */
+/**
+ * Handles an object-created event. It is called at least once per object, and retried until it
+ * resolves.
+ */
 export type OnCreated = (
   bucket: string,
   key: string,
@@ -18,67 +21,72 @@ export type OnCreated = (
   size: number,
 ) => Promise<void>;
 
-/** Tells of stored objects until each was heard, across restarts. */
-type Announcer = { readonly wake: () => void; readonly stop: () => void };
+type EventNotifier = { readonly wake: () => void; readonly stop: () => void };
 
-const mostAtOnce = 4;
-const longestPause = 60_000;
+const maxConcurrency = 4;
+const maxRetryDelayMs = 60_000;
 
-/** Starts telling what is still untold; `pause` is the first wait after a failure, then doubled. */
-export const announcer = (
+/**
+ * Creates the notifier that delivers pending object-created events, including those from before a
+ * restart. `retryDelayMs` is the first delay after a failure and doubles each time.
+ */
+export const createEventNotifier = (
   database: DatabaseSync,
   onCreated: OnCreated,
-  pause: number,
-): Announcer => {
-  const untold = database.prepare(
+  retryDelayMs: number,
+): EventNotifier => {
+  const selectPending = database.prepare(
     "SELECT * FROM announcements WHERE sequence > ? ORDER BY sequence",
   );
-  const forget = database.prepare("DELETE FROM announcements WHERE sequence = ?");
-  const waiting: { readonly announcement: Announcement; readonly failures: number }[] = [];
+  const deleteDelivered = database.prepare("DELETE FROM announcements WHERE sequence = ?");
+  const waiting: { readonly event: CreatedEvent; readonly failures: number }[] = [];
   const timers = new Set<NodeJS.Timeout>();
-  let seen = 0;
+  let lastSequence = 0;
   let running = 0;
   let stopped = false;
 
-  const tell = async (announcement: Announcement, failures: number) => {
-    const { bucket, key, version, size, sequence } = announcement;
+  const deliver = async (event: CreatedEvent, failures: number) => {
+    const { bucket, key, version, size, sequence } = event;
     try {
       await onCreated(bucket, key, version, size);
-      if (!stopped) forget.run(sequence);
+      if (!stopped) deleteDelivered.run(sequence);
     } catch (error) {
       if (stopped) return;
-      console.error(`stored object ${version} is not announced yet`, error);
+      console.error(
+        `delivering the created event of object version ${version} failed; retrying`,
+        error,
+      );
       const timer = setTimeout(
         () => {
           timers.delete(timer);
-          waiting.push({ announcement, failures: failures + 1 });
-          work();
+          waiting.push({ event, failures: failures + 1 });
+          drainQueue();
         },
-        Math.min(pause * 2 ** failures, longestPause),
+        Math.min(retryDelayMs * 2 ** failures, maxRetryDelayMs),
       );
       timers.add(timer.unref());
     }
   };
 
-  const work = () => {
-    while (running < mostAtOnce && !stopped) {
+  const drainQueue = () => {
+    while (running < maxConcurrency && !stopped) {
       const next = waiting.shift();
       if (!next) return;
       running += 1;
-      void tell(next.announcement, next.failures).finally(() => {
+      void deliver(next.event, next.failures).finally(() => {
         running -= 1;
-        work();
+        drainQueue();
       });
     }
   };
 
   const wake = () => {
-    for (const row of untold.all(seen)) {
-      const announcement = Announcement.parse(row);
-      seen = announcement.sequence;
-      waiting.push({ announcement, failures: 0 });
+    for (const row of selectPending.all(lastSequence)) {
+      const event = CreatedEvent.parse(row);
+      lastSequence = event.sequence;
+      waiting.push({ event, failures: 0 });
     }
-    work();
+    drainQueue();
   };
 
   return {

@@ -3,29 +3,29 @@ import type { ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
 import type { S3Error } from "./s3-error.ts";
 
-/** Part of an open file; whoever sends it closes it. */
+/** A byte range of an open file. The code that sends it closes the descriptor. */
 type FilePart = { readonly descriptor: number; readonly start: number; readonly length: number };
 
-/** What goes back to the client. */
-export type Answer = {
+/** A response of the S3 emulator. */
+export type S3Response = {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | FilePart;
 };
 
-/** An answer in XML. */
-export const xmlAnswer = (
+/** Builds an S3 response with an XML body. */
+export const xmlResponse = (
   status: number,
   document: string,
   headers: Readonly<Record<string, string>> = {},
-): Answer => ({
+): S3Response => ({
   status,
   headers: { "content-type": "application/xml", ...headers },
   body: document,
 });
 
-/** The error document of S3. */
-export const errorAnswer = (error: S3Error, path: string, requestId: string): Answer => {
+/** Builds the response with S3's XML error document. */
+export const errorResponse = (error: S3Error, path: string, requestId: string): S3Response => {
   const nodes: XmlNode[] = [
     ["Code", error.code],
     ["Message", error.message],
@@ -33,13 +33,13 @@ export const errorAnswer = (error: S3Error, path: string, requestId: string): An
     ["Resource", path],
     ["RequestId", requestId],
   ];
-  return xmlAnswer(error.status, xmlDocument(["Error", nodes]), error.headers);
+  return xmlResponse(error.status, xmlDocument(["Error", nodes]), error.headers);
 };
 
-/** Writes everything but the end, which waits until the request was read. */
-export const writeAnswer = async (
+/** Writes the status, headers and body. The caller ends the response after draining the request. */
+export const writeS3Response = async (
   response: ServerResponse,
-  { status, headers = {}, body }: Answer,
+  { status, headers = {}, body }: S3Response,
   withBody: boolean,
 ): Promise<void> => {
   const hasLength = status !== 204 && status !== 304;
@@ -62,30 +62,35 @@ const sendFile = async (response: ServerResponse, { descriptor, start, length }:
   await pipeline(file, response, { end: false });
 };
 
-/** An element: its name, then its text or its children. */
+/** An XML element: its name, then its text or children. */
 export type XmlNode = readonly [
   name: string,
   content: string | number | boolean | readonly XmlNode[],
 ];
 
-/** Writes a document as S3 does; every text is escaped here and nowhere else. */
+/** Serializes an XML document as S3 does. All text is escaped here. */
 export const xmlDocument = ([name, content]: XmlNode, namespace?: string): string => {
-  const attribute = namespace === undefined ? "" : ` xmlns="${escaped(namespace)}"`;
-  return `<?xml version="1.0" encoding="UTF-8"?>\n<${name}${attribute}>${inner(content)}</${name}>`;
+  const attribute = namespace === undefined ? "" : ` xmlns="${escapeXml(namespace)}"`;
+  return `<?xml version="1.0" encoding="UTF-8"?>\n<${name}${attribute}>${serializeContent(content)}</${name}>`;
 };
 
-/** The namespace of S3's answers. */
+/** The XML namespace of S3 responses. */
 export const s3Namespace = "http://s3.amazonaws.com/doc/2006-03-01/";
 
-const inner = (content: XmlNode[1]): string =>
+const serializeContent = (content: XmlNode[1]): string =>
   typeof content === "object"
-    ? content.map(([name, child]) => `<${name}>${inner(child)}</${name}>`).join("")
-    : escaped(String(content));
+    ? content.map(([name, child]) => `<${name}>${serializeContent(child)}</${name}>`).join("")
+    : escapeXml(String(content));
 
-const names: Readonly<Record<string, string>> = { "&": "amp", "<": "lt", ">": "gt", '"': "quot" };
+const entityNames: Readonly<Record<string, string>> = {
+  "&": "amp",
+  "<": "lt",
+  ">": "gt",
+  '"': "quot",
+};
 
-const escaped = (text: string) =>
+const escapeXml = (text: string) =>
   text.replace(/[&<>"\u0000-\u0008\u000b-\u001f\u007f]/g, (character) => {
-    const name = names[character];
+    const name = entityNames[character];
     return name === undefined ? `&#x${character.charCodeAt(0).toString(16)};` : `&${name};`;
   });

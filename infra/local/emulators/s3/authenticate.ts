@@ -1,18 +1,24 @@
 import type { Access, Caller } from "../../access.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
-import { algorithm, credentialOf, sha256, signerOf, signingTime } from "./signature.ts";
+import {
+  signatureAlgorithm,
+  parseCredential,
+  sha256,
+  verifySigner,
+  parseSigningTime,
+} from "./signature.ts";
 
-/** Who asks, and what they said about the body. */
-export type Authentic = {
+/** The caller of a verified S3 request, and the payload hash that they signed. */
+export type Authentication = {
   readonly caller: Caller;
-  /** A digest in hexadecimal, or one of the words that stand for it. */
+  /** A hex SHA-256 digest, or a placeholder such as `UNSIGNED-PAYLOAD`. */
   readonly payload: string;
 };
 
-type Judge = { readonly access: Access; readonly now: () => number };
+type AuthDeps = { readonly access: Access; readonly now: () => number };
 
-type Claim = {
+type SignatureFields = {
   readonly credential: string;
   readonly date: string;
   readonly signedHeaders: readonly string[];
@@ -20,23 +26,23 @@ type Claim = {
   readonly payload: string;
 };
 
-const minute = 60_000;
-const skew = 15 * minute;
-const longestLife = 604_800;
+const minuteMs = 60_000;
+const maxClockSkewMs = 15 * minuteMs;
+const maxExpirySeconds = 604_800;
 
-/** Verifies a request signed in its Authorization header or in its query. */
-export const authenticate = (request: S3Request, judge: Judge): Authentic => {
+/** Verifies an S3 request's SigV4 signature, from the Authorization header or a presigned query. */
+export const authenticate = (request: S3Request, deps: AuthDeps): Authentication => {
   const header = request.headers.get("authorization");
   const inQuery = request.query.some(([name]) => /^x-amz-(algorithm|signature)$/i.test(name));
   if (header !== undefined && inQuery) {
     throw new S3Error("InvalidArgument", "Only one auth mechanism allowed");
   }
-  if (header !== undefined) return byHeader(request, header, judge);
-  if (inQuery) return byQuery(request, judge);
+  if (header !== undefined) return authenticateHeader(request, header, deps);
+  if (inQuery) return authenticateQuery(request, deps);
   throw new S3Error("AccessDenied", "Access Denied");
 };
 
-const byHeader = (request: S3Request, header: string, judge: Judge) => {
+const authenticateHeader = (request: S3Request, header: string, deps: AuthDeps) => {
   const [, credential, signedHeaders, signature] =
     /^AWS4-HMAC-SHA256 +Credential=([^,\s]+), *SignedHeaders=([^,\s]+), *Signature=([^,\s]+)$/.exec(
       header,
@@ -52,72 +58,84 @@ const byHeader = (request: S3Request, header: string, judge: Judge) => {
     );
   }
   const date = request.headers.get("x-amz-date") ?? "";
-  const time = signingTime(date);
+  const time = parseSigningTime(date);
   if (time === undefined) {
     throw new S3Error(
       "AccessDenied",
       "AWS authentication requires a valid Date or x-amz-date header",
     );
   }
-  if (Math.abs(judge.now() - time) > skew) {
+  if (Math.abs(deps.now() - time) > maxClockSkewMs) {
     throw new S3Error(
       "RequestTimeTooSkewed",
       "The difference between the request time and the current time is too large.",
-      { details: { ServerTime: new Date(judge.now()).toISOString() } },
+      { details: { ServerTime: new Date(deps.now()).toISOString() } },
     );
   }
-  const claim = { credential, date, signedHeaders: signedHeaders.split(";"), signature, payload };
-  return verified(request, claim, judge, "AuthorizationHeaderMalformed");
+  const signatureFields = {
+    credential,
+    date,
+    signedHeaders: signedHeaders.split(";"),
+    signature,
+    payload,
+  };
+  return verifySignature(request, signatureFields, deps, "AuthorizationHeaderMalformed");
 };
 
-const byQuery = (request: S3Request, judge: Judge) => {
+const authenticateQuery = (request: S3Request, deps: AuthDeps) => {
   const value = (name: string) => queryValue(request, `X-Amz-${name}`) ?? "";
   const malformed = (message: string) => new S3Error("AuthorizationQueryParametersError", message);
   const date = value("Date");
-  const time = signingTime(date);
+  const time = parseSigningTime(date);
   const seconds = value("Expires");
-  if (value("Algorithm") !== algorithm) {
-    throw malformed(`X-Amz-Algorithm only supports "${algorithm}"`);
+  if (value("Algorithm") !== signatureAlgorithm) {
+    throw malformed(`X-Amz-Algorithm only supports "${signatureAlgorithm}"`);
   }
   if (time === undefined) throw malformed("X-Amz-Date must be in the ISO8601 Long Format");
-  if (!/^\d{1,6}$/.test(seconds) || Number(seconds) < 1 || Number(seconds) > longestLife) {
+  if (!/^\d{1,6}$/.test(seconds) || Number(seconds) < 1 || Number(seconds) > maxExpirySeconds) {
     throw malformed("X-Amz-Expires must be between 1 and 604800 seconds");
   }
   const payload = request.headers.get("x-amz-content-sha256") ?? value("Content-Sha256");
-  const claim = {
+  const signatureFields = {
     credential: value("Credential"),
     date,
     signedHeaders: value("SignedHeaders").split(";"),
     signature: value("Signature"),
     payload: payload === "" ? "UNSIGNED-PAYLOAD" : payload,
   };
-  const authentic = verified(request, claim, judge, "AuthorizationQueryParametersError");
-  if (judge.now() < time - skew) throw new S3Error("AccessDenied", "Request is not yet valid");
-  if (judge.now() > time + Number(seconds) * 1000) {
+  const authentication = verifySignature(
+    request,
+    signatureFields,
+    deps,
+    "AuthorizationQueryParametersError",
+  );
+  if (deps.now() < time - maxClockSkewMs)
+    throw new S3Error("AccessDenied", "Request is not yet valid");
+  if (deps.now() > time + Number(seconds) * 1000) {
     throw new S3Error("AccessDenied", "Request has expired", {
-      details: { "X-Amz-Expires": seconds, ServerTime: new Date(judge.now()).toISOString() },
+      details: { "X-Amz-Expires": seconds, ServerTime: new Date(deps.now()).toISOString() },
     });
   }
-  return authentic;
+  return authentication;
 };
 
-const verified = (
+const verifySignature = (
   request: S3Request,
-  { credential: text, date, signedHeaders, signature, payload }: Claim,
-  { access }: Judge,
+  { credential: text, date, signedHeaders, signature, payload }: SignatureFields,
+  { access }: AuthDeps,
   malformed: "AuthorizationHeaderMalformed" | "AuthorizationQueryParametersError",
-): Authentic => {
-  const credential = credentialOf(text);
+): Authentication => {
+  const credential = parseCredential(text);
   if (credential?.day !== date.slice(0, 8)) {
     throw new S3Error(malformed, "The credential is malformed or of another day");
   }
   requireSignedHeaders(request, signedHeaders);
   const canonical = canonicalRequest(request, signedHeaders, payload);
-  const stringToSign = [algorithm, date, credential.scope, sha256(canonical)].join("\n");
-  return { caller: signerOf({ access, credential, stringToSign, signature }), payload };
+  const stringToSign = [signatureAlgorithm, date, credential.scope, sha256(canonical)].join("\n");
+  return { caller: verifySigner({ access, credential, stringToSign, signature }), payload };
 };
 
-/** The one spelling of a request that both sides sign. */
+/** Builds the SigV4 canonical request. */
 const canonicalRequest = (
   { method, path, query, headers }: S3Request,
   signedHeaders: readonly string[],
@@ -125,20 +143,20 @@ const canonicalRequest = (
 ): string =>
   [
     method,
-    path.split("/").map(encoded).join("/"),
+    path.split("/").map(uriEncode).join("/"),
     query
       .filter(([name]) => name !== "X-Amz-Signature")
-      .map(([name, value]) => [encoded(name), encoded(value)] as const)
-      .sort(([a, x], [b, y]) => (a === b ? ordered(x, y) : ordered(a, b)))
+      .map(([name, value]) => [uriEncode(name), uriEncode(value)] as const)
+      .sort(([a, x], [b, y]) => (a === b ? compareStrings(x, y) : compareStrings(a, b)))
       .map((pair) => pair.join("="))
       .join("&"),
-    ...signedHeaders.map((name) => `${name}:${tidy(headers.get(name) ?? "")}`),
+    ...signedHeaders.map((name) => `${name}:${normalizeWhitespace(headers.get(name) ?? "")}`),
     "",
     signedHeaders.join(";"),
     payload,
   ].join("\n");
 
-/** Refuses a request whose signature leaves out a header that changes its meaning. */
+/** Throws if `host` or an `x-amz-` header is present but unsigned. */
 const requireSignedHeaders = ({ headers }: S3Request, signedHeaders: readonly string[]): void => {
   const unsigned = [...headers.keys()].filter(
     (name) =>
@@ -153,12 +171,12 @@ const requireSignedHeaders = ({ headers }: S3Request, signedHeaders: readonly st
   );
 };
 
-const encoded = (text: string) =>
+const uriEncode = (text: string) =>
   encodeURIComponent(text).replace(
     /[!'()*]/g,
     (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
 
-const ordered = (a: string, b: string) => (a < b ? -1 : Number(a > b));
+const compareStrings = (a: string, b: string) => (a < b ? -1 : Number(a > b));
 
-const tidy = (value: string) => value.trim().replace(/\s+/g, " ");
+const normalizeWhitespace = (value: string) => value.trim().replace(/\s+/g, " ");

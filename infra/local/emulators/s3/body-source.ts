@@ -1,38 +1,42 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { S3Error } from "./s3-error.ts";
 
-/** The body of a request, chunk by chunk, for as long as the client keeps sending. */
-export type Source = AsyncIterator<Buffer, undefined>;
+/** A request body as an iterator of chunks. */
+export type BodySource = AsyncIterator<Buffer, undefined>;
 
 /**
- * Reads a request and gives up when nothing arrives for a while. The client is told to send only
- * when the first chunk is asked for, so what is refused by its headers is never transferred.
+ * Reads a request body with an idle timeout. `100 Continue` is sent only when the first chunk is
+ * requested, so a request rejected by its headers never transfers its body.
  */
-export const patientSource = (
+export const createBodySource = (
   request: IncomingMessage,
   response: ServerResponse,
-  milliseconds: number,
-): Source => {
+  idleTimeoutMs: number,
+): BodySource => {
   const chunks: AsyncIterator<unknown, unknown> = request[Symbol.asyncIterator]();
-  let invited = request.headers.expect === undefined;
-  let over = false;
+  let continueSent = request.headers.expect === undefined;
+  let finished = false;
 
   return {
     next: async () => {
-      // An invitation after the answer would be read as part of it.
-      if (over || (!invited && response.headersSent)) return { done: true, value: undefined };
-      if (!invited) response.writeContinue();
-      invited = true;
-      over = true;
-      const { value } = await within(milliseconds, chunks.next());
+      // A `100 Continue` after the response would be read as part of it.
+      if (finished || (!continueSent && response.headersSent))
+        return { done: true, value: undefined };
+      if (!continueSent) response.writeContinue();
+      continueSent = true;
+      finished = true;
+      const { value } = await withTimeout(idleTimeoutMs, chunks.next());
       if (!Buffer.isBuffer(value)) return { done: true, value: undefined };
-      over = false;
+      finished = false;
       return { value };
     },
   };
 };
 
-const within = async <Value>(milliseconds: number, waited: Promise<Value>): Promise<Value> => {
+const withTimeout = async <Value>(
+  idleTimeoutMs: number,
+  pending: Promise<Value>,
+): Promise<Value> => {
   let timer: NodeJS.Timeout | undefined;
   const tooSlow = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
@@ -42,9 +46,9 @@ const within = async <Value>(milliseconds: number, waited: Promise<Value>): Prom
           "Your socket connection to the server was not read from or written to within the timeout period.",
         ),
       );
-    }, milliseconds);
+    }, idleTimeoutMs);
   });
-  const broken = waited.catch(() => {
+  const broken = pending.catch(() => {
     throw new S3Error("IncompleteBody", "The request ended before its body was complete");
   });
   try {
@@ -54,83 +58,86 @@ const within = async <Value>(milliseconds: number, waited: Promise<Value>): Prom
   }
 };
 
-/** Reads a stream of bytes piece by piece, never holding more than one chunk and a delimiter. */
+/** Reads a byte stream in pieces, buffering at most one chunk plus a delimiter. */
 type ByteReader = {
-  /** Exactly so many bytes. */
+  /** Yields exactly `count` bytes. */
   readonly take: (count: number) => AsyncGenerator<Buffer>;
-  /** All bytes before the delimiter, which is consumed. */
+  /** Yields all bytes before the delimiter, then consumes the delimiter. */
   readonly until: (delimiter: Buffer) => AsyncGenerator<Buffer>;
 };
 
-/** Makes a reader; `tooShort` is thrown when the source ends inside what was asked for. */
-export const byteReader = (
+/**
+ * Creates a streaming byte reader. It throws `tooShort()` if the source ends before a read
+ * completes.
+ */
+export const createByteReader = (
   source: AsyncIterator<Buffer>,
   tooShort: () => Error,
   start: Buffer = Buffer.alloc(0),
 ): ByteReader => {
-  let held = start;
+  let buffered = start;
 
-  const more = async () => {
+  const readMore = async () => {
     const next = await source.next();
     if (next.done) throw tooShort();
-    held = held.length === 0 ? next.value : Buffer.concat([held, next.value]);
+    buffered = buffered.length === 0 ? next.value : Buffer.concat([buffered, next.value]);
   };
-  const cut = (count: number) => {
-    const piece = held.subarray(0, count);
-    held = held.subarray(piece.length);
+  const consume = (count: number) => {
+    const piece = buffered.subarray(0, count);
+    buffered = buffered.subarray(piece.length);
     return piece;
   };
 
   return {
     take: async function* (count) {
-      for (let left = count; left > 0;) {
-        if (held.length === 0) await more();
-        const piece = cut(left);
-        left -= piece.length;
+      for (let remaining = count; remaining > 0;) {
+        if (buffered.length === 0) await readMore();
+        const piece = consume(remaining);
+        remaining -= piece.length;
         if (piece.length > 0) yield piece;
       }
     },
     until: async function* (delimiter) {
       for (;;) {
-        const at = held.indexOf(delimiter);
-        // The end of what is held may be the beginning of the delimiter.
-        const ready = at >= 0 ? at : Math.max(0, held.length - delimiter.length + 1);
-        if (ready > 0) yield cut(ready);
-        if (at >= 0) {
-          cut(delimiter.length);
+        const index = buffered.indexOf(delimiter);
+        // The buffer may end with the start of the delimiter.
+        const ready = index >= 0 ? index : Math.max(0, buffered.length - delimiter.length + 1);
+        if (ready > 0) yield consume(ready);
+        if (index >= 0) {
+          consume(delimiter.length);
           return;
         }
-        await more();
+        await readMore();
       }
     },
   };
 };
 
-/** Joins the pieces of something small, or throws once it is longer than allowed. */
-export const joined = async (
+/** Concatenates chunks into one buffer. Throws `tooLong()` if they exceed `maxBytes`. */
+export const concatLimited = async (
   pieces: AsyncIterable<Buffer>,
-  most: number,
+  maxBytes: number,
   tooLong: () => Error,
 ): Promise<Buffer> => {
-  const kept: Buffer[] = [];
+  const parts: Buffer[] = [];
   let size = 0;
   for await (const piece of pieces) {
     size += piece.length;
-    if (size > most) throw tooLong();
-    kept.push(piece);
+    if (size > maxBytes) throw tooLong();
+    parts.push(piece);
   }
-  return Buffer.concat(kept);
+  return Buffer.concat(parts);
 };
 
-/** Reads on and forgets, until the end, so many bytes, or the client's silence. */
-export const drain = async (source: Source, most: number): Promise<void> => {
+/** Discards a body until it ends, `maxBytes` have been read, or the client times out. */
+export const drain = async (source: BodySource, maxBytes: number): Promise<void> => {
   try {
-    for (let left = most; left > 0;) {
+    for (let remaining = maxBytes; remaining > 0;) {
       const { done, value } = await source.next();
       if (done) return;
-      left -= value.length;
+      remaining -= value.length;
     }
   } catch {
-    // A client that stopped sending has been answered already.
+    // The response does not depend on the rest of the body.
   }
 };

@@ -1,29 +1,31 @@
-import type { Place } from "../../../../functions/manifest.ts";
+import type { BucketPrefix } from "../../../../functions/manifest.ts";
 
-/** How long a new version may not be deleted when its writer did not say. */
+/** The Object Lock retention applied to a new version when the request sets none. */
 type DefaultRetention = {
   readonly mode: "GOVERNANCE" | "COMPLIANCE";
   readonly days: number;
 };
 
-/** One bucket. Versioning is always on. */
+/** An emulated bucket's configuration. Versioning is always on. */
 export type Bucket = {
   readonly name: string;
-  /** Whether versions may be locked against deletion. */
+  /** Whether Object Lock is enabled. */
   readonly objectLock?: boolean;
   readonly retention?: DefaultRetention;
-  /** Prefixes of the objects that are announced once stored; all when left out. */
-  readonly announce?: readonly string[];
+  /** The key prefixes that trigger object-created events; all keys if omitted. */
+  readonly notifyPrefixes?: readonly string[];
 };
 
-/** The buckets of the product: uploads and checked files, and issued decisions. */
+/**
+ * The product's buckets: `dossiers` for uploads and checked files, `decisions` for issued
+ * decisions.
+ */
 export type Buckets = { readonly dossiers: Bucket; readonly decisions: Bucket };
 
-/** The bucket of that name. */
-export const bucketNamed = (buckets: Buckets, name: string): Bucket | undefined =>
+export const findBucket = (buckets: Buckets, name: string): Bucket | undefined =>
   Object.values(buckets).find((bucket) => bucket.name === name);
 
-const homes = {
+const bucketByPrefix = {
   incoming: "dossiers",
   dossiers: "dossiers",
   decisions: "decisions",
@@ -31,10 +33,10 @@ const homes = {
   casts: "decisions",
   passkeys: "decisions",
   seal: "decisions",
-} as const satisfies Record<Place, keyof Buckets>;
+} as const satisfies Record<BucketPrefix, keyof Buckets>;
 
-/** Every place that a grant can name. */
-export const places: readonly Place[] = [
+/** Every key prefix that a manifest grant can name. */
+export const grantPrefixes: readonly BucketPrefix[] = [
   "incoming",
   "dossiers",
   "decisions",
@@ -44,9 +46,13 @@ export const places: readonly Place[] = [
   "seal",
 ];
 
-/** The place, as grants name it, that a key or a listed prefix lies in. */
-export const placeOf = (buckets: Buckets, bucket: string, key: string): Place | undefined => {
-  return places.find(
-    (place) => buckets[homes[place]].name === bucket && key.startsWith(`${place}/`),
+/** Returns the grant prefix that an object key or a list prefix falls under, if any. */
+export const findGrantPrefix = (
+  buckets: Buckets,
+  bucket: string,
+  key: string,
+): BucketPrefix | undefined => {
+  return grantPrefixes.find(
+    (prefix) => buckets[bucketByPrefix[prefix]].name === bucket && key.startsWith(`${prefix}/`),
   );
 };

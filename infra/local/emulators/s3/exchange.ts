@@ -1,15 +1,15 @@
 import type { Caller } from "../../access.ts";
-import type { Authentic } from "./authenticate.ts";
-import { bucketNamed, type Buckets, placeOf, places } from "./buckets.ts";
+import type { Authentication } from "./authenticate.ts";
+import { findBucket, type Buckets, findGrantPrefix, grantPrefixes } from "./buckets.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { S3Error } from "./s3-error.ts";
 import type { S3Request } from "./s3-request.ts";
 import type { Listing } from "./version-index.ts";
 
-/** What every operation works with: an authentic request and the store. */
-export type Exchange = Authentic & {
+/** The input of every S3 operation: the authenticated request, the buckets and the object store. */
+export type OperationContext = Authentication & {
   readonly request: S3Request;
-  /** Headers, and those that a presigned address carries in its query, by lower-case name. */
+  /** The headers, plus `x-amz-` query parameters of a presigned URL, by lower-case name. */
   readonly settings: ReadonlyMap<string, string>;
   readonly buckets: Buckets;
   readonly store: ObjectStore;
@@ -17,8 +17,10 @@ export type Exchange = Authentic & {
   readonly now: () => number;
 };
 
-/** Collects the settings of a request: a presigned address moves `x-amz-` headers to its query. */
-export const settingsOf = ({ headers, query }: S3Request): ReadonlyMap<string, string> =>
+/**
+ * Merges a request's headers with the `x-amz-` headers that a presigned URL carries in its query.
+ */
+export const effectiveHeaders = ({ headers, query }: S3Request): ReadonlyMap<string, string> =>
   new Map([
     ...query.flatMap(([name, value]) =>
       /^x-amz-/i.test(name) ? [[name.toLowerCase(), value] as const] : [],
@@ -28,35 +30,37 @@ export const settingsOf = ({ headers, query }: S3Request): ReadonlyMap<string, s
 
 type Verb = "read" | "write" | "delete";
 
-/** Refuses unless the caller's grants name the place that the key, or the listed prefix, is in. */
+/** Throws AccessDenied unless the caller has a grant for this verb on the key's prefix. */
 export const requireGrant = (
   buckets: Buckets,
   caller: Caller,
   { verb, bucket, key }: { readonly verb: Verb; readonly bucket: string; readonly key: string },
 ): void => {
   if (caller.grants === "everything") return;
-  const place = placeOf(buckets, bucket, key);
-  if (place && caller.grants.files?.includes(`${verb} ${place}`)) return;
-  throw denied(caller, verb);
+  const prefix = findGrantPrefix(buckets, bucket, key);
+  if (prefix && caller.grants.files?.includes(`${verb} ${prefix}`)) return;
+  throw accessDenied(caller, verb);
 };
 
-/** Refuses a caller who has no business in the bucket at all. */
-export const requireEntry = (buckets: Buckets, caller: Caller, bucket: string): void => {
+/** Throws AccessDenied unless the caller may read at least one prefix of the bucket. */
+export const requireBucketAccess = (buckets: Buckets, caller: Caller, bucket: string): void => {
   if (caller.grants === "everything") return;
-  const here = places.filter((place) => placeOf(buckets, bucket, `${place}/`) === place);
+  const bucketPrefixes = grantPrefixes.filter(
+    (prefix) => findGrantPrefix(buckets, bucket, `${prefix}/`) === prefix,
+  );
   const granted = caller.grants.files ?? [];
-  if (granted.some((grant) => here.some((place) => grant === `read ${place}`))) return;
-  throw denied(caller, "read");
+  if (granted.some((grant) => bucketPrefixes.some((prefix) => grant === `read ${prefix}`))) return;
+  throw accessDenied(caller, "read");
 };
 
-/** The bucket of that name, or S3's refusal. */
+/** Returns the named bucket, or throws NoSuchBucket. */
 export const requireBucket = (buckets: Buckets, name: string) => {
-  const bucket = bucketNamed(buckets, name);
+  const bucket = findBucket(buckets, name);
   if (bucket) return bucket;
   throw new S3Error("NoSuchBucket", "The specified bucket does not exist", {
     details: { BucketName: name },
   });
 };
 
-const denied = ({ name }: Caller, verb: Verb) =>
+const accessDenied = ({ name }: Caller, verb: Verb) =>
   new S3Error("AccessDenied", `${name} has no grant to ${verb} here`);

@@ -1,15 +1,15 @@
-import type { Answer } from "./answer.ts";
-import { type Exchange, requireBucket, requireGrant } from "./exchange.ts";
+import type { S3Response } from "./answer.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
 import { checksumOf } from "./object-files.ts";
 import { metadataHeaders, requireHeaderText } from "./object-properties.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue } from "./s3-request.ts";
 import type { StoredVersion } from "./version-index.ts";
-import { etagOf, findVersion, readerHolds } from "./wanted-version.ts";
+import { etagOf, findVersion, isNotModified } from "./wanted-version.ts";
 
-/** Sends a version, or part of it; for HEAD its headers only. */
-export const getObject = (exchange: Exchange): Answer => {
-  const { request, settings, buckets, caller, store } = exchange;
+/** Implements GetObject and HeadObject, with versions, byte ranges and conditional headers. */
+export const getObject = (context: OperationContext): S3Response => {
+  const { request, settings, buckets, caller, store } = context;
   const { key } = request;
   requireGrant(buckets, caller, { verb: "read", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket).name;
@@ -18,22 +18,26 @@ export const getObject = (exchange: Exchange): Answer => {
   const headers = {
     ...versionHeaders(record),
     ...record.properties.headers,
-    ...overrides(exchange),
+    ...responseHeaderOverrides(context),
   };
-  if (readerHolds(settings, record)) return { status: 304, headers };
+  if (isNotModified(settings, record)) return { status: 304, headers };
 
   const range = requestedRange(settings, record);
   const checksum = !range && settings.get("x-amz-checksum-mode")?.toUpperCase() === "ENABLED";
   const { start, length } = range ?? { start: 0, length: record.size };
-  const sent = {
+  const responseHeaders = {
     ...headers,
     "content-length": String(length),
     ...(checksum && checksumHeaders(record)),
     ...(range && { "content-range": range.header }),
   };
   const status = range ? 206 : 200;
-  if (request.method === "HEAD") return { status, headers: sent };
-  return { status, headers: sent, body: { descriptor: store.open(record), start, length } };
+  if (request.method === "HEAD") return { status, headers: responseHeaders };
+  return {
+    status,
+    headers: responseHeaders,
+    body: { descriptor: store.open(record), start, length },
+  };
 };
 
 const versionHeaders = (record: StoredVersion): Record<string, string> => {
@@ -60,7 +64,7 @@ const checksumHeaders = (record: StoredVersion) => {
   };
 };
 
-const overrides = ({ request }: Exchange): Record<string, string> =>
+const responseHeaderOverrides = ({ request }: OperationContext): Record<string, string> =>
   Object.fromEntries(
     [
       "cache-control",
@@ -75,10 +79,13 @@ const overrides = ({ request }: Exchange): Record<string, string> =>
     }),
   );
 
-/** Part of an object, and how the answer names it. */
+/** A byte range and its Content-Range header. */
 type Range = { readonly start: number; readonly length: number; readonly header: string };
 
-/** The part asked for; nothing when all of it is to be sent, as S3 does with what it cannot read. */
+/**
+ * Parses the Range header. Returns undefined to send the whole object, as S3 does for a header it
+ * cannot parse.
+ */
 const requestedRange = (
   settings: ReadonlyMap<string, string>,
   record: StoredVersion,

@@ -1,32 +1,37 @@
-import { type Answer, s3Namespace, xmlAnswer, xmlDocument, type XmlNode } from "./answer.ts";
-import { type Exchange, requireBucket, requireGrant } from "./exchange.ts";
+import { type S3Response, s3Namespace, xmlResponse, xmlDocument, type XmlNode } from "./answer.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
-import type { Page } from "./version-index.ts";
+import type { ListingPage } from "./version-index.ts";
 import { etagOf } from "./wanted-version.ts";
 
-/** Lists current objects, version 2 of the protocol. */
-export const listObjects = ({ request, buckets, caller, listing }: Exchange): Answer => {
+/** Implements ListObjectsV2. */
+export const listObjects = ({
+  request,
+  buckets,
+  caller,
+  listing,
+}: OperationContext): S3Response => {
   const { bucket: name } = request;
-  const query = listQuery(request);
+  const query = parseListQuery(request);
   requireGrant(buckets, caller, { verb: "read", bucket: name, key: query.prefix });
   const bucket = requireBucket(buckets, name).name;
   const token = queryValue(request, "continuation-token");
   const startAfter = queryValue(request, "start-after");
-  const after = token === undefined ? (startAfter ?? "") : keyOfToken(token);
+  const after = token === undefined ? (startAfter ?? "") : decodeToken(token);
   const page = listing.objects({ ...query, bucket, after });
 
   const nodes: XmlNode[] = [
     ["Name", bucket],
-    ["Prefix", query.spelled(query.prefix)],
+    ["Prefix", query.encodeKey(query.prefix)],
     ["KeyCount", page.records.length + page.prefixes.length],
     ["MaxKeys", query.limit],
     ["IsTruncated", page.next !== undefined],
-    ...optional("Delimiter", query.delimiter && query.spelled(query.delimiter)),
-    ...optional("EncodingType", query.encoding),
-    ...optional("ContinuationToken", token),
-    ...optional("NextContinuationToken", page.next && tokenOf(page.next.key)),
-    ...optional("StartAfter", startAfter && query.spelled(startAfter)),
+    ...optionalNode("Delimiter", query.delimiter && query.encodeKey(query.delimiter)),
+    ...optionalNode("EncodingType", query.encoding),
+    ...optionalNode("ContinuationToken", token),
+    ...optionalNode("NextContinuationToken", page.next && encodeToken(page.next.key)),
+    ...optionalNode("StartAfter", startAfter && query.encodeKey(startAfter)),
     ...page.records.flatMap((record): XmlNode[] =>
       record.kind === "marker"
         ? []
@@ -34,7 +39,7 @@ export const listObjects = ({ request, buckets, caller, listing }: Exchange): An
             [
               "Contents",
               [
-                ["Key", query.spelled(record.key)],
+                ["Key", query.encodeKey(record.key)],
                 ["LastModified", new Date(record.modified).toISOString()],
                 ["ETag", etagOf(record)],
                 ["Size", record.size],
@@ -45,39 +50,38 @@ export const listObjects = ({ request, buckets, caller, listing }: Exchange): An
     ),
     ...page.prefixes.map((prefix): XmlNode => [
       "CommonPrefixes",
-      [["Prefix", query.spelled(prefix)]],
+      [["Prefix", query.encodeKey(prefix)]],
     ]),
   ];
-  return xmlAnswer(200, xmlDocument(["ListBucketResult", nodes], s3Namespace));
+  return xmlResponse(200, xmlDocument(["ListBucketResult", nodes], s3Namespace));
 };
 
-const optional = (name: string, text: string | undefined): XmlNode[] =>
+const optionalNode = (name: string, text: string | undefined): XmlNode[] =>
   text ? [[name, text]] : [];
 
-const tokenOf = (key: string) => Buffer.from(key).toString("base64url");
+const encodeToken = (key: string) => Buffer.from(key).toString("base64url");
 
-const keyOfToken = (token: string) => {
+const decodeToken = (token: string) => {
   const key = Buffer.from(token, "base64url").toString();
-  if (key !== "" && tokenOf(key) === token) return key;
+  if (key !== "" && encodeToken(key) === token) return key;
   throw new S3Error("InvalidArgument", "The continuation token provided is incorrect");
 };
 
-/** What both lists take. */
+/** The parameters shared by ListObjectsV2 and ListObjectVersions. */
 type ListQuery = {
   readonly prefix: string;
   readonly delimiter: string;
   readonly limit: number;
   readonly encoding: "url" | undefined;
-  /** A key as the client asked to have it spelled. */
-  readonly spelled: (key: string) => string;
+  /** Applies the requested `encoding-type` to a key. */
+  readonly encodeKey: (key: string) => string;
 };
 
-const mostKeys = 1000;
+const maxKeys = 1000;
 
-/** Reads the parameters of a list. */
-const listQuery = (request: S3Request): ListQuery => {
+const parseListQuery = (request: S3Request): ListQuery => {
   const encoding = queryValue(request, "encoding-type");
-  const limit = queryValue(request, "max-keys") ?? String(mostKeys);
+  const limit = queryValue(request, "max-keys") ?? String(maxKeys);
   if (!/^\d{1,9}$/.test(limit)) {
     throw new S3Error(
       "InvalidArgument",
@@ -90,16 +94,22 @@ const listQuery = (request: S3Request): ListQuery => {
   return {
     prefix: queryValue(request, "prefix") ?? "",
     delimiter: queryValue(request, "delimiter") ?? "",
-    limit: Math.min(Number(limit), mostKeys),
+    limit: Math.min(Number(limit), maxKeys),
     encoding,
-    spelled: (key) => (encoding === "url" ? key.split("/").map(encodeURIComponent).join("/") : key),
+    encodeKey: (key) =>
+      encoding === "url" ? key.split("/").map(encodeURIComponent).join("/") : key,
   };
 };
 
-/** Lists every version and marker, the newest of each key first. */
-export const listVersions = ({ request, buckets, caller, listing }: Exchange): Answer => {
+/** Implements ListObjectVersions: every version and delete marker, newest first within each key. */
+export const listVersions = ({
+  request,
+  buckets,
+  caller,
+  listing,
+}: OperationContext): S3Response => {
   const { bucket: name } = request;
-  const query = listQuery(request);
+  const query = parseListQuery(request);
   requireGrant(buckets, caller, { verb: "read", bucket: name, key: query.prefix });
   const bucket = requireBucket(buckets, name).name;
   const after = queryValue(request, "key-marker") ?? "";
@@ -108,24 +118,27 @@ export const listVersions = ({ request, buckets, caller, listing }: Exchange): A
 
   const nodes: XmlNode[] = [
     ["Name", bucket],
-    ["Prefix", query.spelled(query.prefix)],
-    ["KeyMarker", query.spelled(after)],
+    ["Prefix", query.encodeKey(query.prefix)],
+    ["KeyMarker", query.encodeKey(after)],
     ["VersionIdMarker", afterVersion],
     ["MaxKeys", query.limit],
     ["IsTruncated", page.next !== undefined],
-    ...nextMarkers(page, query.spelled),
-    ...page.records.map((record) => entry(record, query.spelled)),
+    ...nextMarkers(page, query.encodeKey),
+    ...page.records.map((record) => versionNode(record, query.encodeKey)),
     ...page.prefixes.map((prefix): XmlNode => [
       "CommonPrefixes",
-      [["Prefix", query.spelled(prefix)]],
+      [["Prefix", query.encodeKey(prefix)]],
     ]),
   ];
-  return xmlAnswer(200, xmlDocument(["ListVersionsResult", nodes], s3Namespace));
+  return xmlResponse(200, xmlDocument(["ListVersionsResult", nodes], s3Namespace));
 };
 
-const entry = (record: Page["records"][number], spelled: (key: string) => string): XmlNode => {
+const versionNode = (
+  record: ListingPage["records"][number],
+  encodeKey: (key: string) => string,
+): XmlNode => {
   const nodes: XmlNode[] = [
-    ["Key", spelled(record.key)],
+    ["Key", encodeKey(record.key)],
     ["VersionId", record.version],
     ["IsLatest", record.latest],
     ["LastModified", new Date(record.modified).toISOString()],
@@ -138,7 +151,7 @@ const entry = (record: Page["records"][number], spelled: (key: string) => string
       ];
 };
 
-const nextMarkers = ({ next }: Page, spelled: (key: string) => string): XmlNode[] => [
-  ...(next ? [["NextKeyMarker", spelled(next.key)] as const] : []),
+const nextMarkers = ({ next }: ListingPage, encodeKey: (key: string) => string): XmlNode[] => [
+  ...(next ? [["NextKeyMarker", encodeKey(next.key)] as const] : []),
   ...(next?.version ? [["NextVersionIdMarker", next.version] as const] : []),
 ];

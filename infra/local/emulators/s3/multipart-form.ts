@@ -1,48 +1,51 @@
-import { byteReader, joined, type Source } from "./body-source.ts";
+import { createByteReader, concatLimited, type BodySource } from "./body-source.ts";
 import { S3Error } from "./s3-error.ts";
 
-/** A browser's form up to and including its file; what follows the file is not looked at. */
-type Form = {
-  /** By their name in lower case. */
+/** A multipart form up to and including its file. Fields after the file are ignored. */
+type MultipartForm = {
+  /** Keyed by lower-case name. */
   readonly fields: ReadonlyMap<string, string>;
   readonly fileName: string;
   readonly file: AsyncIterable<Buffer>;
 };
 
-const mostFieldBytes = 20_480;
-const mostHeaderBytes = 8192;
+const maxFieldBytes = 20_480;
+const maxHeaderBytes = 8192;
 const blankLine = Buffer.from("\r\n\r\n");
 
-/** Reads the fields of a form and stops at the first byte of its file. */
-export const multipartForm = async (source: Source, contentType: string): Promise<Form> => {
-  const delimiter = Buffer.from(`\r\n--${boundaryOf(contentType)}`);
-  // The first delimiter has no line before it: pretend it had.
-  const reader = byteReader(source, malformed, Buffer.from("\r\n"));
+/** Parses the fields of a multipart form and returns its file as an unread stream. */
+export const parseMultipartForm = async (
+  source: BodySource,
+  contentType: string,
+): Promise<MultipartForm> => {
+  const delimiter = Buffer.from(`\r\n--${parseBoundary(contentType)}`);
+  // The first delimiter has no preceding line break, so one is prepended.
+  const reader = createByteReader(source, malformed, Buffer.from("\r\n"));
   const fields = new Map<string, string>();
-  let left = mostFieldBytes;
+  let remainingBytes = maxFieldBytes;
 
-  await joined(reader.until(delimiter), 2, malformed);
+  await concatLimited(reader.until(delimiter), 2, malformed);
   for (;;) {
-    const ending = await joined(reader.take(2), 2, malformed);
+    const ending = await concatLimited(reader.take(2), 2, malformed);
     if (ending.toString("latin1") === "--") throw noFile();
     if (ending.toString("latin1") !== "\r\n") throw malformed();
-    const headers = await joined(reader.until(blankLine), mostHeaderBytes, malformed);
-    const { name, fileName } = disposition(text(headers));
+    const headers = await concatLimited(reader.until(blankLine), maxHeaderBytes, malformed);
+    const { name, fileName } = parseDisposition(decodeUtf8(headers));
     if (name === "file") return { fields, fileName: fileName ?? "", file: reader.until(delimiter) };
 
-    const value = await joined(reader.until(delimiter), left, tooMuch);
-    left -= value.length + headers.length;
-    if (left < 0) throw tooMuch();
+    const value = await concatLimited(reader.until(delimiter), remainingBytes, fieldsTooLarge);
+    remainingBytes -= value.length + headers.length;
+    if (remainingBytes < 0) throw fieldsTooLarge();
     if (fields.has(name)) {
       throw new S3Error("InvalidArgument", "A field occurs more than once", {
         details: { ArgumentName: name },
       });
     }
-    fields.set(name, text(value));
+    fields.set(name, decodeUtf8(value));
   }
 };
 
-const boundaryOf = (contentType: string) => {
+const parseBoundary = (contentType: string) => {
   if (!/^multipart\/form-data\s*(;|$)/i.test(contentType)) {
     throw new S3Error(
       "PreconditionFailed",
@@ -55,7 +58,7 @@ const boundaryOf = (contentType: string) => {
   return boundary;
 };
 
-const disposition = (headers: string) => {
+const parseDisposition = (headers: string) => {
   const line = headers.split("\r\n").find((header) => /^content-disposition\s*:/i.test(header));
   if (!line || !/:\s*form-data\s*;/i.test(line)) throw malformed();
   const parameter = (name: string) => {
@@ -68,7 +71,7 @@ const disposition = (headers: string) => {
   return { name, fileName: parameter("filename") };
 };
 
-const text = (bytes: Buffer) => {
+const decodeUtf8 = (bytes: Buffer) => {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -89,22 +92,25 @@ const noFile = () =>
     { details: { ArgumentName: "file", ArgumentValue: 0 } },
   );
 
-const tooMuch = () =>
+const fieldsTooLarge = () =>
   new S3Error(
     "MaxPostPreDataLengthExceededError",
     "Your POST request fields preceding the upload file were too large.",
-    { details: { MaxPostPreDataLengthBytes: mostFieldBytes } },
+    { details: { MaxPostPreDataLengthBytes: maxFieldBytes } },
   );
 
-const verbatim = new Set(["policy", "x-amz-signature"]);
+const unexpandedFields = new Set(["policy", "x-amz-signature"]);
 
-/** The fields of a form with `${filename}` replaced by the last part of the file's name. */
-export const expandedFields = ({ fields, fileName }: Form): ReadonlyMap<string, string> => {
+/** Returns a form's fields with `${filename}` replaced by the uploaded file's base name. */
+export const expandFilename = ({
+  fields,
+  fileName,
+}: MultipartForm): ReadonlyMap<string, string> => {
   const name = fileName.replace(/^.*[/\\]/s, "");
   return new Map(
     [...fields].map(([field, value]) => [
       field,
-      verbatim.has(field) ? value : value.replaceAll("${filename}", () => name),
+      unexpandedFields.has(field) ? value : value.replaceAll("${filename}", () => name),
     ]),
   );
 };

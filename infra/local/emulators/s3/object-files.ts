@@ -6,30 +6,30 @@ import type { DatabaseSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
 import { S3Error } from "./s3-error.ts";
 
-/** Bytes that are safely on disk but not yet an object. */
-export type Staged = {
+/** An upload that is flushed to disk but not yet committed as an object. */
+export type StagedUpload = {
   readonly path: string;
   readonly size: number;
-  /** Hexadecimal; also the name under which the bytes are kept. */
+  /** Hex. Also the name of the stored file. */
   readonly sha256: string;
-  /** Hexadecimal; the ETag. */
+  /** Hex. Used as the ETag. */
   readonly md5: string;
-  /** Base64, as S3 spells it. */
+  /** Base64, as in S3's headers. */
   readonly crc32: string;
 };
 
-/** How much may be stored at most, and what to say when there is more. */
-export type Ceiling = { readonly bytes: number; readonly exceeded: (size: number) => Error };
+/** A size limit for an upload, and the error to throw when it is exceeded. */
+export type SizeLimit = { readonly bytes: number; readonly exceeded: (size: number) => Error };
 
-/** The most bytes that S3 takes in one request. */
-export const largestObject = 5 * 1024 ** 3;
+/** S3's size limit for a single upload request. */
+export const maxObjectBytes = 5 * 1024 ** 3;
 
-/** Writes a stream to a new file and flushes it; whatever goes wrong, nothing is left behind. */
+/** Streams bytes to a new file, hashing them, and flushes it. Removes the file on any failure. */
 export const stageFile = async (
   folder: string,
   bytes: AsyncIterable<Buffer>,
-  ceiling: Ceiling,
-): Promise<Staged> => {
+  limit: SizeLimit,
+): Promise<StagedUpload> => {
   const path = join(folder, randomUUID());
   const file = await open(path, "wx");
   const digests = { sha256: createHash("sha256"), md5: createHash("md5"), crc32: 0 };
@@ -37,7 +37,7 @@ export const stageFile = async (
   try {
     for await (const piece of bytes) {
       size += piece.length;
-      if (size > ceiling.bytes) throw ceiling.exceeded(size);
+      if (size > limit.bytes) throw limit.exceeded(size);
       digests.sha256.update(piece);
       digests.md5.update(piece);
       digests.crc32 = crc32(piece, digests.crc32);
@@ -65,17 +65,17 @@ const bigEndian = (value: number) => {
   return bytes;
 };
 
-/** Where the store keeps what. */
-export type Folders = {
+/** The paths of the S3 emulator's index and folders. */
+export type StoreFolders = {
   readonly index: string;
   readonly objects: string;
   readonly staging: string;
-  /** Where the bytes of that digest are. Keys never reach the file system. */
-  readonly fileOf: (sha256: string) => string;
+  /** The path of the content with this digest. Object keys are never used as paths. */
+  readonly contentPath: (sha256: string) => string;
 };
 
-/** Makes the folders of a store, and drops uploads that a kill interrupted. */
-export const storeFolders = (folder: string): Folders => {
+/** Creates the object store's folders and deletes uploads that a crash interrupted. */
+export const prepareStoreFolders = (folder: string): StoreFolders => {
   const objects = join(folder, "objects");
   const staging = join(folder, "staging");
   rmSync(staging, { recursive: true, force: true });
@@ -84,88 +84,101 @@ export const storeFolders = (folder: string): Folders => {
     index: join(folder, "index.sqlite"),
     objects,
     staging,
-    fileOf: (sha256) => join(objects, sha256),
+    contentPath: (sha256) => join(objects, sha256),
   };
 };
 
-/** Removes bytes that no version names: a kill came between the file and its row, or the reverse. */
-export const sweepObjects = ({ objects, fileOf }: Folders, database: DatabaseSync): void => {
+/**
+ * Deletes files that no version refers to, left by a crash between a file operation and its index
+ * update.
+ */
+export const removeOrphanedFiles = (
+  { objects, contentPath }: StoreFolders,
+  database: DatabaseSync,
+): void => {
   const known = new Set(
     database
       .prepare("SELECT DISTINCT sha256 FROM versions WHERE sha256 IS NOT NULL")
       .all()
       .map((row) => row["sha256"]),
   );
-  for (const name of readdirSync(objects)) if (!known.has(name)) rmSync(fileOf(name));
+  for (const name of readdirSync(objects)) if (!known.has(name)) rmSync(contentPath(name));
 };
 
-const lengths = { crc32: 4, sha256: 32 } as const;
+const digestBytes = { crc32: 4, sha256: 32 } as const;
 
-/** A checksum algorithm that the store verifies. */
-type Algorithm = keyof typeof lengths;
+type ChecksumAlgorithm = keyof typeof digestBytes;
 
-/** What a client says about its bytes. */
-export type Claim = { readonly algorithm: Algorithm; readonly value: string };
+/** A checksum that the client supplied for its upload. */
+export type ClientChecksum = { readonly algorithm: ChecksumAlgorithm; readonly value: string };
 
-const prefix = "x-amz-checksum-";
-const settings = new Set(["algorithm", "mode", "type"]);
+const checksumPrefix = "x-amz-checksum-";
+const nonChecksumSuffixes = new Set(["algorithm", "mode", "type"]);
 
-/** The one checksum among headers, form fields or trailers; none is fine, two are not. */
-export const claimedChecksum = (
+/**
+ * Parses the `x-amz-checksum-*` value from headers, form fields or trailers. Returns undefined if
+ * there is none, and throws if there are several.
+ */
+export const parseClientChecksum = (
   names: Iterable<string>,
   valueOf: (name: string) => string | undefined,
-): Claim | undefined => {
+): ClientChecksum | undefined => {
   const found = [...new Set(names)].filter(
-    (name) => name.startsWith(prefix) && !settings.has(name.slice(prefix.length)),
+    (name) =>
+      name.startsWith(checksumPrefix) &&
+      !nonChecksumSuffixes.has(name.slice(checksumPrefix.length)),
   );
   const [name] = found;
   if (name === undefined) return undefined;
   if (found.length > 1) {
     throw new S3Error("InvalidRequest", "Expecting a single x-amz-checksum- header");
   }
-  const algorithm = knownAlgorithm(name.slice(prefix.length));
+  const algorithm = parseChecksumAlgorithm(name.slice(checksumPrefix.length));
   const value = valueOf(name) ?? "";
-  if (decoded(value)?.length !== lengths[algorithm]) {
+  if (decodeStrictBase64(value)?.length !== digestBytes[algorithm]) {
     throw new S3Error("InvalidRequest", `Value for ${name} header is invalid.`);
   }
   return { algorithm, value };
 };
 
-/** The algorithm of that name in any case, if the store computes it. */
-export const knownAlgorithm = (name: string): Algorithm => {
+/** Parses a checksum algorithm name, ignoring case. Throws unless it is CRC32 or SHA256. */
+export const parseChecksumAlgorithm = (name: string): ChecksumAlgorithm => {
   const lower = name.toLowerCase();
   if (lower === "crc32" || lower === "sha256") return lower;
   throw new S3Error("NotImplemented", "This store verifies CRC32 and SHA256 checksums only");
 };
 
-/** The checksum of stored bytes, as S3 spells it. */
+/** Returns an object's checksum in base64, as S3 reports it. */
 export const checksumOf = (
-  { crc32, sha256 }: Pick<Staged, "crc32" | "sha256">,
-  algorithm: Algorithm,
+  { crc32, sha256 }: Pick<StagedUpload, "crc32" | "sha256">,
+  algorithm: ChecksumAlgorithm,
 ): string => (algorithm === "crc32" ? crc32 : Buffer.from(sha256, "hex").toString("base64"));
 
-/** Refuses bytes that are not what the client says it sent. */
-export const verifyClaim = (staged: Staged, claim: Claim | undefined): void => {
-  if (!claim || checksumOf(staged, claim.algorithm) === claim.value) return;
+/** Throws BadDigest if the upload does not match the client's checksum. */
+export const verifyChecksum = (
+  staged: StagedUpload,
+  checksum: ClientChecksum | undefined,
+): void => {
+  if (!checksum || checksumOf(staged, checksum.algorithm) === checksum.value) return;
   throw new S3Error(
     "BadDigest",
-    `The ${claim.algorithm.toUpperCase()} you specified did not match the calculated checksum.`,
+    `The ${checksum.algorithm.toUpperCase()} you specified did not match the calculated checksum.`,
   );
 };
 
-/** Refuses bytes whose MD5 is not the one of the Content-MD5 header. */
-export const verifyMd5 = (staged: Staged, contentMd5: string | undefined): void => {
+/** Throws if the upload does not match the Content-MD5 header. */
+export const verifyMd5 = (staged: StagedUpload, contentMd5: string | undefined): void => {
   if (contentMd5 === undefined) return;
-  const wanted = decoded(contentMd5);
-  if (wanted?.length !== 16) {
+  const expected = decodeStrictBase64(contentMd5);
+  if (expected?.length !== 16) {
     throw new S3Error("InvalidDigest", "The Content-MD5 you specified was invalid.");
   }
-  if (wanted.toString("hex") !== staged.md5) {
+  if (expected.toString("hex") !== staged.md5) {
     throw new S3Error("BadDigest", "The Content-MD5 you specified did not match what we received.");
   }
 };
 
-const decoded = (base64: string) => {
+const decodeStrictBase64 = (base64: string) => {
   const bytes = Buffer.from(base64, "base64");
   return bytes.toString("base64") === base64 ? bytes : undefined;
 };

@@ -1,8 +1,8 @@
 import type { Bucket } from "./buckets.ts";
 import { S3Error } from "./s3-error.ts";
-import type { Properties, StoredVersion } from "./version-index.ts";
+import type { ObjectProperties, StoredVersion } from "./version-index.ts";
 
-const kept = [
+const storedHeaders = [
   "cache-control",
   "content-disposition",
   "content-encoding",
@@ -11,8 +11,8 @@ const kept = [
   "expires",
 ] as const;
 const metadataPrefix = "x-amz-meta-";
-const mostMetadata = 2048;
-const notOffered = [
+const maxMetadataBytes = 2048;
+const unsupportedHeaders = [
   "x-amz-tagging",
   "x-amz-website-redirect-location",
   "x-amz-grant-",
@@ -22,16 +22,19 @@ const notOffered = [
   "x-amz-write-offset-bytes",
 ];
 
-/** What a writer wants kept with the bytes, from headers or form fields. */
-export const writtenProperties = (
+/**
+ * Parses the headers and user metadata to store with an object, from request headers or form
+ * fields.
+ */
+export const parseObjectProperties = (
   settings: ReadonlyMap<string, string>,
-): Pick<Properties, "headers" | "metadata"> => {
-  refuseWhatIsNotOffered(settings);
+): Pick<ObjectProperties, "headers" | "metadata"> => {
+  rejectUnsupportedHeaders(settings);
   const headers = Object.fromEntries(
-    kept.flatMap((name) => {
+    storedHeaders.flatMap((name) => {
       const value = settings.get(name);
-      const tidy = name === "content-encoding" ? withoutTransfer(value) : value;
-      return tidy ? [[name, requireHeaderText(tidy)] as const] : [];
+      const cleaned = name === "content-encoding" ? withoutAwsChunked(value) : value;
+      return cleaned ? [[name, requireHeaderText(cleaned)] as const] : [];
     }),
   );
   const metadata = Object.fromEntries(
@@ -45,14 +48,14 @@ export const writtenProperties = (
   return { headers: { "content-type": "binary/octet-stream", ...headers }, metadata };
 };
 
-/** Refuses text that no header can carry; S3 takes ISO-8859-1 there and nothing else. */
+/** Returns `text` if it is a valid ISO-8859-1 header value, as S3 requires; otherwise throws. */
 export const requireHeaderText = (text: string): string => {
   if (/^[\t\u0020-\u007e\u00a0-\u00ff]*$/.test(text)) return text;
   throw new S3Error("InvalidArgument", "Header value cannot be represented using ISO-8859-1.");
 };
 
-/** The headers that metadata comes back in; text beyond ASCII is encoded as mail encodes it. */
-export const metadataHeaders = (metadata: Properties["metadata"]): Record<string, string> =>
+/** Converts user metadata to response headers. Non-ASCII values are RFC 2047 encoded. */
+export const metadataHeaders = (metadata: ObjectProperties["metadata"]): Record<string, string> =>
   Object.fromEntries(
     Object.entries(metadata).map(([name, value]) => [
       `${metadataPrefix}${name}`,
@@ -67,13 +70,13 @@ const requireText = (text: string) => {
   throw new S3Error("InvalidArgument", "Metadata values must not contain control characters");
 };
 
-const requireMetadata = (metadata: Properties["metadata"]) => {
+const requireMetadata = (metadata: ObjectProperties["metadata"]) => {
   const size = Buffer.byteLength(Object.entries(metadata).flat().join(""));
-  if (size > mostMetadata) {
+  if (size > maxMetadataBytes) {
     throw new S3Error(
       "MetadataTooLarge",
       "Your metadata headers exceed the maximum allowed metadata size",
-      { details: { Size: size, MaxSizeAllowed: mostMetadata } },
+      { details: { Size: size, MaxSizeAllowed: maxMetadataBytes } },
     );
   }
   if (!Object.keys(metadata).every((name) => /^[a-z0-9!#$%&'*+.^_`|~-]+$/.test(name))) {
@@ -81,33 +84,37 @@ const requireMetadata = (metadata: Properties["metadata"]) => {
   }
 };
 
-const refuseWhatIsNotOffered = (settings: ReadonlyMap<string, string>) => {
-  const asked = [...settings.keys()].find((name) =>
-    notOffered.some((refused) => name.startsWith(refused)),
+const rejectUnsupportedHeaders = (settings: ReadonlyMap<string, string>) => {
+  const unsupported = [...settings.keys()].find((name) =>
+    unsupportedHeaders.some((headerPrefix) => name.startsWith(headerPrefix)),
   );
-  const list = settings.get("x-amz-acl") ?? settings.get("acl") ?? "private";
-  if (asked === undefined && (list === "private" || list === "bucket-owner-full-control")) return;
+  const acl = settings.get("x-amz-acl") ?? settings.get("acl") ?? "private";
+  if (unsupported === undefined && (acl === "private" || acl === "bucket-owner-full-control"))
+    return;
   throw new S3Error(
     "NotImplemented",
     "A header you provided implies functionality that is not implemented",
-    { details: { Header: asked ?? "x-amz-acl" } },
+    { details: { Header: unsupported ?? "x-amz-acl" } },
   );
 };
 
-/** `aws-chunked` is about the transfer and is not a property of the object. */
-const withoutTransfer = (encoding: string | undefined) =>
+/** `aws-chunked` describes the transfer, not the object. */
+const withoutAwsChunked = (encoding: string | undefined) =>
   encoding
     ?.split(",")
     .map((name) => name.trim())
     .filter((name) => name !== "aws-chunked")
     .join(",");
 
-type Lock = Pick<Properties, "lock" | "legalHold">;
+type Lock = Pick<ObjectProperties, "lock" | "legalHold">;
 
-const day = 86_400_000;
+const dayMs = 86_400_000;
 
-/** The lock that a new version gets: what its writer asks for, else what the bucket prescribes. */
-export const requestedLock = (
+/**
+ * Returns a new version's Object Lock settings: those in the request, or else the bucket's default
+ * retention.
+ */
+export const resolveObjectLock = (
   settings: ReadonlyMap<string, string>,
   { objectLock, retention }: Bucket,
   now: number,
@@ -115,9 +122,9 @@ export const requestedLock = (
   const mode = settings.get("x-amz-object-lock-mode");
   const until = settings.get("x-amz-object-lock-retain-until-date");
   const hold = settings.get("x-amz-object-lock-legal-hold");
-  if (!asksForLock(settings)) {
+  if (!hasLockHeaders(settings)) {
     return retention && objectLock
-      ? { lock: { mode: retention.mode, until: now + retention.days * day } }
+      ? { lock: { mode: retention.mode, until: now + retention.days * dayMs } }
       : {};
   }
   if (!objectLock) {
@@ -128,15 +135,15 @@ export const requestedLock = (
   }
   return {
     ...(hold === "ON" && { legalHold: true }),
-    ...((mode !== undefined || until !== undefined) && { lock: lockOf(mode, until, now) }),
+    ...((mode !== undefined || until !== undefined) && { lock: parseRetention(mode, until, now) }),
   };
 };
 
-/** Whether a writer says anything about locks. */
-export const asksForLock = (settings: ReadonlyMap<string, string>): boolean =>
+/** Whether a request has any Object Lock header. */
+export const hasLockHeaders = (settings: ReadonlyMap<string, string>): boolean =>
   [...settings.keys()].some((name) => name.startsWith("x-amz-object-lock-"));
 
-/** Refuses the deletion of a version that is retained or held. */
+/** Throws AccessDenied if a version is under retention or legal hold. */
 export const requireUnlocked = (
   { properties: { lock, legalHold } }: StoredVersion,
   now: number,
@@ -147,7 +154,7 @@ export const requireUnlocked = (
   throw new S3Error("AccessDenied", "Access Denied because object protected by object lock.");
 };
 
-const lockOf = (
+const parseRetention = (
   mode: string | undefined,
   until: string | undefined,
   now: number,

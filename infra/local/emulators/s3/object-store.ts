@@ -3,60 +3,67 @@ import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync } from "
 import { rm } from "node:fs/promises";
 import type { DatabaseSync } from "node:sqlite";
 import type { Bucket } from "./buckets.ts";
-import { type Ceiling, type Folders, type Staged, stageFile } from "./object-files.ts";
+import { type SizeLimit, type StoreFolders, type StagedUpload, stageFile } from "./object-files.ts";
 import {
-  type Properties,
+  type ObjectProperties,
   type StoredVersion,
   transaction,
   VersionRecord,
 } from "./version-index.ts";
 
-/** Where a new version goes; `guard` sees the version it would replace and may refuse by throwing. */
+/**
+ * The destination of a new version. `guard` receives the current version and may throw to reject
+ * the write.
+ */
 type Target = {
   readonly bucket: Bucket;
   readonly key: string;
-  readonly properties: Properties;
+  readonly properties: ObjectProperties;
   readonly guard: (current: StoredVersion | undefined) => void;
 };
 
 type Bytes = Pick<StoredVersion, "sha256" | "md5" | "crc32" | "size">;
 
 /**
- * Objects as files named by their digest, and an index of versions. Bytes are on disk before the
- * row that names them, and a row goes before its bytes: at no moment does the index promise a file
- * that is not whole. What a kill leaves over is swept at the next start.
+ * Stores objects as content-addressed files with a SQLite index of versions. A file is written
+ * before its row and deleted after it, so the index never refers to an incomplete file. Files
+ * orphaned by a crash are removed at the next start.
  */
 export type ObjectStore = {
-  readonly stage: (bytes: AsyncIterable<Buffer>, ceiling: Ceiling) => Promise<Staged>;
-  /** Forgets staged bytes that will not be kept. */
-  readonly discard: (staged: Staged) => Promise<void>;
-  readonly keep: (target: Target, staged: Staged) => StoredVersion;
+  readonly stage: (bytes: AsyncIterable<Buffer>, limit: SizeLimit) => Promise<StagedUpload>;
+  /** Deletes a staged upload that will not be committed. */
+  readonly discard: (staged: StagedUpload) => Promise<void>;
+  readonly commit: (target: Target, staged: StagedUpload) => StoredVersion;
   readonly copy: (target: Target, source: StoredVersion) => StoredVersion;
-  readonly hide: (bucket: string, key: string) => VersionRecord;
-  readonly erase: (record: VersionRecord) => void;
+  readonly addDeleteMarker: (bucket: string, key: string) => VersionRecord;
+  readonly deleteVersion: (record: VersionRecord) => void;
   readonly latest: (bucket: string, key: string) => VersionRecord | undefined;
   readonly version: (bucket: string, key: string, version: string) => VersionRecord | undefined;
-  /** A file descriptor, which outlives the deletion of the object; the caller closes it. */
+  /**
+   * Returns a file descriptor, which stays valid if the object is deleted. The caller closes it.
+   */
   readonly open: (record: StoredVersion) => number;
 };
 
-type Surroundings = {
+type ObjectStoreDeps = {
   readonly database: DatabaseSync;
-  readonly folders: Folders;
+  readonly folders: StoreFolders;
   readonly now: () => number;
-  /** Whether a stored object is to be announced, and the nudge once it is. */
-  readonly announces: (bucket: Bucket, key: string) => boolean;
-  readonly announced: () => void;
+  /**
+   * Whether storing this key queues an object-created event. `onCommitted` then wakes the notifier.
+   */
+  readonly shouldNotify: (bucket: Bucket, key: string) => boolean;
+  readonly onCommitted: () => void;
 };
 
-/** Opens the store over its folders and index. */
-export const objectStore = ({
+/** Creates the S3 emulator's object store over its folders and version index. */
+export const createObjectStore = ({
   database,
   folders,
   now: clock,
-  announces,
-  announced,
-}: Surroundings): ObjectStore => {
+  shouldNotify,
+  onCommitted,
+}: ObjectStoreDeps): ObjectStore => {
   const byKey = database.prepare(
     "SELECT * FROM versions WHERE bucket = ? AND key = ? ORDER BY sequence DESC LIMIT 1",
   );
@@ -67,7 +74,7 @@ export const objectStore = ({
     `INSERT INTO versions (bucket, key, version, kind, modified, sha256, md5, crc32, size, properties)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) RETURNING *`,
   );
-  const remember = database.prepare(
+  const queueEvent = database.prepare(
     "INSERT INTO announcements (sequence, bucket, key, version, size) VALUES (?, ?, ?, ?, ?)",
   );
   const remove = database.prepare("DELETE FROM versions WHERE version = ?");
@@ -77,63 +84,66 @@ export const objectStore = ({
   const latest = (bucket: string, key: string) =>
     VersionRecord.optional().parse(byKey.get(bucket, key));
 
-  const add = ({ bucket, key, properties, guard }: Target, bytes: Bytes, settle: () => void) => {
+  const add = ({ bucket, key, properties, guard }: Target, bytes: Bytes, placeFile: () => void) => {
     const stored = transaction(database, () => {
       const current = latest(bucket.name, key);
       guard(current?.kind === "object" ? current : undefined);
-      settle();
+      placeFile();
       const { sha256, md5, crc32, size } = bytes;
-      const what = [sha256, md5, crc32, size, JSON.stringify(properties)];
-      const row = insert.get(bucket.name, key, newVersion(), "object", now(), ...what);
+      const columns = [sha256, md5, crc32, size, JSON.stringify(properties)];
+      const row = insert.get(bucket.name, key, newVersionId(), "object", now(), ...columns);
       const record = VersionRecord.parse(row);
-      if (record.kind !== "object") throw new Error("the index gave back another kind of row");
-      if (announces(bucket, key)) {
-        remember.run(record.sequence, bucket.name, key, record.version, size);
+      if (record.kind !== "object")
+        throw new Error('The inserted version row is not of kind "object"');
+      if (shouldNotify(bucket, key)) {
+        queueEvent.run(record.sequence, bucket.name, key, record.version, size);
       }
       return record;
     });
-    announced();
+    onCommitted();
     return stored;
   };
 
   return {
     latest,
-    stage: (bytes, ceiling) => stageFile(folders.staging, bytes, ceiling),
+    stage: (bytes, limit) => stageFile(folders.staging, bytes, limit),
     discard: ({ path }) => rm(path, { force: true }),
-    keep: (target, staged) => {
+    commit: (target, staged) => {
       try {
         return add(target, staged, () => {
-          settleFile(staged, folders);
+          commitFile(staged, folders);
         });
       } finally {
         rmSync(staged.path, { force: true });
       }
     },
     copy: (target, source) => add(target, source, () => undefined),
-    hide: (bucket, key) => {
-      const nothing = [null, null, null, null, null];
+    addDeleteMarker: (bucket, key) => {
+      const nullColumns = [null, null, null, null, null];
       return VersionRecord.parse(
-        insert.get(bucket, key, newVersion(), "marker", now(), ...nothing),
+        insert.get(bucket, key, newVersionId(), "marker", now(), ...nullColumns),
       );
     },
-    erase: (record) => {
+    deleteVersion: (record) => {
       remove.run(record.version);
       if (record.kind === "marker" || bytesInUse.get(record.sha256)) return;
-      rmSync(folders.fileOf(record.sha256), { force: true });
+      rmSync(folders.contentPath(record.sha256), { force: true });
     },
     version: (bucket, key, version) =>
       VersionRecord.optional().parse(byVersion.get(version, bucket, key)),
-    open: (record) => openSync(folders.fileOf(record.sha256), "r"),
+    open: (record) => openSync(folders.contentPath(record.sha256), "r"),
   };
 };
 
-const newVersion = () => randomBytes(24).toString("base64url");
+const newVersionId = () => randomBytes(24).toString("base64url");
 
-/** Equal bytes are one file, so a copy costs a row only. */
-const settleFile = ({ path, sha256 }: Staged, { objects, fileOf }: Folders) => {
-  if (existsSync(fileOf(sha256))) return;
-  renameSync(path, fileOf(sha256));
-  // Without this the row could survive a power cut and the file's name not.
+/**
+ * Moves a staged file into place. Identical content shares one file, so a copy costs only a row.
+ */
+const commitFile = ({ path, sha256 }: StagedUpload, { objects, contentPath }: StoreFolders) => {
+  if (existsSync(contentPath(sha256))) return;
+  renameSync(path, contentPath(sha256));
+  // Sync the directory, or the row could survive a power cut while the file name does not.
   const folder = openSync(objects, "r");
   try {
     fsyncSync(folder);

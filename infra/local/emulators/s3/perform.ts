@@ -1,7 +1,12 @@
 import type { Access } from "../../access.ts";
-import type { Answer } from "./answer.ts";
+import type { S3Response } from "./answer.ts";
 import { authenticate } from "./authenticate.ts";
-import { type Exchange, requireBucket, requireEntry, settingsOf } from "./exchange.ts";
+import {
+  type OperationContext,
+  requireBucket,
+  requireBucketAccess,
+  effectiveHeaders,
+} from "./exchange.ts";
 import { getObject } from "./get-object.ts";
 import { listObjects, listVersions } from "./list-objects.ts";
 import { postObject } from "./post-object.ts";
@@ -9,75 +14,82 @@ import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
 import { copyObject, deleteObject, putObject } from "./write-objects.ts";
 
-/** The store and its surroundings, the same for every request. */
-export type Scene = Omit<Exchange, "request" | "settings" | "caller" | "payload"> & {
+/** The S3 emulator's dependencies, shared by all requests. */
+export type S3Deps = Omit<OperationContext, "request" | "settings" | "caller" | "payload"> & {
   readonly access: Access;
 };
 
 type Operation = {
-  readonly run: (exchange: Exchange) => Answer | Promise<Answer>;
-  /** Parameters it understands; any other would change the meaning, and is refused. */
-  readonly takes: RegExp;
+  readonly run: (context: OperationContext) => S3Response | Promise<S3Response>;
+  /** The supported query parameters. Any other could change the meaning, so it is rejected. */
+  readonly allowedQuery: RegExp;
 };
 
-/** Finds out who asks for what, and does it. */
-export const perform = async (scene: Scene, request: S3Request): Promise<Answer> => {
+/** Authenticates an S3 request and runs the operation that it addresses. */
+export const dispatchS3Request = async (deps: S3Deps, request: S3Request): Promise<S3Response> => {
   if (request.method === "OPTIONS") return preflight(request.headers);
   if (request.method === "POST" && request.bucket !== "" && request.key === "") {
     requireKnownQuery(request, /^$/);
-    return postObject({ ...scene, request });
+    return postObject({ ...deps, request });
   }
-  const authentic = authenticate(request, scene);
+  const authentication = authenticate(request, deps);
   const operation = operationFor(request);
-  requireKnownQuery(request, operation.takes);
-  return operation.run({ ...scene, ...authentic, request, settings: settingsOf(request) });
+  requireKnownQuery(request, operation.allowedQuery);
+  return operation.run({
+    ...deps,
+    ...authentication,
+    request,
+    settings: effectiveHeaders(request),
+  });
 };
 
-const objects: Operation = {
+const listObjectsOperation: Operation = {
   run: listObjects,
-  takes:
+  allowedQuery:
     /^(list-type|prefix|delimiter|max-keys|continuation-token|start-after|encoding-type|fetch-owner)$/,
 };
-const versions: Operation = {
+const listVersionsOperation: Operation = {
   run: listVersions,
-  takes: /^(versions|prefix|delimiter|max-keys|key-marker|version-id-marker|encoding-type)$/,
+  allowedQuery: /^(versions|prefix|delimiter|max-keys|key-marker|version-id-marker|encoding-type)$/,
 };
-const get: Operation = {
+const getOperation: Operation = {
   run: getObject,
-  takes:
+  allowedQuery:
     /^(versionId|response-(content-(type|language|disposition|encoding)|cache-control|expires))$/,
 };
-const erase: Operation = { run: deleteObject, takes: /^versionId$/ };
-const put: Operation = { run: putObject, takes: /^$/ };
-const copy: Operation = { run: copyObject, takes: /^$/ };
+const deleteOperation: Operation = { run: deleteObject, allowedQuery: /^versionId$/ };
+const putOperation: Operation = { run: putObject, allowedQuery: /^$/ };
+const copyOperation: Operation = { run: copyObject, allowedQuery: /^$/ };
 
-/** Says that a bucket is there. */
-const headBucket = ({ request, buckets, caller }: Exchange): Answer => {
-  requireEntry(buckets, caller, request.bucket);
+/** Implements HeadBucket. */
+const headBucket = ({ request, buckets, caller }: OperationContext): S3Response => {
+  requireBucketAccess(buckets, caller, request.bucket);
   requireBucket(buckets, request.bucket);
   return { status: 200, headers: { "x-amz-bucket-region": "local" } };
 };
 
-const bucket: Operation = { run: headBucket, takes: /^$/ };
+const headBucketOperation: Operation = { run: headBucket, allowedQuery: /^$/ };
 
 const operationFor = (request: S3Request): Operation => {
   const { method, key } = request;
   if (request.bucket === "") throw notAllowed();
   if (key === "") {
-    if (method === "HEAD") return bucket;
-    if (method === "GET" && queryValue(request, "versions") !== undefined) return versions;
-    if (method === "GET" && queryValue(request, "list-type") === "2") return objects;
+    if (method === "HEAD") return headBucketOperation;
+    if (method === "GET" && queryValue(request, "versions") !== undefined)
+      return listVersionsOperation;
+    if (method === "GET" && queryValue(request, "list-type") === "2") return listObjectsOperation;
     throw method === "GET" ? notImplemented("this listing") : notAllowed();
   }
-  if (method === "GET" || method === "HEAD") return get;
-  if (method === "DELETE") return erase;
-  if (method === "PUT") return settingsOf(request).has("x-amz-copy-source") ? copy : put;
+  if (method === "GET" || method === "HEAD") return getOperation;
+  if (method === "DELETE") return deleteOperation;
+  if (method === "PUT")
+    return effectiveHeaders(request).has("x-amz-copy-source") ? copyOperation : putOperation;
   throw notAllowed();
 };
 
-const requireKnownQuery = ({ query }: S3Request, takes: RegExp) => {
+const requireKnownQuery = ({ query }: S3Request, allowedQuery: RegExp) => {
   const unknown = query.find(
-    ([name]) => !takes.test(name) && name !== "x-id" && !/^x-amz-/i.test(name),
+    ([name]) => !allowedQuery.test(name) && name !== "x-id" && !/^x-amz-/i.test(name),
   );
   if (unknown) throw notImplemented(`the parameter ${unknown[0]}`);
 };
@@ -90,10 +102,10 @@ const notImplemented = (what: string) =>
 
 type Headers = ReadonlyMap<string, string>;
 
-const allowed = ["GET", "HEAD", "POST"];
-const day = "86400";
+const corsMethods = ["GET", "HEAD", "POST"];
+const corsMaxAgeSeconds = "86400";
 
-/** What lets a page of any origin read an answer. Possession of a signature is what counts. */
+/** Returns CORS headers that allow any origin. Access depends on the signature, not the origin. */
 export const corsHeaders = (headers: Headers): Record<string, string> =>
   headers.has("origin")
     ? {
@@ -103,21 +115,21 @@ export const corsHeaders = (headers: Headers): Record<string, string> =>
       }
     : {};
 
-/** Answers a browser that asks before it sends. */
-const preflight = (headers: Headers): Answer => {
+/** Responds to a CORS preflight request. */
+const preflight = (headers: Headers): S3Response => {
   const method = headers.get("access-control-request-method");
   if (!headers.has("origin") || method === undefined) {
     throw new S3Error("InvalidRequest", "Insufficient information. Origin request header needed.");
   }
-  if (!allowed.includes(method)) {
+  if (!corsMethods.includes(method)) {
     throw new S3Error("AccessForbidden", "CORSResponse: This CORS request is not allowed.");
   }
   const names = headers.get("access-control-request-headers");
   return {
     status: 200,
     headers: {
-      "access-control-allow-methods": allowed.join(", "),
-      "access-control-max-age": day,
+      "access-control-allow-methods": corsMethods.join(", "),
+      "access-control-max-age": corsMaxAgeSeconds,
       ...(names !== undefined && { "access-control-allow-headers": names }),
     },
   };

@@ -1,55 +1,69 @@
 import type { Access } from "../../access.ts";
-import { type Answer, xmlAnswer, xmlDocument } from "./answer.ts";
-import { type Exchange, requireBucket, requireGrant } from "./exchange.ts";
-import { expandedFields, multipartForm } from "./multipart-form.ts";
-import { claimedChecksum, type Staged, verifyClaim, verifyMd5 } from "./object-files.ts";
-import { requestedLock, requireHeaderText, writtenProperties } from "./object-properties.ts";
-import { postPolicy, type PostPolicy, requirePolicy } from "./post-policy.ts";
+import { type S3Response, xmlResponse, xmlDocument } from "./answer.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
+import { expandFilename, parseMultipartForm } from "./multipart-form.ts";
+import {
+  parseClientChecksum,
+  type StagedUpload,
+  verifyChecksum,
+  verifyMd5,
+} from "./object-files.ts";
+import {
+  resolveObjectLock,
+  requireHeaderText,
+  parseObjectProperties,
+} from "./object-properties.ts";
+import { parsePostPolicy, type PostPolicy, requirePolicy } from "./post-policy.ts";
 import { S3Error } from "./s3-error.ts";
 import { requireKeyLength } from "./s3-request.ts";
-import { formSigner } from "./signature.ts";
+import { verifyFormSigner } from "./signature.ts";
 import type { StoredVersion } from "./version-index.ts";
 import { etagOf } from "./wanted-version.ts";
-import { writtenHeaders } from "./write-objects.ts";
+import { writeResultHeaders } from "./write-objects.ts";
 
-type Posting = Omit<Exchange, "caller" | "payload" | "settings"> & { readonly access: Access };
+type PostContext = Omit<OperationContext, "caller" | "payload" | "settings"> & {
+  readonly access: Access;
+};
 
-/** Stores a file that a browser sends with a form whose policy a function signed. */
+/** Implements POST Object: a browser upload authorized by a signed policy. */
 export const postObject = async ({
   request,
   access,
   buckets,
   store,
   now,
-}: Posting): Promise<Answer> => {
+}: PostContext): Promise<S3Response> => {
   if (!request.headers.has("content-length")) {
     throw new S3Error("MissingContentLength", "You must provide the Content-Length HTTP header.");
   }
-  const form = await multipartForm(request.body, request.headers.get("content-type") ?? "");
-  const fields = expandedFields(form);
-  const caller = formSigner(fields, access);
-  const policy = postPolicy(fields.get("policy") ?? "");
+  const form = await parseMultipartForm(request.body, request.headers.get("content-type") ?? "");
+  const fields = expandFilename(form);
+  const caller = verifyFormSigner(fields, access);
+  const policy = parsePostPolicy(fields.get("policy") ?? "");
   const key = requireKey(fields);
-  requireAddressed(fields, request.bucket);
+  requireMatchingBucket(fields, request.bucket);
   requirePolicy(policy, new Map([...fields, ["bucket", request.bucket]]), now());
   requireGrant(buckets, caller, { verb: "write", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket);
-  const written = writtenProperties(fields);
-  const lock = requestedLock(fields, bucket, now());
-  const claim = claimedChecksum(fields.keys(), (name) => fields.get(name));
+  const written = parseObjectProperties(fields);
+  const lock = resolveObjectLock(fields, bucket, now());
+  const checksum = parseClientChecksum(fields.keys(), (name) => fields.get(name));
 
-  const staged = await store.stage(form.file, { bytes: policy.most, exceeded: tooLarge(policy) });
+  const staged = await store.stage(form.file, {
+    bytes: policy.maxBytes,
+    exceeded: tooLarge(policy),
+  });
   try {
-    requireEnough(staged, policy);
+    requireMinSize(staged, policy);
     verifyMd5(staged, fields.get("content-md5"));
-    verifyClaim(staged, claim);
+    verifyChecksum(staged, checksum);
   } catch (error) {
     await store.discard(staged);
     throw error;
   }
-  const properties = { ...written, ...lock, algorithm: claim?.algorithm ?? "crc32" } as const;
-  const record = store.keep({ bucket, key, properties, guard: () => undefined }, staged);
-  return successAnswer(fields, record, request.headers.get("host") ?? "");
+  const properties = { ...written, ...lock, algorithm: checksum?.algorithm ?? "crc32" } as const;
+  const record = store.commit({ bucket, key, properties, guard: () => undefined }, staged);
+  return successResponse(fields, record, request.headers.get("host") ?? "");
 };
 
 const requireKey = (fields: ReadonlyMap<string, string>) => {
@@ -65,38 +79,38 @@ const requireKey = (fields: ReadonlyMap<string, string>) => {
   );
 };
 
-const requireAddressed = (fields: ReadonlyMap<string, string>, bucket: string) => {
-  const named = fields.get("bucket");
-  if (named === undefined || named === bucket) return;
+const requireMatchingBucket = (fields: ReadonlyMap<string, string>, bucket: string) => {
+  const formBucket = fields.get("bucket");
+  if (formBucket === undefined || formBucket === bucket) return;
   throw new S3Error("AccessDenied", "The form names another bucket than it is sent to");
 };
 
 const tooLarge = (policy: PostPolicy) => (size: number) =>
   new S3Error("EntityTooLarge", "Your proposed upload exceeds the maximum allowed size", {
-    details: { ProposedSize: size, MaxSizeAllowed: policy.most },
+    details: { ProposedSize: size, MaxSizeAllowed: policy.maxBytes },
   });
 
-const requireEnough = ({ size }: Staged, { least }: PostPolicy) => {
-  if (size >= least) return;
+const requireMinSize = ({ size }: StagedUpload, { minBytes }: PostPolicy) => {
+  if (size >= minBytes) return;
   throw new S3Error(
     "EntityTooSmall",
     "Your proposed upload is smaller than the minimum allowed size",
-    { details: { ProposedSize: size, MinSizeAllowed: least } },
+    { details: { ProposedSize: size, MinSizeAllowed: minBytes } },
   );
 };
 
-/** Answers a stored form as the form asks: go elsewhere, or a status; 204 when it says nothing. */
-const successAnswer = (
+/** Builds the response that the form requests: a redirect, a status, or 204 by default. */
+const successResponse = (
   fields: ReadonlyMap<string, string>,
   record: StoredVersion,
   host: string,
-): Answer => {
+): S3Response => {
   const { bucket, key } = record;
   const path = [bucket, ...key.split("/")].map(encodeURIComponent).join("/");
   const location = requireHeaderText(`http://${host}/${path}`);
-  const headers = { ...writtenHeaders(record), location };
+  const headers = { ...writeResultHeaders(record), location };
 
-  const redirect = webAddress(fields.get("success_action_redirect") ?? fields.get("redirect"));
+  const redirect = parseHttpUrl(fields.get("success_action_redirect") ?? fields.get("redirect"));
   if (redirect) {
     redirect.searchParams.append("bucket", bucket);
     redirect.searchParams.append("key", key);
@@ -115,10 +129,10 @@ const successAnswer = (
       ["ETag", etagOf(record)],
     ],
   ]);
-  return xmlAnswer(201, document, headers);
+  return xmlResponse(201, document, headers);
 };
 
-const webAddress = (text: string | undefined) => {
+const parseHttpUrl = (text: string | undefined) => {
   const url = text === undefined ? null : URL.parse(text);
   return url?.protocol === "http:" || url?.protocol === "https:" ? url : undefined;
 };

@@ -1,17 +1,17 @@
 import * as z from "zod";
-import { largestObject } from "./object-files.ts";
+import { maxObjectBytes } from "./object-files.ts";
 import { S3Error } from "./s3-error.ts";
 
-/** What a form's signer allows. */
+/** A parsed S3 POST policy: what the signer of an upload form allows. */
 export type PostPolicy = {
   readonly expires: number;
   readonly conditions: readonly Condition[];
-  /** Fewest and most bytes; the strictest when there are several ranges. */
-  readonly least: number;
-  readonly most: number;
+  /** The allowed size range. Several ranges are intersected. */
+  readonly minBytes: number;
+  readonly maxBytes: number;
 };
 
-/** What one field has to be. */
+/** A condition on one form field. */
 type Condition = {
   readonly operator: "eq" | "starts-with";
   /** In lower case, without the dollar sign. */
@@ -42,70 +42,78 @@ const Document = z.strictObject({
   conditions: z.array(z.union([Range, Match, Exact])),
 });
 
-/** Reads a policy as it comes in the form: a JSON document in base64. */
-export const postPolicy = (encoded: string): PostPolicy => {
-  const parsed = Document.safeParse(json(encoded));
-  if (!parsed.success) throw invalid("Invalid JSON or an unknown condition.");
+/** Parses a POST policy from its form field: a base64-encoded JSON document. */
+export const parsePostPolicy = (encoded: string): PostPolicy => {
+  const parsed = Document.safeParse(decodeJson(encoded));
+  if (!parsed.success) throw invalidPolicy("Invalid JSON or an unknown condition.");
   const conditions: Condition[] = [];
-  let least = 0;
-  let most = largestObject;
+  let minBytes = 0;
+  let maxBytes = maxObjectBytes;
   for (const condition of parsed.data.conditions) {
     if (!Array.isArray(condition)) {
       for (const [field, value] of Object.entries(condition)) {
         conditions.push({ operator: "eq", field: field.toLowerCase(), value });
       }
     } else if (condition[0] === "content-length-range") {
-      least = Math.max(least, condition[1]);
-      most = Math.min(most, condition[2]);
+      minBytes = Math.max(minBytes, condition[1]);
+      maxBytes = Math.min(maxBytes, condition[2]);
     } else {
       const [operator, field, value] = condition;
       conditions.push({ operator, field: field.slice(1).toLowerCase(), value });
     }
   }
-  return { expires: Date.parse(parsed.data.expiration), conditions, least, most };
+  return { expires: Date.parse(parsed.data.expiration), conditions, minBytes, maxBytes };
 };
 
-const json = (encoded: string): unknown => {
+const decodeJson = (encoded: string): unknown => {
   try {
     return JSON.parse(Buffer.from(encoded, "base64").toString());
   } catch {
-    throw invalid("Invalid JSON.");
+    throw invalidPolicy("Invalid JSON.");
   }
 };
 
-const invalid = (why: string) => new S3Error("InvalidPolicyDocument", `Invalid Policy: ${why}`);
+const invalidPolicy = (reason: string) =>
+  new S3Error("InvalidPolicyDocument", `Invalid Policy: ${reason}`);
 
-const uncovered = new Set(["x-amz-signature", "signature", "awsaccesskeyid", "policy", "file"]);
+const exemptFields = new Set(["x-amz-signature", "signature", "awsaccesskeyid", "policy", "file"]);
 
 /**
- * Refuses a form that its policy does not allow: too late, a field that is not what a condition
- * says, or a field that no condition speaks of. The bucket is the one addressed and counts as a
- * field, so a policy that names none allows none.
+ * Throws if the policy has expired, a condition fails, or a field has no condition. The bucket
+ * counts as a field, so a policy that names no bucket allows none.
  */
 export const requirePolicy = (
   { expires, conditions }: PostPolicy,
   fields: ReadonlyMap<string, string>,
   now: number,
 ): void => {
-  if (now > expires) throw refused("Policy expired.");
-  const broken = conditions.find((condition) => !holds(condition, fields.get(condition.field)));
-  if (broken) {
-    const { operator, field, value } = broken;
-    throw refused(`Policy Condition failed: ${JSON.stringify([operator, `$${field}`, value])}`);
+  if (now > expires) throw policyViolation("Policy expired.");
+  const violated = conditions.find(
+    (condition) => !isSatisfied(condition, fields.get(condition.field)),
+  );
+  if (violated) {
+    const { operator, field, value } = violated;
+    throw policyViolation(
+      `Policy Condition failed: ${JSON.stringify([operator, `$${field}`, value])}`,
+    );
   }
   const covered = new Set(conditions.map(({ field }) => field));
   const extra = [...fields.keys()].filter(
-    (name) => !covered.has(name) && !uncovered.has(name) && !name.startsWith("x-ignore-"),
+    (name) => !covered.has(name) && !exemptFields.has(name) && !name.startsWith("x-ignore-"),
   );
-  if (extra.length > 0) throw refused(`Extra input fields: ${extra.join(", ")}`);
+  if (extra.length > 0) throw policyViolation(`Extra input fields: ${extra.join(", ")}`);
 };
 
-const holds = ({ operator, field, value: wanted }: Condition, value: string | undefined) => {
+const isSatisfied = (
+  { operator, field, value: expected }: Condition,
+  value: string | undefined,
+) => {
   if (value === undefined) return false;
-  if (operator === "eq") return value === wanted;
-  // S3 reads commas in a content type as a list, each of which has to match.
+  if (operator === "eq") return value === expected;
+  // S3 treats a content type with commas as a list, every item of which must match.
   const values = field === "content-type" ? value.split(",") : [value];
-  return values.every((each) => each.startsWith(wanted));
+  return values.every((each) => each.startsWith(expected));
 };
 
-const refused = (why: string) => new S3Error("AccessDenied", `Invalid according to Policy: ${why}`);
+const policyViolation = (reason: string) =>
+  new S3Error("AccessDenied", `Invalid according to Policy: ${reason}`);

@@ -1,52 +1,56 @@
-import { byteReader, joined, type Source } from "./body-source.ts";
-import type { Exchange } from "./exchange.ts";
+import { createByteReader, concatLimited, type BodySource } from "./body-source.ts";
+import type { OperationContext } from "./exchange.ts";
 import {
-  type Ceiling,
-  type Claim,
-  claimedChecksum,
-  knownAlgorithm,
-  largestObject,
-  type Staged,
-  verifyClaim,
+  type SizeLimit,
+  type ClientChecksum,
+  parseClientChecksum,
+  parseChecksumAlgorithm,
+  maxObjectBytes,
+  type StagedUpload,
+  verifyChecksum,
   verifyMd5,
 } from "./object-files.ts";
 import { S3Error } from "./s3-error.ts";
 
-/** Bytes on disk that are what their sender says, and the checksum it gave. */
-type Received = { readonly staged: Staged; readonly claim: Claim | undefined };
+/** A verified upload and the checksum that the client supplied. */
+type ReceivedBody = {
+  readonly staged: StagedUpload;
+  readonly checksum: ClientChecksum | undefined;
+};
 
-const trailing = "STREAMING-UNSIGNED-PAYLOAD-TRAILER";
+const trailerPayload = "STREAMING-UNSIGNED-PAYLOAD-TRAILER";
 
-/** Stores the body of a PUT aside and verifies every digest that came with it. */
+/** Stages the body of a PUT on disk and verifies every digest sent with it. */
 export const receiveBody = async ({
   request,
   settings,
   payload,
   store,
-}: Exchange): Promise<Received> => {
+}: OperationContext): Promise<ReceivedBody> => {
   requireKnownPayload(payload);
-  const chunked = payload === trailing ? awsChunked(request.body) : undefined;
+  const chunked = payload === trailerPayload ? decodeAwsChunked(request.body) : undefined;
   const size = declaredSize(settings, chunked !== undefined);
-  const announced = claimedChecksum(settings.keys(), (name) => settings.get(name));
-  const trailer = announced ? undefined : settings.get("x-amz-trailer")?.trim().toLowerCase();
-  requirePromised(settings, announced, trailer);
+  const headerChecksum = parseClientChecksum(settings.keys(), (name) => settings.get(name));
+  const trailer = headerChecksum ? undefined : settings.get("x-amz-trailer")?.trim().toLowerCase();
+  requireDeclaredChecksum(settings, headerChecksum, trailer);
 
-  const staged = await store.stage(chunked?.bytes ?? whole(request.body), exactly(size));
+  const staged = await store.stage(chunked?.bytes ?? allChunks(request.body), exactSizeLimit(size));
   try {
     if (staged.size !== size) throw incomplete();
-    const claim =
-      announced ?? claimedChecksum(trailer ? [trailer] : [], (name) => chunked?.trailer(name));
+    const checksum =
+      headerChecksum ??
+      parseClientChecksum(trailer ? [trailer] : [], (name) => chunked?.trailer(name));
     verifyMd5(staged, settings.get("content-md5"));
-    verifyClaim(staged, claim);
+    verifyChecksum(staged, checksum);
     verifyPayload(staged, payload);
-    return { staged, claim };
+    return { staged, checksum };
   } catch (error) {
     await store.discard(staged);
     throw error;
   }
 };
 
-async function* whole(source: Source) {
+async function* allChunks(source: BodySource) {
   for (;;) {
     const { done, value } = await source.next();
     if (done) return;
@@ -54,7 +58,7 @@ async function* whole(source: Source) {
   }
 }
 
-const exactly = (size: number): Ceiling => ({ bytes: size, exceeded: incomplete });
+const exactSizeLimit = (size: number): SizeLimit => ({ bytes: size, exceeded: incomplete });
 
 const incomplete = () =>
   new S3Error(
@@ -69,14 +73,14 @@ const declaredSize = (settings: ReadonlyMap<string, string>, chunked: boolean) =
   }
   const size = Number(text);
   if (!/^\d{1,15}$/.test(text)) throw new S3Error("InvalidArgument", "The length is not a number");
-  if (size <= largestObject) return size;
+  if (size <= maxObjectBytes) return size;
   throw new S3Error("EntityTooLarge", "Your proposed upload exceeds the maximum allowed size", {
-    details: { ProposedSize: size, MaxSizeAllowed: largestObject },
+    details: { ProposedSize: size, MaxSizeAllowed: maxObjectBytes },
   });
 };
 
 const requireKnownPayload = (payload: string) => {
-  if (payload === trailing || payload === "UNSIGNED-PAYLOAD") return;
+  if (payload === trailerPayload || payload === "UNSIGNED-PAYLOAD") return;
   if (/^[0-9a-f]{64}$/.test(payload)) return;
   if (payload.startsWith("STREAMING-")) {
     throw new S3Error("NotImplemented", "This store takes no signed chunks");
@@ -87,29 +91,29 @@ const requireKnownPayload = (payload: string) => {
   );
 };
 
-const requirePromised = (
+const requireDeclaredChecksum = (
   settings: ReadonlyMap<string, string>,
-  announced: Claim | undefined,
+  headerChecksum: ClientChecksum | undefined,
   trailer: string | undefined,
 ) => {
-  const promised = settings.get("x-amz-sdk-checksum-algorithm");
-  const named = trailer?.startsWith("x-amz-checksum-");
-  if (trailer !== undefined && !named) {
+  const declaredAlgorithm = settings.get("x-amz-sdk-checksum-algorithm");
+  const hasChecksumTrailer = trailer?.startsWith("x-amz-checksum-");
+  if (trailer !== undefined && !hasChecksumTrailer) {
     throw new S3Error(
       "InvalidRequest",
       "The value specified in the x-amz-trailer header is not supported",
     );
   }
-  if (promised === undefined) return;
-  knownAlgorithm(promised);
-  if (announced || named) return;
+  if (declaredAlgorithm === undefined) return;
+  parseChecksumAlgorithm(declaredAlgorithm);
+  if (headerChecksum || hasChecksumTrailer) return;
   throw new S3Error(
     "InvalidRequest",
     "x-amz-sdk-checksum-algorithm specified, but no corresponding x-amz-checksum-* or x-amz-trailer headers were found.",
   );
 };
 
-const verifyPayload = ({ sha256 }: Staged, payload: string) => {
+const verifyPayload = ({ sha256 }: StagedUpload, payload: string) => {
   if (!/^[0-9a-f]{64}$/.test(payload) || payload === sha256) return;
   throw new S3Error(
     "XAmzContentSHA256Mismatch",
@@ -117,38 +121,40 @@ const verifyPayload = ({ sha256 }: Staged, payload: string) => {
   );
 };
 
-/** A body in the `aws-chunked` encoding: what it carries, and the trailers once that was read. */
+/** A decoded `aws-chunked` body. Trailers are available once `bytes` has been consumed. */
 type ChunkedBody = {
   readonly bytes: AsyncIterable<Buffer>;
   readonly trailer: (name: string) => string | undefined;
 };
 
 const lineEnd = Buffer.from("\r\n");
-const longestLine = 4096;
-const mostTrailers = 16;
+const maxLineBytes = 4096;
+const maxTrailers = 16;
 
-/** Decodes a body that the SDK sends with its checksum behind it. */
-const awsChunked = (source: Source): ChunkedBody => {
-  const reader = byteReader(
+/** Decodes an `aws-chunked` body, which the SDK sends with a trailing checksum. */
+const decodeAwsChunked = (source: BodySource): ChunkedBody => {
+  const reader = createByteReader(
     source,
     () => new S3Error("IncompleteBody", "The request ended inside a chunk"),
   );
   const trailers = new Map<string, string>();
   const line = async () => {
-    const bytes = await joined(reader.until(lineEnd), longestLine, () => malformed("a long line"));
+    const bytes = await concatLimited(reader.until(lineEnd), maxLineBytes, () =>
+      malformed("a long line"),
+    );
     return bytes.toString("latin1");
   };
 
   async function* bytes() {
     for (;;) {
-      const size = sizeOf(await line());
+      const size = parseChunkSize(await line());
       if (size === 0) break;
       yield* reader.take(size);
       if ((await line()) !== "") throw malformed("a chunk longer than it says");
     }
     for (let text = await line(); text !== ""; text = await line()) {
       const colon = text.indexOf(":");
-      if (colon < 1 || trailers.size === mostTrailers) throw malformed("a bad trailer");
+      if (colon < 1 || trailers.size === maxTrailers) throw malformed("a bad trailer");
       trailers.set(text.slice(0, colon).trim().toLowerCase(), text.slice(colon + 1).trim());
     }
   }
@@ -156,7 +162,7 @@ const awsChunked = (source: Source): ChunkedBody => {
   return { bytes: bytes(), trailer: (name) => trailers.get(name) };
 };
 
-const sizeOf = (line: string) => {
+const parseChunkSize = (line: string) => {
   const [digits = ""] = line.split(";", 1);
   if (!/^[0-9a-f]{1,10}$/i.test(digits)) throw malformed("a bad chunk size");
   return Number.parseInt(digits, 16);

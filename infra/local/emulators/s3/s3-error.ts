@@ -25,7 +25,9 @@ const statuses = {
   NoSuchBucket: 404,
   NoSuchKey: 404,
   NoSuchVersion: 404,
-  /** S3 says 501; here it is the caller's mistake to ask, and not a fault of the store. */
+  /**
+   * S3 returns 501. Here an unsupported request counts as the caller's error, not the emulator's.
+   */
   NotImplemented: 400,
   PreconditionFailed: 412,
   RequestTimeTooSkewed: 403,
@@ -34,16 +36,15 @@ const statuses = {
   XAmzContentSHA256Mismatch: 400,
 } as const;
 
-/** An error code of S3 that this store gives. */
 type S3Code = keyof typeof statuses;
 
-type Extra = {
-  /** Further elements of the error document. */
+type S3ErrorOptions = {
+  /** Extra elements of the error document. */
   readonly details?: Readonly<Record<string, string | number>>;
   readonly headers?: Readonly<Record<string, string>>;
 };
 
-/** A refusal in the words of S3: the code fixes the status. */
+/** An S3 error response. The error code determines the HTTP status. */
 export class S3Error extends Error {
   override readonly name = "S3Error";
   readonly code: S3Code;
@@ -51,7 +52,7 @@ export class S3Error extends Error {
   readonly details: Readonly<Record<string, string | number>>;
   readonly headers: Readonly<Record<string, string>>;
 
-  constructor(code: S3Code, message: string, { details = {}, headers = {} }: Extra = {}) {
+  constructor(code: S3Code, message: string, { details = {}, headers = {} }: S3ErrorOptions = {}) {
     super(message);
     this.code = code;
     this.status = statuses[code];

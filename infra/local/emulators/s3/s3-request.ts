@@ -1,28 +1,28 @@
 import type { IncomingMessage } from "node:http";
-import type { Source } from "./body-source.ts";
+import type { BodySource } from "./body-source.ts";
 import { S3Error } from "./s3-error.ts";
 
-/** A request in the terms of S3, nothing believed yet. */
+/** A parsed S3 request, not yet authenticated. */
 export type S3Request = {
   readonly method: string;
-  /** Decoded, with its leading slash, exactly as addressed: `..` is an ordinary name here. */
+  /** Decoded but not normalized, with its leading slash: `..` is an ordinary segment. */
   readonly path: string;
   readonly bucket: string;
   readonly key: string;
   readonly query: readonly (readonly [name: string, value: string])[];
-  /** By their name in lower case. */
+  /** Keyed by lower-case name. */
   readonly headers: ReadonlyMap<string, string>;
-  readonly body: Source;
+  readonly body: BodySource;
 };
 
-/** Longest name of an object, in bytes of UTF-8. */
-const longestKey = 1024;
+/** In UTF-8. */
+const maxKeyBytes = 1024;
 
-/** Reads the address and the headers of a request. */
-export const s3Request = (incoming: IncomingMessage, body: Source): S3Request => {
+/** Parses the path-style URL and the headers of an S3 request. */
+export const parseS3Request = (incoming: IncomingMessage, body: BodySource): S3Request => {
   const [rawPath = "", ...rest] = (incoming.url ?? "").split("?");
-  const path = decoded(rawPath);
-  if (!path.startsWith("/")) throw notParsed();
+  const path = decodeComponent(rawPath);
+  if (!path.startsWith("/")) throw invalidUri();
   const slash = path.indexOf("/", 1);
   const key = slash < 0 ? "" : path.slice(slash + 1);
   requireKeyLength(key);
@@ -31,7 +31,7 @@ export const s3Request = (incoming: IncomingMessage, body: Source): S3Request =>
     path,
     bucket: path.slice(1, slash < 0 ? undefined : slash),
     key,
-    query: pairs(rest.join("?")),
+    query: parseQuery(rest.join("?")),
     headers: new Map(
       Object.entries(incoming.headers).map(([name, value]) => [name, [value].flat().join(",")]),
     ),
@@ -39,36 +39,36 @@ export const s3Request = (incoming: IncomingMessage, body: Source): S3Request =>
   };
 };
 
-/** Refuses names that S3 would not take. */
+/** Throws if an object key exceeds 1,024 bytes or contains NUL. */
 export const requireKeyLength = (key: string): void => {
   const size = Buffer.byteLength(key);
-  if (size > longestKey) {
+  if (size > maxKeyBytes) {
     throw new S3Error("KeyTooLongError", "Your key is too long", {
-      details: { Size: size, MaxSizeAllowed: longestKey },
+      details: { Size: size, MaxSizeAllowed: maxKeyBytes },
     });
   }
-  if (key.includes("\0")) throw notParsed();
+  if (key.includes("\0")) throw invalidUri();
 };
 
-/** The first value of a query parameter. */
+/** Returns the first value of a query parameter. */
 export const queryValue = ({ query }: Pick<S3Request, "query">, name: string) =>
   query.find(([found]) => found === name)?.[1];
 
-const pairs = (query: string) =>
+const parseQuery = (query: string) =>
   query
     .split("&")
     .filter((part) => part !== "")
     .map((part) => {
       const [name = "", ...value] = part.replaceAll("+", " ").split("=");
-      return [decoded(name), decoded(value.join("="))] as const;
+      return [decodeComponent(name), decodeComponent(value.join("="))] as const;
     });
 
-const decoded = (text: string) => {
+const decodeComponent = (text: string) => {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw notParsed();
+    throw invalidUri();
   }
 };
 
-const notParsed = () => new S3Error("InvalidURI", "Couldn't parse the specified URI.");
+const invalidUri = () => new S3Error("InvalidURI", "Couldn't parse the specified URI.");

@@ -5,16 +5,16 @@ import type { AddressInfo } from "node:net";
 import type { Access } from "../../access.ts";
 import type { VirtualClock } from "../../clock.ts";
 import type { Emulator } from "../emulator.ts";
-import { announcer, type OnCreated } from "./announcer.ts";
-import { errorAnswer, writeAnswer, type Answer } from "./answer.ts";
-import { drain, patientSource, type Source } from "./body-source.ts";
+import { createEventNotifier, type OnCreated } from "./announcer.ts";
+import { errorResponse, writeS3Response, type S3Response } from "./answer.ts";
+import { drain, createBodySource, type BodySource } from "./body-source.ts";
 import type { Bucket, Buckets } from "./buckets.ts";
-import { storeFolders, sweepObjects } from "./object-files.ts";
-import { objectStore } from "./object-store.ts";
-import { corsHeaders, perform, type Scene } from "./perform.ts";
+import { prepareStoreFolders, removeOrphanedFiles } from "./object-files.ts";
+import { createObjectStore } from "./object-store.ts";
+import { corsHeaders, dispatchS3Request, type S3Deps } from "./perform.ts";
 import { S3Error } from "./s3-error.ts";
-import { s3Request } from "./s3-request.ts";
-import { listing, openDatabase } from "./version-index.ts";
+import { parseS3Request } from "./s3-request.ts";
+import { createListing, openVersionIndex } from "./version-index.ts";
 
 type Options = {
   readonly folder: string;
@@ -22,17 +22,17 @@ type Options = {
   readonly access: Access;
   readonly buckets: Buckets;
   readonly onCreated?: OnCreated;
-  /** 0, the default, takes any free port. */
+  /** 0, the default, picks a free port. */
   readonly port?: number;
-  /** Milliseconds that a client may keep silent while it is expected to send. */
-  readonly patience?: number;
-  /** Milliseconds to the second attempt at telling of an object; doubled each time. */
-  readonly pause?: number;
+  /** How long a client may be idle while it is expected to send. */
+  readonly idleTimeoutMs?: number;
+  /** The delay before the first retry of `onCreated`. It doubles each time. */
+  readonly retryDelayMs?: number;
 };
 
-const wholeRequest = 600_000;
+const requestTimeoutMs = 600_000;
 
-/** Starts the store of files. Its signatures and locks are judged by the host's clock. */
+/** Starts the S3 emulator. Signature expiry and Object Lock use the host's virtual clock. */
 export const startS3 = async ({
   folder,
   clock,
@@ -40,27 +40,27 @@ export const startS3 = async ({
   buckets,
   onCreated,
   port = 0,
-  patience = 20_000,
-  pause = 500,
+  idleTimeoutMs = 20_000,
+  retryDelayMs = 500,
 }: Options): Promise<Emulator> => {
-  const folders = storeFolders(folder);
-  const database = openDatabase(folders.index);
-  sweepObjects(folders, database);
-  const teller = onCreated && announcer(database, onCreated, pause);
-  const store = objectStore({
+  const folders = prepareStoreFolders(folder);
+  const database = openVersionIndex(folders.index);
+  removeOrphanedFiles(folders, database);
+  const notifier = onCreated && createEventNotifier(database, onCreated, retryDelayMs);
+  const store = createObjectStore({
     database,
     folders,
     now: clock.now,
-    announces: (bucket, key) => teller !== undefined && isAnnounced(bucket, key),
-    announced: () => teller?.wake(),
+    shouldNotify: (bucket, key) => notifier !== undefined && matchesNotifyPrefix(bucket, key),
+    onCommitted: () => notifier?.wake(),
   });
-  const scene = { access, buckets, store, listing: listing(database), now: clock.now };
-  const handle = handleRequest(scene, patience);
+  const deps = { access, buckets, store, listing: createListing(database), now: clock.now };
+  const handle = handleRequest(deps, idleTimeoutMs);
 
   const server = createServer({
-    headersTimeout: patience,
-    requestTimeout: wholeRequest,
-    connectionsCheckingInterval: Math.min(patience, 5000),
+    headersTimeout: idleTimeoutMs,
+    requestTimeout: requestTimeoutMs,
+    connectionsCheckingInterval: Math.min(idleTimeoutMs, 5000),
   });
   const active = new Set<Promise<void>>();
   const accept = (incoming: IncomingMessage, response: ServerResponse) => {
@@ -68,19 +68,20 @@ export const startS3 = async ({
     active.add(work);
   };
   server.on("request", accept).on("checkContinue", accept);
-  // Longer than the body's patience, so that a slow client gets its answer before the line closes.
-  server.timeout = patience + 10_000;
+  // Longer than the body's idle timeout, so that a slow client gets the error before the socket
+  // closes.
+  server.timeout = idleTimeoutMs + 10_000;
   server.listen(port, "127.0.0.1");
   await once(server, "listening").catch((error: unknown) => {
     database.close();
     throw error;
   });
-  teller?.wake();
+  notifier?.wake();
 
   return {
     url: `http://127.0.0.1:${portOf(server.address())}`,
     close: async () => {
-      teller?.stop();
+      notifier?.stop();
       server.close();
       server.closeAllConnections();
       await once(server, "close");
@@ -90,62 +91,64 @@ export const startS3 = async ({
   };
 };
 
-const isAnnounced = ({ announce }: Bucket, key: string) =>
-  announce?.some((prefix) => key.startsWith(prefix)) ?? true;
+const matchesNotifyPrefix = ({ notifyPrefixes }: Bucket, key: string) =>
+  notifyPrefixes?.some((prefix) => key.startsWith(prefix)) ?? true;
 
 const portOf = (address: string | AddressInfo | null) => {
-  if (address === null || typeof address === "string") throw new Error("the store has no port");
+  if (address === null || typeof address === "string")
+    throw new Error("The S3 emulator has no TCP port");
   return address.port;
 };
 
-const smallRest = 65_536;
-const largeRest = 64 * 1024 * 1024;
+const maxDrainBytesOnSuccess = 65_536;
+const maxDrainBytes = 64 * 1024 * 1024;
 
-/** Answers one request; whatever happens, the client gets an answer of S3's or a closed line. */
+/** Handles one request. The client always gets an S3 response or a closed connection. */
 const handleRequest =
-  (scene: Scene, patience: number) =>
+  (deps: S3Deps, idleTimeoutMs: number) =>
   async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const source = patientSource(incoming, response, patience);
+    const source = createBodySource(incoming, response, idleTimeoutMs);
     const requestId = randomBytes(8).toString("hex").toUpperCase();
     try {
-      const answer = await answered(scene, incoming, source, requestId);
-      // A form's last delimiter is still to be read, and then the connection can be used again.
-      if (answer.status < 400) await drain(source, smallRest);
-      response.sendDate = false; // As `listening` has it.
+      const result = await buildResponse(deps, incoming, source, requestId);
+      // Read a form's final delimiter, so that the connection can be reused.
+      if (result.status < 400) await drain(source, maxDrainBytesOnSuccess);
+      response.sendDate = false; // The SDK would correct its clock skew from a Date header; see `startLoopbackServer`.
       response.setHeader("x-amz-request-id", requestId);
       if (!incoming.readableEnded && hasBody(incoming)) response.setHeader("connection", "close");
-      await writeAnswer(response, answer, incoming.method !== "HEAD");
-      // Closing on a client that still sends would reset the line and lose the answer.
-      await drain(source, largeRest);
+      await writeS3Response(response, result, incoming.method !== "HEAD");
+      // Closing while the client is still sending would reset the connection and lose the response.
+      await drain(source, maxDrainBytes);
       response.end();
     } catch (error) {
-      if (!incoming.destroyed) console.error(`the store could not answer ${requestId}`, error);
+      if (!incoming.destroyed)
+        console.error(`the S3 emulator could not respond to request ${requestId}`, error);
       response.destroy();
     }
   };
 
-const answered = async (
-  scene: Scene,
+const buildResponse = async (
+  deps: S3Deps,
   incoming: IncomingMessage,
-  source: Source,
+  source: BodySource,
   requestId: string,
-): Promise<Answer> => {
+): Promise<S3Response> => {
   const [path = ""] = (incoming.url ?? "").split("?");
   let cors: Record<string, string> = {};
   try {
-    const request = s3Request(incoming, source);
+    const request = parseS3Request(incoming, source);
     cors = corsHeaders(request.headers);
-    const answer = await perform(scene, request);
-    return { ...answer, headers: { ...cors, ...answer.headers } };
+    const result = await dispatchS3Request(deps, request);
+    return { ...result, headers: { ...cors, ...result.headers } };
   } catch (error) {
-    const known = error instanceof S3Error ? error : internal(error, requestId);
-    const answer = errorAnswer(known, path, requestId);
-    return { ...answer, headers: { ...cors, ...answer.headers } };
+    const s3Error = error instanceof S3Error ? error : internalError(error, requestId);
+    const result = errorResponse(s3Error, path, requestId);
+    return { ...result, headers: { ...cors, ...result.headers } };
   }
 };
 
-const internal = (error: unknown, requestId: string) => {
-  console.error(`the store failed at ${requestId}`, error);
+const internalError = (error: unknown, requestId: string) => {
+  console.error(`the S3 emulator failed on request ${requestId}`, error);
   return new S3Error("InternalError", "We encountered an internal error. Please try again.");
 };
 

@@ -1,8 +1,11 @@
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import * as z from "zod";
 
-/** Opens the index. A commit is on disk before it is answered. */
-export const openDatabase = (path: string): DatabaseSync => {
+/**
+ * Opens the SQLite index of object versions, creating its tables if needed. Commits are synced to
+ * disk.
+ */
+export const openVersionIndex = (path: string): DatabaseSync => {
   const database = new DatabaseSync(path);
   database.exec(`
     PRAGMA journal_mode = WAL;
@@ -34,7 +37,7 @@ export const openDatabase = (path: string): DatabaseSync => {
   return database;
 };
 
-/** Runs something entirely or not at all. */
+/** Runs `run` in a SQLite write transaction and rolls back if it throws. */
 export const transaction = <Result>(database: DatabaseSync, run: () => Result): Result => {
   database.exec("BEGIN IMMEDIATE");
   try {
@@ -47,107 +50,116 @@ export const transaction = <Result>(database: DatabaseSync, run: () => Result): 
   }
 };
 
-const texts = z.record(z.string(), z.string());
+const stringMap = z.record(z.string(), z.string());
 
-/** What is kept with the bytes of an object. */
-export const Properties = z.object({
-  /** Headers that come back as they were sent, by their name in lower case. */
-  headers: texts,
+/** The headers, metadata and lock settings stored with an object version. */
+export const ObjectProperties = z.object({
+  /** Stored response headers, keyed by lower-case name. */
+  headers: stringMap,
   /** User metadata without the `x-amz-meta-` prefix. */
-  metadata: texts,
+  metadata: stringMap,
   algorithm: z.enum(["crc32", "sha256"]),
   lock: z.object({ mode: z.enum(["GOVERNANCE", "COMPLIANCE"]), until: z.number() }).optional(),
   legalHold: z.boolean().optional(),
 });
-export type Properties = z.infer<typeof Properties>;
+export type ObjectProperties = z.infer<typeof ObjectProperties>;
 
-const place = { sequence: z.int(), bucket: z.string(), key: z.string(), version: z.string() };
+const versionIdentity = {
+  sequence: z.int(),
+  bucket: z.string(),
+  key: z.string(),
+  version: z.string(),
+};
 
-/** A version with bytes. */
+/** An object version that has content, as opposed to a delete marker. */
 export const StoredVersion = z.object({
-  ...place,
+  ...versionIdentity,
   kind: z.literal("object"),
   modified: z.number(),
   sha256: z.string(),
   md5: z.string(),
   crc32: z.string(),
   size: z.int(),
-  properties: z.string().transform((text) => Properties.parse(JSON.parse(text))),
+  properties: z.string().transform((text) => ObjectProperties.parse(JSON.parse(text))),
 });
 export type StoredVersion = z.infer<typeof StoredVersion>;
 
-const Marker = z.object({ ...place, kind: z.literal("marker"), modified: z.number() });
+const DeleteMarker = z.object({
+  ...versionIdentity,
+  kind: z.literal("marker"),
+  modified: z.number(),
+});
 
-/** One row of the index: a version with bytes, or a marker that hides the older ones. */
-export const VersionRecord = z.discriminatedUnion("kind", [StoredVersion, Marker]);
+/** A row of the version index: an object version or a delete marker. */
+export const VersionRecord = z.discriminatedUnion("kind", [StoredVersion, DeleteMarker]);
 export type VersionRecord = z.infer<typeof VersionRecord>;
 
-/** What to list, and where a previous page ended. */
-type Query = {
+/** The filter and cursor of a listing. */
+type ListingQuery = {
   readonly bucket: string;
   readonly prefix: string;
   readonly delimiter: string;
   readonly limit: number;
-  /** A key or a common prefix; listing goes on after it. */
+  /** The key or common prefix after which to continue. */
   readonly after: string;
-  /** The last version of the key `after` that was listed, when some are left. */
+  /** The last listed version of the key `after`, if it has more. */
   readonly afterVersion?: string;
 };
 
-/** One page of a list, in the order of the keys' bytes. */
-export type Page = {
+/** One page of an S3 listing, in byte order of the keys. */
+export type ListingPage = {
   readonly records: readonly (VersionRecord & { readonly latest: boolean })[];
   readonly prefixes: readonly string[];
-  /** Where the page ended, if there is more. */
+  /** The cursor for the next page, if there is one. */
   readonly next?: { readonly key: string; readonly version?: string };
 };
 
-/** Lists current objects, or every version and marker. */
+/** Lists current objects, or all versions and delete markers. */
 export type Listing = {
-  readonly objects: (query: Query) => Page;
-  readonly versions: (query: Query) => Page;
+  readonly objects: (query: ListingQuery) => ListingPage;
+  readonly versions: (query: ListingQuery) => ListingPage;
 };
 
-const latest =
+const isLatestSql =
   "sequence = (SELECT max(sequence) FROM versions o WHERE o.bucket = v.bucket AND o.key = v.key)";
-const within = `bucket = :bucket AND key >= :prefix AND (key > :after
+const afterCursorSql = `bucket = :bucket AND key >= :prefix AND (key > :after
   OR (key = :after AND sequence < (SELECT sequence FROM versions WHERE version = :afterVersion)))`;
 
-/** Prepares the lists of an index. */
-export const listing = (database: DatabaseSync): Listing => {
+/** Prepares the listing queries on a version index. */
+export const createListing = (database: DatabaseSync): Listing => {
   const select = (condition: string) =>
     database.prepare(
-      `SELECT *, ${latest} AS latest FROM versions v WHERE ${within} ${condition}
+      `SELECT *, ${isLatestSql} AS latest FROM versions v WHERE ${afterCursorSql} ${condition}
        ORDER BY key, sequence DESC`,
     );
-  const current = select(`AND kind = 'object' AND ${latest}`);
+  const current = select(`AND kind = 'object' AND ${isLatestSql}`);
   const all = select("");
   return {
-    objects: (query) => pageOf(current, query),
-    versions: (query) => pageOf(all, query),
+    objects: (query) => readPage(current, query),
+    versions: (query) => readPage(all, query),
   };
 };
 
-const pageOf = (
+const readPage = (
   statement: StatementSync,
-  { bucket, prefix, after, afterVersion = "", delimiter, limit }: Query,
-): Page => {
+  { bucket, prefix, after, afterVersion = "", delimiter, limit }: ListingQuery,
+): ListingPage => {
   const records: (VersionRecord & { latest: boolean })[] = [];
   const prefixes = new Set<string>();
-  const seen = (key: string) => {
-    const group = groupOf(key, prefix, delimiter);
+  const isAlreadyListed = (key: string) => {
+    const group = commonPrefixOf(key, prefix, delimiter);
     return group !== undefined && (prefixes.has(group) || group === after);
   };
-  let next: Page["next"];
+  let next: ListingPage["next"];
 
   for (const row of statement.iterate({ bucket, prefix, after, afterVersion })) {
     const record = VersionRecord.parse(row);
     if (!record.key.startsWith(prefix)) break;
-    if (seen(record.key)) continue;
+    if (isAlreadyListed(record.key)) continue;
     if (records.length + prefixes.size >= limit) {
       return { records, prefixes: [...prefixes], ...(next && { next }) };
     }
-    const group = groupOf(record.key, prefix, delimiter);
+    const group = commonPrefixOf(record.key, prefix, delimiter);
     if (group === undefined) records.push({ ...record, latest: row["latest"] === 1 });
     else prefixes.add(group);
     next = group === undefined ? { key: record.key, version: record.version } : { key: group };
@@ -155,7 +167,7 @@ const pageOf = (
   return { records, prefixes: [...prefixes] };
 };
 
-const groupOf = (key: string, prefix: string, delimiter: string) => {
+const commonPrefixOf = (key: string, prefix: string, delimiter: string) => {
   const end = delimiter === "" ? -1 : key.indexOf(delimiter, prefix.length);
   return end < 0 ? undefined : key.slice(0, end + delimiter.length);
 };

@@ -2,16 +2,19 @@ import type { ObjectStore } from "./object-store.ts";
 import { S3Error } from "./s3-error.ts";
 import type { StoredVersion, VersionRecord } from "./version-index.ts";
 
-type Wanted = {
+type VersionRef = {
   readonly bucket: string;
   readonly key: string;
   readonly version?: string | undefined;
 };
 
-/** The version that a reader means: the one named, else the latest unless a marker hides it. */
+/**
+ * Returns the requested version, or the latest if none is named. Throws S3's error if it is missing
+ * or a delete marker.
+ */
 export const findVersion = (
   store: ObjectStore,
-  { bucket, key, version }: Wanted,
+  { bucket, key, version }: VersionRef,
 ): StoredVersion => {
   const record =
     version === undefined
@@ -36,7 +39,7 @@ export const findVersion = (
   });
 };
 
-/** Refuses what cannot be a version id. */
+/** Returns `version` if it is a well-formed version id; otherwise throws InvalidArgument. */
 export const requireVersionId = (version: string): string => {
   if (/^[\w.-]{1,64}$/.test(version)) return version;
   throw new S3Error("InvalidArgument", "Invalid version id specified", {
@@ -47,26 +50,29 @@ export const requireVersionId = (version: string): string => {
 const markerHeaders = (record: VersionRecord | undefined): Record<string, string> =>
   record ? { "x-amz-delete-marker": "true", "x-amz-version-id": record.version } : {};
 
-/** The ETag of a version, quoted as it goes over the wire. */
+/** Returns a version's ETag, with the quotes that HTTP requires. */
 export const etagOf = ({ md5 }: Pick<StoredVersion, "md5">): string => `"${md5}"`;
 
-/** What a writer requires of the version that its own would replace. */
-export const writeGuard = (settings: ReadonlyMap<string, string>) => {
+/** Returns a check of a write's If-Match and If-None-Match headers against the current version. */
+export const createWriteGuard = (settings: ReadonlyMap<string, string>) => {
   const match = settings.get("if-match");
   const noneMatch = settings.get("if-none-match");
   if (noneMatch !== undefined && noneMatch.trim() !== "*") {
     throw new S3Error("NotImplemented", "If-None-Match takes * only when writing");
   }
   return (current: StoredVersion | undefined): void => {
-    if (noneMatch !== undefined && current) throw failed("If-None-Match");
+    if (noneMatch !== undefined && current) throw preconditionFailed("If-None-Match");
     if (match === undefined) return;
     if (!current) throw new S3Error("NoSuchKey", "The specified key does not exist.");
-    if (!names(match, current)) throw failed("If-Match");
+    if (!matchesEtag(match, current)) throw preconditionFailed("If-Match");
   };
 };
 
-/** What a reader requires; the answer says whether it already holds this version. */
-export const readerHolds = (
+/**
+ * Evaluates a read's conditional headers. Returns true if the client's copy is current, and throws
+ * if a precondition fails.
+ */
+export const isNotModified = (
   settings: ReadonlyMap<string, string>,
   record: StoredVersion,
   prefix = "",
@@ -76,20 +82,20 @@ export const readerHolds = (
   const since = Date.parse(settings.get(`${prefix}if-modified-since`) ?? "");
   const unmodified = Date.parse(settings.get(`${prefix}if-unmodified-since`) ?? "");
   const modified = Math.floor(record.modified / 1000) * 1000;
-  if (match !== undefined && !names(match, record)) throw failed("If-Match");
-  if (match === undefined && modified > unmodified) throw failed("If-Unmodified-Since");
-  return noneMatch === undefined ? modified <= since : names(noneMatch, record);
+  if (match !== undefined && !matchesEtag(match, record)) throw preconditionFailed("If-Match");
+  if (match === undefined && modified > unmodified) throw preconditionFailed("If-Unmodified-Since");
+  return noneMatch === undefined ? modified <= since : matchesEtag(noneMatch, record);
 };
 
-/** Refuses a precondition that does not hold. */
-export const failed = (condition: string): S3Error =>
+/** Builds S3's PreconditionFailed error for a conditional header. */
+export const preconditionFailed = (condition: string): S3Error =>
   new S3Error(
     "PreconditionFailed",
     "At least one of the pre-conditions you specified did not hold",
     { details: { Condition: condition } },
   );
 
-const names = (list: string, record: StoredVersion) =>
+const matchesEtag = (list: string, record: StoredVersion) =>
   list
     .split(",")
     .map((tag) => tag.trim().replace(/^W\//, ""))

@@ -1,11 +1,11 @@
-import { type Answer, s3Namespace, xmlAnswer, xmlDocument } from "./answer.ts";
-import { type Exchange, requireBucket, requireGrant } from "./exchange.ts";
-import { checksumOf, knownAlgorithm } from "./object-files.ts";
+import { type S3Response, s3Namespace, xmlResponse, xmlDocument } from "./answer.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
+import { checksumOf, parseChecksumAlgorithm } from "./object-files.ts";
 import {
-  asksForLock,
-  requestedLock,
+  hasLockHeaders,
+  resolveObjectLock,
   requireUnlocked,
-  writtenProperties,
+  parseObjectProperties,
 } from "./object-properties.ts";
 import { receiveBody } from "./receive-body.ts";
 import { S3Error } from "./s3-error.ts";
@@ -13,42 +13,42 @@ import { queryValue } from "./s3-request.ts";
 import type { StoredVersion } from "./version-index.ts";
 import {
   etagOf,
-  failed,
+  preconditionFailed,
   findVersion,
-  readerHolds,
+  isNotModified,
   requireVersionId,
-  writeGuard,
+  createWriteGuard,
 } from "./wanted-version.ts";
 
-/** Stores the body as a new version. */
-export const putObject = async (exchange: Exchange): Promise<Answer> => {
-  const { request, settings, buckets, caller, store, now } = exchange;
+/** Implements PutObject: stores the body as a new version. */
+export const putObject = async (context: OperationContext): Promise<S3Response> => {
+  const { request, settings, buckets, caller, store, now } = context;
   const { key } = request;
   requireGrant(buckets, caller, { verb: "write", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket);
-  const written = writtenProperties(settings);
-  const lock = requestedLock(settings, bucket, now());
-  const guard = writeGuard(settings);
+  const written = parseObjectProperties(settings);
+  const lock = resolveObjectLock(settings, bucket, now());
+  const guard = createWriteGuard(settings);
   const current = store.latest(bucket.name, key);
   guard(current?.kind === "object" ? current : undefined);
 
-  const { staged, claim } = await receiveBody(exchange);
-  if (asksForLock(settings) && !claim && !settings.has("content-md5")) {
+  const { staged, checksum } = await receiveBody(context);
+  if (hasLockHeaders(settings) && !checksum && !settings.has("content-md5")) {
     await store.discard(staged);
     throw new S3Error(
       "InvalidRequest",
       "Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with Object Lock parameters",
     );
   }
-  const properties = { ...written, ...lock, algorithm: claim?.algorithm ?? "crc32" } as const;
+  const properties = { ...written, ...lock, algorithm: checksum?.algorithm ?? "crc32" } as const;
   return {
     status: 200,
-    headers: writtenHeaders(store.keep({ bucket, key, properties, guard }, staged)),
+    headers: writeResultHeaders(store.commit({ bucket, key, properties, guard }, staged)),
   };
 };
 
-/** What a writer is told about its version. */
-export const writtenHeaders = (record: StoredVersion): Record<string, string> => ({
+/** Returns the response headers of a write: ETag, version id and checksum. */
+export const writeResultHeaders = (record: StoredVersion): Record<string, string> => ({
   etag: etagOf(record),
   "x-amz-version-id": record.version,
   [`x-amz-checksum-${record.properties.algorithm}`]: checksumOf(
@@ -58,7 +58,9 @@ export const writtenHeaders = (record: StoredVersion): Record<string, string> =>
   "x-amz-checksum-type": "FULL_OBJECT",
 });
 
-/** Hides an object behind a marker, or erases one version unless it is locked. */
+/**
+ * Implements DeleteObject: adds a delete marker, or deletes the named version unless it is locked.
+ */
 export const deleteObject = ({
   request,
   settings,
@@ -66,28 +68,30 @@ export const deleteObject = ({
   caller,
   store,
   now,
-}: Exchange): Answer => {
+}: OperationContext): S3Response => {
   const { key } = request;
   requireGrant(buckets, caller, { verb: "delete", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket).name;
   const version = queryValue(request, "versionId");
-  if (version === undefined) return gone(store.hide(bucket, key).version, true);
+  if (version === undefined)
+    return deletedResponse(store.addDeleteMarker(bucket, key).version, true);
 
   const record = store.version(bucket, key, requireVersionId(version));
   if (record?.kind === "object") {
-    const asked = settings.get("x-amz-bypass-governance-retention")?.toLowerCase() === "true";
-    requireUnlocked(record, now(), asked && caller.grants === "everything");
+    const bypassRequested =
+      settings.get("x-amz-bypass-governance-retention")?.toLowerCase() === "true";
+    requireUnlocked(record, now(), bypassRequested && caller.grants === "everything");
   }
-  if (record) store.erase(record);
-  return gone(version, record?.kind === "marker");
+  if (record) store.deleteVersion(record);
+  return deletedResponse(version, record?.kind === "marker");
 };
 
-const gone = (version: string, marker: boolean): Answer => ({
+const deletedResponse = (version: string, marker: boolean): S3Response => ({
   status: 204,
   headers: { "x-amz-version-id": version, ...(marker && { "x-amz-delete-marker": "true" }) },
 });
 
-/** Makes a new version of the bytes of another object or version, at once or not at all. */
+/** Implements CopyObject: atomically creates a new version with the content of another. */
 export const copyObject = ({
   request,
   settings,
@@ -95,34 +99,36 @@ export const copyObject = ({
   caller,
   store,
   now,
-}: Exchange): Answer => {
-  const source = copySource(settings.get("x-amz-copy-source") ?? "");
+}: OperationContext): S3Response => {
+  const source = parseCopySource(settings.get("x-amz-copy-source") ?? "");
   const { key } = request;
   requireGrant(buckets, caller, { verb: "read", bucket: source.bucket, key: source.key });
   requireGrant(buckets, caller, { verb: "write", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket);
   requireBucket(buckets, source.bucket);
   const record = findVersion(store, source);
-  if (readerHolds(settings, record, "x-amz-copy-source-")) throw failed("x-amz-copy-source-if");
+  if (isNotModified(settings, record, "x-amz-copy-source-"))
+    throw preconditionFailed("x-amz-copy-source-if");
 
   const replaces = replacesProperties(settings);
-  const itself = source.bucket === bucket.name && source.key === key && !source.version;
-  if (itself && !replaces) {
+  const isSelfCopy = source.bucket === bucket.name && source.key === key && !source.version;
+  if (isSelfCopy && !replaces) {
     throw new S3Error(
       "InvalidRequest",
       "This copy request is illegal because it is trying to copy an object to itself without changing its metadata.",
     );
   }
   const { headers, metadata, algorithm } = record.properties;
-  const written = writtenProperties(settings);
-  const asked = settings.get("x-amz-checksum-algorithm");
+  const written = parseObjectProperties(settings);
+  const requestedAlgorithm = settings.get("x-amz-checksum-algorithm");
   const properties = {
     ...(replaces ? written : { headers, metadata }),
-    ...requestedLock(settings, bucket, now()),
-    algorithm: asked === undefined ? algorithm : knownAlgorithm(asked),
+    ...resolveObjectLock(settings, bucket, now()),
+    algorithm:
+      requestedAlgorithm === undefined ? algorithm : parseChecksumAlgorithm(requestedAlgorithm),
   };
-  const copy = store.copy({ bucket, key, properties, guard: writeGuard(settings) }, record);
-  const { etag: _etag, ...told } = writtenHeaders(copy);
+  const copy = store.copy({ bucket, key, properties, guard: createWriteGuard(settings) }, record);
+  const { etag: _etag, ...resultHeaders } = writeResultHeaders(copy);
   const result = xmlDocument(
     [
       "CopyObjectResult",
@@ -134,10 +140,13 @@ export const copyObject = ({
     ],
     s3Namespace,
   );
-  return xmlAnswer(200, result, { ...told, "x-amz-copy-source-version-id": record.version });
+  return xmlResponse(200, result, {
+    ...resultHeaders,
+    "x-amz-copy-source-version-id": record.version,
+  });
 };
 
-const copySource = (header: string) => {
+const parseCopySource = (header: string) => {
   const [path = "", version] = header.split(/\?versionId=/);
   let decoded: string;
   try {

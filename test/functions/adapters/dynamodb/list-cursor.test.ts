@@ -1,32 +1,34 @@
 import { expect, it } from "vitest";
-import { readCursor, writeCursor } from "../../../../functions/adapters/dynamodb/list-cursor.ts";
+import { decodeCursor, encodeCursor } from "../../../../functions/adapters/dynamodb/list-cursor.ts";
 
 const key = { PK: "NOMINATION#n-1", SK: "HEAD", duePK: "DUE#NOMINATIONS", dueSK: "2022-10-10#n-1" };
 const read = (cursor: string | undefined) =>
-  readCursor(cursor, { duePK: "DUE#NOMINATIONS" }, ["dueSK", "PK", "SK"]);
+  decodeCursor(cursor, { duePK: "DUE#NOMINATIONS" }, ["dueSK", "PK", "SK"]);
 
-it("goes on where the part before ended", () => {
-  expect(read(writeCursor(key))).toEqual(key);
+it("round-trips the last key of a page", () => {
+  expect(read(encodeCursor(key))).toEqual(key);
   expect(read(undefined)).toBeUndefined();
-  expect(writeCursor(undefined)).toBeUndefined();
+  expect(encodeCursor(undefined)).toBeUndefined();
 });
 
-it("goes on in the table itself by its own keys", () => {
-  const own = { PK: "NOMINATION#n-1", SK: "EVENT#1" };
-  expect(readCursor(writeCursor(own), { PK: own.PK }, ["SK", "PK", "SK"])).toEqual(own);
+it("round-trips a key of the base table", () => {
+  const tableKey = { PK: "NOMINATION#n-1", SK: "EVENT#1" };
+  expect(decodeCursor(encodeCursor(tableKey), { PK: tableKey.PK }, ["SK", "PK", "SK"])).toEqual(
+    tableKey,
+  );
 });
 
 it.each([
-  ["no cursor at all", "x"],
-  ["nothing of a key", writeCursor({})],
-  ["a list", Buffer.from("[1]").toString("base64url")],
-  ["of another list", writeCursor({ ...key, duePK: "DUE#SESSIONS" })],
-  ["short of a part", writeCursor({ PK: key.PK, SK: key.SK, duePK: key.duePK })],
-  ["more than a key", writeCursor({ ...key, more: "x" })],
-  ["no text", writeCursor({ ...key, dueSK: 1 })],
-  ["empty", writeCursor({ ...key, dueSK: "" })],
-  ["longer than a key can be", writeCursor({ ...key, dueSK: "x".repeat(1025) })],
-  ["a name that every object has", writeCursor({ ...key, __proto__: null, toString: "x" })],
-])("starts anew for a cursor that is %s", (_what, cursor) => {
+  ["malformed", "x"],
+  ["an empty key", encodeCursor({})],
+  ["an array", Buffer.from("[1]").toString("base64url")],
+  ["from another partition", encodeCursor({ ...key, duePK: "DUE#SESSIONS" })],
+  ["missing an attribute", encodeCursor({ PK: key.PK, SK: key.SK, duePK: key.duePK })],
+  ["carrying an extra attribute", encodeCursor({ ...key, more: "x" })],
+  ["carrying a non-string value", encodeCursor({ ...key, dueSK: 1 })],
+  ["carrying an empty value", encodeCursor({ ...key, dueSK: "" })],
+  ["longer than a key can be", encodeCursor({ ...key, dueSK: "x".repeat(1025) })],
+  ["carrying an Object.prototype name", encodeCursor({ ...key, __proto__: null, toString: "x" })],
+])("restarts from the first page when the cursor is %s", (_what, cursor) => {
   expect(read(cursor)).toBeUndefined();
 });

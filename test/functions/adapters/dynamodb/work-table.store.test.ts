@@ -5,50 +5,53 @@ import {
   type WorkTable,
 } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
-import { embeddedStores, type Through } from "../../../support/embedded-stores.ts";
+import { startEmbeddedStores, type DatabaseInterceptor } from "../../../support/embedded-stores.ts";
 
-const Thing = z.object({ says: z.string(), version: z.int() });
-const at = (PK: string) => ({ PK, SK: "THING" });
+const TestItem = z.object({ says: z.string(), version: z.int() });
+const keyOf = (PK: string) => ({ PK, SK: "THING" });
 
-let stores: Awaited<ReturnType<typeof embeddedStores>>;
+let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 let table: WorkTable;
-let asked: string[] = [];
+let operations: string[] = [];
 let afterWrite: (() => Promise<unknown>) | undefined;
 
-/** Notes what is asked; an answer can be lost on its way, after the write was made. */
-const losing: Through = (ask) => async (operation, input) => {
-  asked.push(operation);
-  const answer = await ask(operation, input);
-  const meanwhile = afterWrite;
-  if (!meanwhile) return answer;
+/**
+ * Records each operation. When `afterWrite` is set, lets the write succeed and then returns a 500,
+ * simulating a lost response.
+ */
+const loseResponse: DatabaseInterceptor = (send) => async (operation, input) => {
+  operations.push(operation);
+  const response = await send(operation, input);
+  const hook = afterWrite;
+  if (!hook) return response;
   afterWrite = undefined;
-  await meanwhile();
+  await hook();
   return { status: 500, body: { __type: "x#InternalServerError", message: "lost" } };
 };
 
 beforeAll(async () => {
-  stores = await embeddedStores(losing);
+  stores = await startEmbeddedStores(loseResponse);
   table = dynamoWorkTable(stores.tableName);
 });
 afterAll(() => stores.close());
 
-const nothing = () => Promise.resolve();
-const found = (name: string) => table.get(Thing, at(name));
+const noop = () => Promise.resolve();
+const getItem = (name: string) => table.get(TestItem, keyOf(name));
 
 describe("the work table", () => {
-  it("writes alone what is alone, and together what belongs together", async () => {
-    asked = [];
-    const [one, other] = ["one", "other"].map((name) => ({
-      put: { ...at(name), says: name, version: 1 },
+  it("uses a plain write for one item and a transaction for several", async () => {
+    operations = [];
+    const [first, second] = ["one", "other"].map((name) => ({
+      put: { ...keyOf(name), says: name, version: 1 },
       when: "absent" as const,
     }));
-    await table.write([one!]);
-    await table.write([{ at: at("one"), set: { version: 2 }, when: { version: 1 } }]);
-    await expect(table.write([one!])).rejects.toThrow(StaleWrite);
-    await expect(table.write([other!, one!])).rejects.toThrow(StaleWrite);
-    expect(asked).toEqual(["PutItem", "UpdateItem", "PutItem", "TransactWriteItems"]);
-    expect(await found("one")).toEqual({ says: "one", version: 2 });
-    expect(await found("other")).toBeUndefined();
+    await table.write([first!]);
+    await table.write([{ at: keyOf("one"), set: { version: 2 }, when: { version: 1 } }]);
+    await expect(table.write([first!])).rejects.toThrow(StaleWrite);
+    await expect(table.write([second!, first!])).rejects.toThrow(StaleWrite);
+    expect(operations).toEqual(["PutItem", "UpdateItem", "PutItem", "TransactWriteItems"]);
+    expect(await getItem("one")).toEqual({ says: "one", version: 2 });
+    expect(await getItem("other")).toBeUndefined();
   });
 
   it("lists by a prefix exactly, in both directions and across pages", async () => {
@@ -68,7 +71,7 @@ describe("the work table", () => {
       const listed: string[] = [];
       let cursor: string | undefined;
       do {
-        const page = await table.query(Thing, {
+        const page = await table.query(TestItem, {
           partition: "prefixed",
           prefix: "a#",
           newestFirst,
@@ -86,46 +89,48 @@ describe("the work table", () => {
     await table.write([
       {
         put: {
-          ...at("valid"),
+          ...keyOf("valid"),
           says: "valid",
           version: 1,
         },
       },
     ]);
     const keys = [
-      at(""),
-      at("đ".repeat(1025)),
+      keyOf(""),
+      keyOf("đ".repeat(1025)),
       { PK: "valid", SK: "" },
       { PK: "valid", SK: "x".repeat(1025) },
-      at("valid"),
+      keyOf("valid"),
     ];
-    expect(await table.getMany(Thing, keys)).toEqual([{ says: "valid", version: 1 }]);
-    expect(await table.all(Thing, { partition: "valid", prefix: "z", through: "9" })).toEqual([]);
+    expect(await table.getMany(TestItem, keys)).toEqual([{ says: "valid", version: 1 }]);
+    expect(
+      await table.queryAll(TestItem, { partition: "valid", prefix: "z", throughPrefix: "9" }),
+    ).toEqual([]);
   });
 
-  it("knows its own write again when the answer was lost", async () => {
-    const put = { ...at("lost"), says: "ours", more: undefined, version: 1 };
-    afterWrite = nothing;
+  it("recognises its own write after a lost response", async () => {
+    const put = { ...keyOf("lost"), says: "ours", more: undefined, version: 1 };
+    afterWrite = noop;
     await table.write([{ put, when: "absent" }]);
-    afterWrite = nothing;
-    await table.write([{ at: at("lost"), set: { version: 2 }, when: { version: 1 } }]);
-    expect(await found("lost")).toEqual({ says: "ours", version: 2 });
+    afterWrite = noop;
+    await table.write([{ at: keyOf("lost"), set: { version: 2 }, when: { version: 1 } }]);
+    expect(await getItem("lost")).toEqual({ says: "ours", version: 2 });
   });
 
-  it("does not take for its own what somebody else wrote meanwhile", async () => {
-    const put = { ...at("taken"), says: "ours", version: 1 };
+  it("does not mistake a concurrent write for its own", async () => {
+    const put = { ...keyOf("taken"), says: "ours", version: 1 };
     afterWrite = () => table.write([{ put: { ...put, says: "theirs" } }]);
     await expect(table.write([{ put, when: "absent" }])).rejects.toThrow(StaleWrite);
-    expect(await found("taken")).toEqual({ says: "theirs", version: 1 });
+    expect(await getItem("taken")).toEqual({ says: "theirs", version: 1 });
   });
 
-  it("lets only one of two take something away", async () => {
-    await table.write([{ put: { ...at("gone"), says: "x", version: 1 } }]);
-    asked = [];
-    await table.write([{ remove: at("gone"), when: "present" }]);
-    await expect(table.write([{ remove: at("gone"), when: "present" }])).rejects.toThrow(
+  it("lets only one of two conditional deletes succeed", async () => {
+    await table.write([{ put: { ...keyOf("gone"), says: "x", version: 1 } }]);
+    operations = [];
+    await table.write([{ remove: keyOf("gone"), when: "present" }]);
+    await expect(table.write([{ remove: keyOf("gone"), when: "present" }])).rejects.toThrow(
       StaleWrite,
     );
-    expect(asked).toEqual(["TransactWriteItems", "TransactWriteItems"]);
+    expect(operations).toEqual(["TransactWriteItems", "TransactWriteItems"]);
   });
 });

@@ -3,16 +3,18 @@ import { PDFDocument } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { mediaTypes } from "../../../../schemas/inspection.ts";
-import { type Bodies, makePdf, objectStream, stream } from "./make-pdf.ts";
+import { type PdfObjectBodies, makePdf, makeObjectStream, makeStream } from "./make-pdf.ts";
 
 const inspect = (bytes: Uint8Array) => inspectFile({ bytes, declaredType: mediaTypes.pdf });
-const catalog = (more: string) => ({ 1: `<< /Type /Catalog /Pages 2 0 R ${more} >>` });
+const catalog = (extraEntries: string) => ({
+  1: `<< /Type /Catalog /Pages 2 0 R ${extraEntries} >>`,
+});
 const page = (annotation: string) => ({
   3: `<< /Type /Page /Parent 2 0 R /Annots [<< /Type /Annot ${annotation} >>] >>`,
 });
 
-describe("a PDF that does more than show pages is refused, and the person is told which", () => {
-  it.each<[string, Bodies, string[]]>([
+describe("rejects a PDF with active content and names the feature", () => {
+  it.each<[string, PdfObjectBodies, string[]]>([
     [
       "a script that runs when it opens",
       catalog("/OpenAction << /S /JavaScript /JS (app.alert(1)) >>"),
@@ -28,41 +30,53 @@ describe("a PDF that does more than show pages is refused, and the person is tol
       },
       ["JavaScript", "OpenAction"],
     ],
-    ["a program", catalog("/OpenAction << /S /Launch /F (a.exe) >>"), ["Launch", "OpenAction"]],
-    ["a visit", catalog("/OpenAction << /S /URI /URI (https://a.example) >>"), ["OpenAction"]],
     [
-      "a form that is sent",
+      "a Launch action",
+      catalog("/OpenAction << /S /Launch /F (a.exe) >>"),
+      ["Launch", "OpenAction"],
+    ],
+    [
+      "a URI opened on load",
+      catalog("/OpenAction << /S /URI /URI (https://a.example) >>"),
+      ["OpenAction"],
+    ],
+    [
+      "a SubmitForm action",
       catalog("/OpenAction << /S /SubmitForm >>"),
       ["OpenAction", "SubmitForm"],
     ],
     [
-      "a step that is chained to a plain one",
+      "a Launch action chained to a GoTo action",
       catalog("/OpenAction << /S /GoTo /D [3 0 R /Fit] /Next << /S /Launch >> >>"),
       ["Launch", "OpenAction"],
     ],
-    ["an action with two kinds", catalog("/OpenAction << /S /URI /S /GoTo >>"), ["OpenAction"]],
+    [
+      "an action with duplicate /S keys",
+      catalog("/OpenAction << /S /URI /S /GoTo >>"),
+      ["OpenAction"],
+    ],
     ["additional actions", catalog("/AA << /WC << /S /GoTo >> >>"), ["AA"]],
     ["named scripts", catalog("/Names << /JavaScript 9 0 R >>"), ["JavaScript"]],
     ["embedded files", catalog("/Names << /EmbeddedFiles << /Names [] >> >>"), ["EmbeddedFile"]],
     ["an XFA form", catalog("/AcroForm << /XFA [(a) 4 0 R] >>"), ["XFA"]],
-    ["a name in disguise", catalog("/A#63roForm << /#58F#41 4 0 R >>"), ["XFA"]],
-    ["a film", page("/Subtype /RichMedia /RichMediaContent << /A 1 >>"), ["RichMedia"]],
+    ["a hex-escaped name", catalog("/A#63roForm << /#58F#41 4 0 R >>"), ["XFA"]],
+    ["rich media", page("/Subtype /RichMedia /RichMediaContent << /A 1 >>"), ["RichMedia"]],
     [
       "an attachment",
       page("/Subtype /FileAttachment /FS << /EF << /F 4 0 R >> >>"),
       ["EmbeddedFile", "FileAttachment"],
     ],
     ["a link to a script", page("/A << /S /URI /URI (java\\163cript:alert(1)) >>"), ["URI"]],
-    ["a link to a share", page("/A << /S /GoToR /F (\\\\\\\\a\\\\b) >>"), ["GoToR"]],
+    ["a link to a network share", page("/A << /S /GoToR /F (\\\\\\\\a\\\\b) >>"), ["GoToR"]],
     [
-      "a stream kept elsewhere",
-      { 4: stream("/F (http://a.example)", Buffer.alloc(2)) },
+      "an external stream",
+      { 4: makeStream("/F (http://a.example)", Buffer.alloc(2)) },
       ["ExternalStream"],
     ],
-    ["an old object that nothing mentions", { 44: "<< /S /Launch >>" }, ["Launch"]],
+    ["an unreferenced object", { 44: "<< /S /Launch >>" }, ["Launch"]],
     [
       "a script in an object stream",
-      { 8: objectStream({ 20: "(x)", 21: "<< /S /Java#53cript /JS (x) >>" }) },
+      { 8: makeObjectStream({ 20: "(x)", 21: "<< /S /Java#53cript /JS (x) >>" }) },
       ["JavaScript"],
     ],
   ])("%s", async (_what, bodies, details) => {
@@ -73,7 +87,7 @@ describe("a PDF that does more than show pages is refused, and the person is tol
     });
   });
 
-  it("as an ordinary library writes it, in object streams too", async () => {
+  it("scripts and attachments written by pdf-lib, with and without object streams", async () => {
     const pdf = await PDFDocument.create();
     pdf.addPage();
     pdf.addJavaScript("main", "app.alert(1)");
@@ -87,39 +101,39 @@ describe("a PDF that does more than show pages is refused, and the person is tol
   });
 });
 
-describe("a PDF that cannot be looked through is refused", () => {
+describe("rejects a PDF that cannot be fully inspected", () => {
   const deep = `${"[".repeat(5000)}${"]".repeat(5000)}`;
   const hidden = Buffer.from("7 0 obj\n<< /S /Launch >>\nendobj\n");
 
   it.each<[string, Buffer, object]>([
-    ["its first line and nothing else", Buffer.from("%PDF-1.7\n"), { reason: "damaged" }],
-    ["its two ends and nothing else", Buffer.from("%PDF-1.7\n%%EOF"), { reason: "damaged" }],
+    ["only a header", Buffer.from("%PDF-1.7\n"), { reason: "damaged" }],
+    ["only a header and an EOF marker", Buffer.from("%PDF-1.7\n%%EOF"), { reason: "damaged" }],
     ["a password", makePdf({}, "/Encrypt << /Filter /Standard >>"), { reason: "encrypted" }],
-    ["nesting without end", makePdf({ 4: deep }), { reason: "damaged", details: ["nesting"] }],
+    ["excessive nesting", makePdf({ 4: deep }), { reason: "damaged", details: ["nesting"] }],
     ["no pages", makePdf({ 2: "<< /Type /Pages /Kids [] /Count 9 >>" }), { details: ["no-pages"] }],
     [
-      "pages that contain themselves",
+      "a cyclic page tree",
       makePdf({ 2: "<< /Type /Pages /Kids [3 0 R 2 0 R] >>" }),
       { details: ["page-tree"] },
     ],
     [
-      "an object stream packed in a way that hides",
+      "an object stream with an unsupported filter",
       makePdf({
-        4: stream("/Type /ObjStm /N 1 /First 4 /Filter /ASCIIHexDecode", Buffer.from("00>")),
+        4: makeStream("/Type /ObjStm /N 1 /First 4 /Filter /ASCIIHexDecode", Buffer.from("00>")),
       }),
       { reason: "damaged", details: ["ASCIIHexDecode"] },
     ],
-  ])("%s", async (_what, bytes, answer) => {
-    expect(await inspect(Buffer.from(bytes))).toMatchObject(answer);
+  ])("%s", async (_what, bytes, expected) => {
+    expect(await inspect(Buffer.from(bytes))).toMatchObject(expected);
   });
 
-  it("a cross-reference entry that leads to an object inside a stream", async () => {
-    const honest = makePdf({ 4: stream("", hidden) });
-    const target = String(honest.indexOf(hidden)).padStart(10, "0");
-    const text = honest.toString("latin1");
+  it("a cross-reference entry that points to an object inside a stream", async () => {
+    const validPdf = makePdf({ 4: makeStream("", hidden) });
+    const target = String(validPdf.indexOf(hidden)).padStart(10, "0");
+    const text = validPdf.toString("latin1");
     const entry = text.lastIndexOf("4 1\n") + 4;
-    const led = Buffer.from(text.slice(0, entry) + target + text.slice(entry + 10), "latin1");
-    expect(await inspect(led)).toEqual({
+    const tampered = Buffer.from(text.slice(0, entry) + target + text.slice(entry + 10), "latin1");
+    expect(await inspect(tampered)).toEqual({
       outcome: "refused",
       reason: "damaged",
       details: ["xref"],
@@ -127,7 +141,7 @@ describe("a PDF that cannot be looked through is refused", () => {
   });
 
   it.each(["/Prev 9 0 R", "/Prev (x)", "/Prev 99999999", "/Prev 3.5", "/XRefStm 12"])(
-    "an earlier cross-reference section that cannot be followed: %s",
+    "an unresolvable previous cross-reference section: %s",
     async (previous) => {
       expect(await inspect(makePdf({}, previous))).toMatchObject({ details: ["xref"] });
     },
@@ -138,7 +152,7 @@ describe("a PDF that cannot be looked through is refused", () => {
     expect(await inspect(Buffer.from(text, "latin1"))).toMatchObject({ details: ["xref"] });
   });
 
-  it("an object that a false end of stream would have hidden", async () => {
+  it("an object hidden behind a fake endstream keyword", async () => {
     const trap = Buffer.from(
       "x endstream endobj 7 0 obj << /S /Launch >> endobj 9 0 obj <<>> stream",
     );
@@ -153,33 +167,33 @@ describe("a PDF that cannot be looked through is refused", () => {
   });
 });
 
-describe("a PDF that would be too much is refused", () => {
+describe("rejects a PDF that exceeds resource limits", () => {
   const zeros = deflateSync(Buffer.alloc(100 * 2 ** 20));
 
-  it.each<[string, Bodies, object]>([
+  it.each<[string, PdfObjectBodies, object]>([
     [
       "an object-stream bomb",
-      { 4: stream("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", zeros) },
+      { 4: makeStream("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", zeros) },
       { reason: "decompression-bomb" },
     ],
     [
       "a bomb as a page's content",
-      { 4: stream("/Filter /FlateDecode", zeros) },
+      { 4: makeStream("/Filter /FlateDecode", zeros) },
       { reason: "decompression-bomb" },
     ],
     [
-      "filters one over the other",
-      { 4: stream("/Filter [/FlateDecode /FlateDecode]", deflateSync(zeros)) },
+      "stacked Flate filters",
+      { 4: makeStream("/Filter [/FlateDecode /FlateDecode]", deflateSync(zeros)) },
       { reason: "decompression-bomb", details: ["filters"] },
     ],
     [
       "forty filters",
-      { 4: stream(`/Filter [${"/ASCIIHexDecode ".repeat(40)}]`, Buffer.from(">")) },
+      { 4: makeStream(`/Filter [${"/ASCIIHexDecode ".repeat(40)}]`, Buffer.from(">")) },
       { reason: "decompression-bomb", details: ["filters"] },
     ],
     [
-      "a picture the size of a town",
-      { 4: stream("/Subtype /Image /Width 60000 /Height 60000 /Filter /FlateDecode", zeros) },
+      "a 60000 x 60000 image",
+      { 4: makeStream("/Subtype /Image /Width 60000 /Height 60000 /Filter /FlateDecode", zeros) },
       { reason: "too-many-pixels" },
     ],
     [
@@ -187,7 +201,7 @@ describe("a PDF that would be too much is refused", () => {
       { 2: `<< /Type /Pages /Kids [${"3 0 R ".repeat(501)}] >>` },
       { reason: "too-many-pages" },
     ],
-  ])("%s", async (_what, bodies, answer) => {
-    expect(await inspect(makePdf(bodies))).toMatchObject({ outcome: "refused", ...answer });
+  ])("%s", async (_what, bodies, expected) => {
+    expect(await inspect(makePdf(bodies))).toMatchObject({ outcome: "refused", ...expected });
   });
 });

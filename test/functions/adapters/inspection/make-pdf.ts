@@ -1,20 +1,27 @@
 import { deflateSync } from "node:zlib";
 
-/** An object's body by number; a stream body is a buffer that holds its dictionary too. */
-export type Bodies = Readonly<Record<number, string | Buffer>>;
+/**
+ * PDF object bodies keyed by object number. A stream's body is a buffer that includes its
+ * dictionary.
+ */
+export type PdfObjectBodies = Readonly<Record<number, string | Buffer>>;
 
-export const plainBodies: Bodies = {
+/** The catalog, page tree and page of an empty one-page PDF. */
+export const minimalPdfObjects: PdfObjectBodies = {
   1: "<< /Type /Catalog /Pages 2 0 R >>",
   2: "<< /Type /Pages /Kids [3 0 R] /Count 1 >>",
   3: "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] >>",
 };
 
-/** A small PDF written by hand, with a right cross-reference table unless a test breaks it. */
-export const makePdf = (bodies: Bodies = {}, trailer = ""): Buffer => {
+/**
+ * Builds a minimal one-page PDF with a correct cross-reference table. `bodies` adds or replaces
+ * objects.
+ */
+export const makePdf = (bodies: PdfObjectBodies = {}, trailer = ""): Buffer => {
   const pieces: Buffer[] = [Buffer.from("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n", "latin1")];
   const offsets = new Map<number, number>();
   const length = () => pieces.reduce((sum, piece) => sum + piece.length, 0);
-  const all = { ...plainBodies, ...bodies };
+  const all = { ...minimalPdfObjects, ...bodies };
   for (const [number, body] of Object.entries(all)) {
     offsets.set(Number(number), length());
     pieces.push(Buffer.from(`${number} 0 obj\n`), Buffer.from(body), Buffer.from("\nendobj\n"));
@@ -30,16 +37,19 @@ export const makePdf = (bodies: Bodies = {}, trailer = ""): Buffer => {
   return Buffer.concat(pieces);
 };
 
-/** The body of a stream object. */
-export const stream = (dictionary: string, data: Buffer): Buffer =>
+/** Builds the body of a PDF stream object. */
+export const makeStream = (dictionary: string, data: Buffer): Buffer =>
   Buffer.concat([
     Buffer.from(`<< ${dictionary} /Length ${data.length} >>\nstream\n`),
     data,
     Buffer.from("\nendstream"),
   ]);
 
-/** The body of an object stream holding some objects. */
-export const objectStream = (objects: Readonly<Record<number, string>>, more = ""): Buffer => {
+/** Builds the body of a compressed PDF object stream that contains `objects`. */
+export const makeObjectStream = (
+  objects: Readonly<Record<number, string>>,
+  extraEntries = "",
+): Buffer => {
   const parts = Object.entries(objects);
   let offset = 0;
   const heads = parts.map(([number, text]) => {
@@ -49,8 +59,8 @@ export const objectStream = (objects: Readonly<Record<number, string>>, more = "
   });
   const first = `${heads.join(" ")}\n`;
   const data = deflateSync(first + parts.map(([, text]) => text).join("\n"));
-  return stream(
-    `/Type /ObjStm /N ${parts.length} /First ${first.length} /Filter /FlateDecode ${more}`,
+  return makeStream(
+    `/Type /ObjStm /N ${parts.length} /First ${first.length} /Filter /FlateDecode ${extraEntries}`,
     data,
   );
 };

@@ -1,7 +1,10 @@
 import { crc32, deflateRawSync } from "node:zlib";
 
-/** One part of a ZIP; `packed` and `size` let a test lie. */
-export type Part = {
+/**
+ * One ZIP entry. `packed` and `size` override the compressed bytes and the declared size, to build
+ * malformed files.
+ */
+export type ZipEntry = {
   readonly name: string;
   readonly data: string | Buffer;
   readonly packed?: Buffer;
@@ -9,35 +12,43 @@ export type Part = {
   readonly flags?: number;
 };
 
-const types = (main: string, more = "") =>
-  `<?xml version="1.0" encoding="UTF-8"?><Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="xml" ContentType="application/xml"/><Override PartName="/word/document.xml" ContentType="application/vnd.${main}+xml"/>${more}</Types>`;
+const contentTypesXml = (main: string, overrides = "") =>
+  `<?xml version="1.0" encoding="UTF-8"?><Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="xml" ContentType="application/xml"/><Override PartName="/word/document.xml" ContentType="application/vnd.${main}+xml"/>${overrides}</Types>`;
 
-export const wordMain = "openxmlformats-officedocument.wordprocessingml.document.main";
+/**
+ * The content type of a Word main document part, without its `application/vnd.` prefix and `+xml`
+ * suffix.
+ */
+export const wordMainType = "openxmlformats-officedocument.wordprocessingml.document.main";
 
-/** The parts of a smallest Word file; a part of the same name replaces one, others are added. */
+/**
+ * Returns the entries of a minimal Word file. An extra entry replaces the default of the same name.
+ */
 export const wordParts = (
-  more: readonly Part[] = [],
-  main = wordMain,
-  moreTypes = "",
-): readonly Part[] => {
+  extraEntries: readonly ZipEntry[] = [],
+  main = wordMainType,
+  extraTypes = "",
+): readonly ZipEntry[] => {
   const parts = [
-    { name: "[Content_Types].xml", data: types(main, moreTypes) },
-    { name: "word/document.xml", data: documentOf("<w:p/>") },
+    { name: "[Content_Types].xml", data: contentTypesXml(main, extraTypes) },
+    { name: "word/document.xml", data: wordDocumentXml("<w:p/>") },
   ];
-  const replaced = new Set(more.map(({ name }) => name));
-  return [...parts.filter(({ name }) => !replaced.has(name)), ...more];
+  const replaced = new Set(extraEntries.map(({ name }) => name));
+  return [...parts.filter(({ name }) => !replaced.has(name)), ...extraEntries];
 };
 
-export const documentOf = (body: string) =>
+/** Wraps body XML in a `word/document.xml` root element. */
+export const wordDocumentXml = (body: string) =>
   `<?xml version="1.0"?><w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>${body}</w:body></w:document>`;
 
-export const relationships = (rows: string) => ({
+/** Builds the relationships entry of a Word file from `<Relationship>` elements. */
+export const relationshipsEntry = (rows: string) => ({
   name: "word/_rels/document.xml.rels",
   data: `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">${rows}</Relationships>`,
 });
 
-/** A ZIP written by hand. */
-export const makeZip = (parts: readonly Part[]): Buffer => {
+/** Builds a ZIP archive byte by byte, without validating its entries. */
+export const makeZip = (parts: readonly ZipEntry[]): Buffer => {
   const local: Buffer[] = [];
   const central: Buffer[] = [];
   let offset = 0;

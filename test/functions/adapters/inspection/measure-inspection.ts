@@ -2,18 +2,19 @@ import { readFileSync } from "node:fs";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 
 /**
- * Run in a process of its own: inspects one file and prints the answer, the time and the peak. The
- * time is what it takes where nothing else runs: on a busy machine the processor's is less.
+ * Runs as a child process: inspects one file and prints the result, the duration and the peak
+ * memory. The duration is the lesser of wall time and CPU time, so that a busy machine does not
+ * inflate it.
  */
-const [, , file = "", patience = ""] = process.argv;
+const [, , file = "", timeoutMs = ""] = process.argv;
 const bytes = readFileSync(file);
-const limits = patience === "" ? {} : { milliseconds: Number(patience) };
+const limits = timeoutMs === "" ? {} : { milliseconds: Number(timeoutMs) };
 const started = performance.now();
-const used = process.cpuUsage();
+const cpuAtStart = process.cpuUsage();
 const inspection = await inspectFile({ bytes, declaredType: "", limits });
-const { user, system } = process.cpuUsage(used);
+const { user, system } = process.cpuUsage(cpuAtStart);
 const milliseconds = Math.round(Math.min(performance.now() - started, (user + system) / 1000));
-// The peak that `resourceUsage` tells begins with that of the process which started this one.
+// Reads VmHWM because the peak from `resourceUsage` inherits the parent process's peak.
 const [, peak] = /VmHWM:\s+(\d+) kB/u.exec(readFileSync("/proc/self/status", "utf8")) ?? [];
 const megabytes = Math.round(Number(peak) / 1024);
 process.stdout.write(JSON.stringify({ inspection, milliseconds, megabytes }));

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
-import { Inspection, mediaTypes } from "../../../../schemas/inspection.ts";
+import { FileInspection, mediaTypes } from "../../../../schemas/inspection.ts";
 import { makePdf } from "./make-pdf.ts";
 import { makeJpeg, makePng } from "./make-pictures.ts";
 import { makeZip, wordParts } from "./make-zip.ts";
 
-const refusal = (bytes: Uint8Array | string, declaredType: string) =>
+const inspect = (bytes: Uint8Array | string, declaredType: string) =>
   inspectFile({ bytes: Buffer.from(bytes as string), declaredType });
 const refused = (reason: string, ...details: string[]) => ({
   outcome: "refused",
@@ -14,7 +14,7 @@ const refused = (reason: string, ...details: string[]) => ({
   ...(details.length > 0 && { details }),
 });
 
-const ole = (name: string) =>
+const oleFile = (name: string) =>
   Buffer.concat([
     Buffer.from("d0cf11e0a1b11ae1", "hex"),
     Buffer.alloc(512),
@@ -23,20 +23,20 @@ const ole = (name: string) =>
 const html = "\n<!DOCTYPE html><html><script>alert(1)</script></html>";
 const svg = '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>';
 
-describe("a file is judged by content", () => {
+describe("file type detection by content", () => {
   it.each([
-    ["nothing at all", "", mediaTypes.pdf, refused("empty")],
+    ["an empty file", "", mediaTypes.pdf, refused("empty")],
     ["HTML named .pdf", html, mediaTypes.pdf, refused("type-mismatch", "html")],
-    ["HTML that admits it", html, "text/html", refused("unknown-type", "html")],
+    ["HTML declared as HTML", html, "text/html", refused("unknown-type", "html")],
     ["SVG", svg, "image/svg+xml", refused("unknown-type", "svg")],
     ["SVG named .png", svg, mediaTypes.png, refused("type-mismatch", "svg")],
     ["a GIF", "GIF89a......", "image/gif", refused("unknown-type", "gif")],
-    ["words", "xin chào", mediaTypes.pdf, refused("unknown-type")],
-    ["Word 97", ole("WordDocument"), "application/msword", refused("legacy-word")],
-    ["Word 97 named .docx", ole("WordDocument"), mediaTypes.docx, refused("legacy-word")],
-    ["Word with a password", ole("EncryptedPackage"), mediaTypes.docx, refused("encrypted")],
+    ["plain text", "xin chào", mediaTypes.pdf, refused("unknown-type")],
+    ["Word 97", oleFile("WordDocument"), "application/msword", refused("legacy-word")],
+    ["Word 97 named .docx", oleFile("WordDocument"), mediaTypes.docx, refused("legacy-word")],
+    ["Word with a password", oleFile("EncryptedPackage"), mediaTypes.docx, refused("encrypted")],
     ["a JPEG named .pdf", makeJpeg(), mediaTypes.pdf, refused("type-mismatch", "jpeg")],
-    ["a PDF said to be a page", makePdf(), "text/html", refused("type-mismatch", "pdf")],
+    ["a PDF declared as HTML", makePdf(), "text/html", refused("type-mismatch", "pdf")],
     [
       "a PDF after other bytes",
       `xx${makePdf().toString("latin1")}`,
@@ -45,23 +45,23 @@ describe("a file is judged by content", () => {
     ],
     ["a ZIP", makeZip([{ name: "a.txt", data: "a" }]), "", refused("unknown-type", "zip")],
     [
-      "a sheet",
+      "a spreadsheet",
       makeZip(wordParts([], "openxmlformats-officedocument.spreadsheetml.sheet.main")),
       "",
       refused("unknown-type", "xlsx"),
     ],
-  ])("%s is refused", async (_what, bytes, declared, answer) => {
-    expect(await refusal(bytes, declared)).toEqual(answer);
+  ])("rejects %s", async (_what, bytes, declared, expected) => {
+    expect(await inspect(bytes, declared)).toEqual(expected);
   });
 
-  it("a file over the limit is refused before it is read", async () => {
+  it("rejects an oversized file before reading it", async () => {
     const limits = { bytes: 10 };
     expect(await inspectFile({ bytes: makePdf(), declaredType: "", limits })).toEqual(
       refused("too-large"),
     );
   });
 
-  it("a file that takes longer than allowed is refused", async () => {
+  it("rejects a file whose inspection times out", async () => {
     const limits = { milliseconds: 0 };
     expect(await inspectFile({ bytes: makePng(9, 9), declaredType: "", limits })).toEqual(
       refused("timed-out"),
@@ -69,26 +69,26 @@ describe("a file is judged by content", () => {
   });
 });
 
-describe("a file that is two files is refused", () => {
+describe("rejects a polyglot file", () => {
   const zip = makeZip([{ name: "a.txt", data: "a" }]);
   const pdf = makePdf();
 
   it.each([
     ["a ZIP after a PDF", Buffer.concat([pdf, zip]), refused("polyglot", "zip")],
     [
-      "a page after a PDF",
+      "HTML after a PDF",
       Buffer.concat([pdf, Buffer.from(html)]),
       refused("polyglot", "trailing-data"),
     ],
     ["a ZIP after a JPEG", Buffer.concat([makeJpeg(), zip]), refused("polyglot", "zip")],
     ["a PDF after a JPEG", Buffer.concat([makeJpeg(), pdf]), refused("polyglot", "pdf")],
     [
-      "a page after a JPEG",
+      "HTML after a JPEG",
       Buffer.concat([makeJpeg(), Buffer.from(html)]),
       refused("polyglot", "trailing-data"),
     ],
     [
-      "a page after a PNG",
+      "HTML after a PNG",
       Buffer.concat([makePng(3, 3), Buffer.from(html)]),
       refused("polyglot", "trailing-data"),
     ],
@@ -103,23 +103,23 @@ describe("a file that is two files is refused", () => {
       Buffer.concat([makeZip(wordParts()), Buffer.alloc(2000)]),
       refused("polyglot", "trailing-data"),
     ],
-  ])("%s", async (_what, bytes, answer) => {
-    expect(await refusal(bytes, "")).toEqual(answer);
+  ])("%s", async (_what, bytes, expected) => {
+    expect(await inspect(bytes, "")).toEqual(expected);
   });
 
-  it("a ZIP whose comment is a PDF's end, so that both read the same bytes", async () => {
+  it("a ZIP whose comment is a PDF's EOF marker, so that both formats share the same bytes", async () => {
     const inside = makePdf().subarray(0, -6);
     const joined = Buffer.concat([inside, zip, Buffer.from("\n%%EOF\n")]);
     const end = joined.lastIndexOf("PK\x05\x06");
     joined.writeUInt16LE(joined.length - end - 22, end + 20);
-    expect(await refusal(joined, mediaTypes.pdf)).toEqual(refused("polyglot", "zip"));
+    expect(await inspect(joined, mediaTypes.pdf)).toEqual(refused("polyglot", "zip"));
   });
 });
 
-describe("whatever arrives, the answer is an answer", () => {
+describe("fuzzing", () => {
   const seeds = [makePdf(), makeZip(wordParts()), makeJpeg(), makePng(9, 9)];
 
-  it("for bytes of any kind, cut and altered", async () => {
+  it("returns a well-formed result for random, truncated and altered bytes", async () => {
     const altered = fc
       .record({
         seed: fc.constantFrom(...seeds),
@@ -128,20 +128,20 @@ describe("whatever arrives, the answer is an answer", () => {
       })
       .map(({ seed, cut, edits }) => {
         const bytes = Buffer.from(seed.subarray(0, seed.length - (cut % seed.length)));
-        for (const [at, byte] of edits) bytes[at % bytes.length] = byte;
+        for (const [index, byte] of edits) bytes[index % bytes.length] = byte;
         return bytes;
       });
     await fc.assert(
       fc.asyncProperty(fc.oneof(altered, fc.uint8Array()), async (bytes) => {
-        expect(Inspection.safeParse(await refusal(bytes, "")).success).toBe(true);
+        expect(FileInspection.safeParse(await inspect(bytes, "")).success).toBe(true);
       }),
       { numRuns: 500 },
     );
   });
 
-  it("and a file that is cut anywhere is never accepted", async () => {
+  it("never accepts a truncated file", async () => {
     for (const seed of seeds)
       for (let length = 0; length < seed.length - 1; length += 3)
-        expect(await refusal(seed.subarray(0, length), "")).toMatchObject({ outcome: "refused" });
+        expect(await inspect(seed.subarray(0, length), "")).toMatchObject({ outcome: "refused" });
   });
 });

@@ -3,9 +3,16 @@ import { deflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { mediaTypes } from "../../../../schemas/inspection.ts";
-import { documentOf, makeZip, type Part, relationships, wordMain, wordParts } from "./make-zip.ts";
+import {
+  wordDocumentXml,
+  makeZip,
+  type ZipEntry,
+  relationshipsEntry,
+  wordMainType,
+  wordParts,
+} from "./make-zip.ts";
 
-const inspect = (parts: readonly Part[]) =>
+const inspect = (parts: readonly ZipEntry[]) =>
   inspectFile({ bytes: makeZip(parts), declaredType: mediaTypes.docx });
 const refused = (reason: string, ...details: string[]) => ({
   outcome: "refused",
@@ -13,19 +20,20 @@ const refused = (reason: string, ...details: string[]) => ({
   ...(details.length > 0 && { details }),
 });
 
-/** The only part of a ZIP, with its head, as it lies in the file. */
-const recordOf = (zip: Buffer) => zip.subarray(0, zip.indexOf("PK\x01\x02"));
+/** Returns the local header and data of a single-entry ZIP. */
+const localRecordOf = (zip: Buffer) => zip.subarray(0, zip.indexOf("PK\x01\x02"));
 
-const relation = (type: string, target: string, mode = ' TargetMode="External"') =>
+const withRelationship = (type: string, target: string, mode = ' TargetMode="External"') =>
   wordParts([
-    relationships(`<Relationship Id="r1" Type="http://x/${type}" Target="${target}"${mode}/>`),
+    relationshipsEntry(`<Relationship Id="r1" Type="http://x/${type}" Target="${target}"${mode}/>`),
   ]);
-const body = (xml: string) => wordParts([{ name: "word/document.xml", data: documentOf(xml) }]);
-const character = (kind: string) => `<w:r><w:fldChar w:fldCharType="${kind}"/></w:r>`;
-const words = (text: string) => `<w:r><w:instrText>${text}</w:instrText></w:r>`;
+const withBody = (xml: string) =>
+  wordParts([{ name: "word/document.xml", data: wordDocumentXml(xml) }]);
+const fieldChar = (kind: string) => `<w:r><w:fldChar w:fldCharType="${kind}"/></w:r>`;
+const instrText = (text: string) => `<w:r><w:instrText>${text}</w:instrText></w:r>`;
 
-describe("a Word file that runs or fetches something is refused", () => {
-  it.each<[string, readonly Part[], object]>([
+describe("rejects a Word file that runs code or fetches external content", () => {
+  it.each<[string, readonly ZipEntry[], object]>([
     ["macros", wordParts([{ name: "word/vbaProject.bin", data: "x" }]), refused("macros")],
     [
       "the macro content type, the part renamed",
@@ -36,7 +44,7 @@ describe("a Word file that runs or fetches something is refused", () => {
       "a macro part declared beside a plain document",
       wordParts(
         [],
-        wordMain,
+        wordMainType,
         '<Override PartName="/word/x.bin" ContentType="application/vnd.ms-office.vbaProject"/>',
       ),
       refused("macros"),
@@ -45,35 +53,35 @@ describe("a Word file that runs or fetches something is refused", () => {
       "a main part under a name that is not read",
       wordParts(
         [],
-        wordMain,
+        wordMainType,
         '<Override PartName="/word/document.dat" ContentType="application/vnd.x.document.main+xml"/>',
       ),
       refused("damaged", "part-name"),
     ],
-    ["a macro relationship", relation("vbaProject", "x.bin", ""), refused("macros")],
+    ["a macro relationship", withRelationship("vbaProject", "x.bin", ""), refused("macros")],
     [
-      "a template from elsewhere",
-      relation("attachedTemplate", "http://a.example/x.dotm"),
+      "an external template",
+      withRelationship("attachedTemplate", "http://a.example/x.dotm"),
       refused("external-link", "attachedTemplate"),
     ],
     [
-      "a template from elsewhere, spelled to be overlooked",
-      relation("attachedTemplate", "&#x68;ttp://a.example", " TargetMode='&#69;xternal'"),
+      "an external template, obfuscated with character references",
+      withRelationship("attachedTemplate", "&#x68;ttp://a.example", " TargetMode='&#69;xternal'"),
       refused("external-link", "attachedTemplate"),
     ],
     [
-      "a picture from elsewhere",
-      relation("image", "http://a.example/p.png"),
+      "an external image",
+      withRelationship("image", "http://a.example/p.png"),
       refused("external-link", "image"),
     ],
     [
-      "a link to a share",
-      relation("hyperlink", "file://///host/a"),
+      "a link to a network share",
+      withRelationship("hyperlink", "file://///host/a"),
       refused("external-link", "hyperlink"),
     ],
     [
       "an OLE object",
-      relation("oleObject", "embeddings/o.bin", ""),
+      withRelationship("oleObject", "embeddings/o.bin", ""),
       refused("active-content", "OLE"),
     ],
     [
@@ -83,39 +91,39 @@ describe("a Word file that runs or fetches something is refused", () => {
     ],
     [
       "a DDE field",
-      body(`<w:fldSimple w:instr=' DDEAUTO c:\\\\cmd.exe "/k calc" '/>`),
+      withBody(`<w:fldSimple w:instr=' DDEAUTO c:\\\\cmd.exe "/k calc" '/>`),
       refused("active-content", "DDEAUTO"),
     ],
     [
       "a DDE field spread over runs",
-      body(
-        character("begin") +
-          words(" D") +
-          words("DE") +
-          words("AUTO c:\\cmd ") +
-          character("separate") +
-          character("end"),
+      withBody(
+        fieldChar("begin") +
+          instrText(" D") +
+          instrText("DE") +
+          instrText("AUTO c:\\cmd ") +
+          fieldChar("separate") +
+          fieldChar("end"),
       ),
       refused("active-content", "DDEAUTO"),
     ],
     [
       "a DDE field cut by a comment",
-      body(`${character("begin")}<w:r><w:instrText>D<!-- -->DE c</w:instrText></w:r>`),
+      withBody(`${fieldChar("begin")}<w:r><w:instrText>D<!-- -->DE c</w:instrText></w:r>`),
       refused("damaged", "cdata"),
     ],
     [
-      "a field whose name is made by another",
-      body(
-        character("begin") +
-          character("begin") +
-          words(" QUOTE 68 68 69 ") +
-          character("end") +
-          character("end"),
+      "a field whose name is computed by a nested field",
+      withBody(
+        fieldChar("begin") +
+          fieldChar("begin") +
+          instrText(" QUOTE 68 68 69 ") +
+          fieldChar("end") +
+          fieldChar("end"),
       ),
       refused("active-content", "field"),
     ],
     [
-      "a document type",
+      "a DOCTYPE declaration",
       wordParts([{ name: "word/document.xml", data: '<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>' }]),
       refused("doctype"),
     ],
@@ -126,71 +134,67 @@ describe("a Word file that runs or fetches something is refused", () => {
       ]),
       refused("damaged", "encoding"),
     ],
-  ])("%s", async (_what, parts, answer) => {
-    expect(await inspect(parts)).toEqual(answer);
+  ])("%s", async (_what, parts, outcome) => {
+    expect(await inspect(parts)).toEqual(outcome);
   });
 
-  it("but page numbers, contents and a word like DDE in the text are fine", async () => {
-    const fields = character("begin") + words(" TOC \\o ") + character("separate");
-    const nested = character("begin") + words(" PAGEREF _Toc1 ") + character("separate");
-    const ends = character("end") + character("end");
+  it("but accepts page numbers, a table of contents and the word DDEAUTO in body text", async () => {
+    const fields = fieldChar("begin") + instrText(" TOC \\o ") + fieldChar("separate");
+    const nested = fieldChar("begin") + instrText(" PAGEREF _Toc1 ") + fieldChar("separate");
+    const ends = fieldChar("end") + fieldChar("end");
     const text = "<w:r><w:t>DDEAUTO hidden</w:t></w:r>";
-    expect(await inspect(body(fields + nested + text + ends))).toMatchObject({
+    expect(await inspect(withBody(fields + nested + text + ends))).toMatchObject({
       outcome: "accepted",
     });
   });
 });
 
-describe("a ZIP that is a trap is refused", () => {
+describe("rejects a malicious ZIP", () => {
   const zeros = Buffer.alloc(64 * 2 ** 20);
   const bomb = { packed: deflateRawSync(zeros), size: 4096, data: "" };
 
-  it.each<[string, readonly Part[], object]>([
-    [
-      "a path out of its folder",
-      wordParts([{ name: "../../etc/x", data: "" }]),
-      refused("unsafe-path"),
-    ],
+  it.each<[string, readonly ZipEntry[], object]>([
+    ["path traversal", wordParts([{ name: "../../etc/x", data: "" }]), refused("unsafe-path")],
     ["an absolute path", wordParts([{ name: "/etc/x", data: "" }]), refused("unsafe-path")],
     ["a Windows path", wordParts([{ name: "word\\..\\x", data: "" }]), refused("unsafe-path")],
     ["a password", wordParts([{ name: "word/x.xml", data: "", flags: 1 }]), refused("encrypted")],
     [
-      "a part that is larger than it says",
+      "a part larger than its declared size",
       wordParts([{ name: "word/media/a.emf", ...bomb }]),
       refused("decompression-bomb", "ratio"),
     ],
     [
-      "a part that is read, larger than it says",
+      "an XML part larger than its declared size",
       wordParts([{ name: "word/a.xml", ...bomb }]),
       refused("decompression-bomb", "size"),
     ],
     [
-      "two parts of one name",
+      "duplicate part names",
       [...wordParts(), { name: "word/Document.xml", data: "x" }],
       refused("damaged", "zip"),
     ],
-  ])("%s", async (_what, parts, answer) => {
-    expect(await inspect(parts)).toEqual(answer);
+  ])("%s", async (_what, parts, outcome) => {
+    expect(await inspect(parts)).toEqual(outcome);
   });
 
-  it("bytes hidden before, between or under its parts", async () => {
+  it("bytes hidden before its entries, or overlapping entries", async () => {
     const zip = makeZip(wordParts());
     const shifted = Buffer.concat([Buffer.from("PK\x03\x04"), zip]);
-    const answers = await inspectFile({ bytes: shifted, declaredType: "" });
-    expect(answers).toMatchObject({ outcome: "refused", reason: "polyglot" });
+    const shiftedOutcome = await inspectFile({ bytes: shifted, declaredType: "" });
+    expect(shiftedOutcome).toMatchObject({ outcome: "refused", reason: "polyglot" });
     const overlapping = Buffer.from(zip);
     const first = overlapping.indexOf("PK\x01\x02");
     const second = overlapping.indexOf("PK\x01\x02", first + 4);
     const name = overlapping.subarray(first + 46, first + 46 + 19);
     name.copy(overlapping, second + 46);
     overlapping.writeUInt32LE(0, second + 42);
-    const answer = await inspectFile({ bytes: overlapping, declaredType: "" });
-    expect(answer).toMatchObject({ outcome: "refused" });
+    const outcome = await inspectFile({ bytes: overlapping, declaredType: "" });
+    expect(outcome).toMatchObject({ outcome: "refused" });
   });
 
-  it("a part that lies inside another, as the smallest bombs are made", async () => {
+  it("an entry nested inside another, as in an overlapping ZIP bomb", async () => {
     const inner = { name: "word/media/b.emf", data: "x".repeat(99) };
-    const record = recordOf(makeZip([inner]));
+    const record = localRecordOf(makeZip([inner]));
     const outer = { name: "word/media/a.emf", data: record };
     const packed = deflateRawSync(record, { level: 0 });
     const zip = makeZip([...wordParts(), { ...outer, packed }, inner]);
@@ -205,9 +209,9 @@ describe("a ZIP that is a trap is refused", () => {
     );
   });
 
-  it("many parts that are harmless one by one, and too much together", async () => {
-    const parts = Array.from({ length: 5 }, (_, at) => ({
-      name: `word/media/${at}.emf`,
+  it("entries that are each within the size limit but exceed it together", async () => {
+    const parts = Array.from({ length: 5 }, (_, index) => ({
+      name: `word/media/${index}.emf`,
       data: randomBytes(10_000),
     }));
     const bytes = makeZip(wordParts(parts));

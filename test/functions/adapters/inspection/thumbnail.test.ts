@@ -10,29 +10,29 @@ import { makeJpeg, makePng } from "./make-pictures.ts";
 const photo = jpeg.encode({
   width: 320,
   height: 240,
-  data: Uint8Array.from({ length: 320 * 240 * 4 }, (_, at) =>
-    at % 1280 < 640 && at < 1280 * 120 ? 0 : 255,
+  data: Uint8Array.from({ length: 320 * 240 * 4 }, (_, index) =>
+    index % 1280 < 640 && index < 1280 * 120 ? 0 : 255,
   ),
 }).data;
 
-const withExifBlock = (picture: Buffer, tiff: Uint8Array): Buffer => {
+const withExifBlock = (image: Buffer, tiff: Uint8Array): Buffer => {
   const header = Buffer.from("\xff\xe1\0\0Exif\0\0", "latin1");
   header.writeUInt16BE(tiff.length + 8, 2);
-  return Buffer.concat([picture.subarray(0, 2), header, tiff, picture.subarray(2)]);
+  return Buffer.concat([image.subarray(0, 2), header, tiff, image.subarray(2)]);
 };
 
 const withExif = (
-  picture: Buffer,
+  image: Buffer,
   orientation: number,
   preview: Buffer = Buffer.alloc(0),
 ): Buffer => {
-  const words = [
+  const uint16s = [
     [0x4d_4d, 42, 0, 8],
     [1, 0x01_12, 3, 0, 1, orientation, 0, 0, 26],
     [2, 0x02_01, 4, 0, 1, 0, 56, 0x02_02, 4, 0, 1, 0, preview.length, 0, 0],
   ].flat();
-  const tiff = Buffer.from(words.flatMap((word) => [word >> 8, word & 0xff]));
-  return withExifBlock(picture, Buffer.concat([tiff, preview]));
+  const tiff = Buffer.from(uint16s.flatMap((value) => [value >> 8, value & 0xff]));
+  return withExifBlock(image, Buffer.concat([tiff, preview]));
 };
 
 const darkCorner = (thumbnail: Thumbnail | undefined): string | undefined => {
@@ -64,11 +64,11 @@ describe("a thumbnail", () => {
     expect(darkCorner(makeThumbnail(withExif(large, 6, photo), "jpeg"))).toBe("top right");
   });
 
-  it("is made of a PNG, at most 160 pixels long", () => {
+  it("is generated from a PNG, at most 160 pixels on its longer side", () => {
     expect(makeThumbnail(makePng(500, 1000), "png")).toMatchObject({ width: 80, height: 160 });
   });
 
-  it("has an orientation whatever the Exif block holds", () => {
+  it("gets a valid orientation from any Exif block", () => {
     fc.assert(
       fc.property(
         fc.array(fc.constantFrom(0, 0, 0, 1, 3, 8, 0x12, 0x49, 0xff), { size: "medium" }),

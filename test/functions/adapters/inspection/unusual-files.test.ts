@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { makePdf } from "./make-pdf.ts";
 import { makeJpeg, makePng } from "./make-pictures.ts";
-import { makeZip, type Part, wordParts } from "./make-zip.ts";
+import { makeZip, type ZipEntry, wordParts } from "./make-zip.ts";
 
 const inspect = (bytes: Uint8Array, declaredType = "") => inspectFile({ bytes, declaredType });
 const join = (...parts: (Buffer | string)[]) =>
@@ -32,17 +32,17 @@ const withUpdate = (body: string): Buffer => {
   );
 };
 
-const withChart = (...more: Part[]): Buffer => {
+const withChart = (...extraEntries: ZipEntry[]): Buffer => {
   const types = `<Types><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/></Types>`;
   const data = makeZip([
     { name: "[Content_Types].xml", data: types },
     { name: "xl/workbook.xml", data: "<workbook/>" },
-    ...more,
+    ...extraEntries,
   ]);
   return makeZip(wordParts([{ name: "word/embeddings/Microsoft_Excel_Worksheet.xlsx", data }]));
 };
 
-describe("a file that is merely unusual is accepted unchanged", () => {
+describe("accepts an unusual but harmless file unchanged", () => {
   it.each([
     [
       "a motion photo",
@@ -59,12 +59,12 @@ describe("a file that is merely unusual is accepted unchanged", () => {
     expect(await inspect(bytes)).toMatchObject({ outcome: "accepted", type, sha256 });
   });
 
-  it("an HEIC photo that calls itself a JPEG", async () => {
+  it("an HEIC photo declared as JPEG", async () => {
     expect(await inspect(heic, "image/jpeg")).toMatchObject({ mediaType: "image/heic" });
   });
 });
 
-describe("such a file is still refused", () => {
+describe("still rejects an unusual file", () => {
   it.each([
     ["for a script in the update", withUpdate("<< /S /JavaScript >>"), "active-content"],
     [
@@ -82,7 +82,7 @@ describe("such a file is still refused", () => {
       withChart({ name: "xl/externalLinks/a.xml", data: "<a/>" }),
       "external-link",
     ],
-    ["when the photo breaks off", heic.subarray(0, -9), "damaged"],
+    ["when the photo is truncated", heic.subarray(0, -9), "damaged"],
   ])("%s", async (_what, bytes, reason) => {
     expect(await inspect(bytes)).toMatchObject({ outcome: "refused", reason });
   });
@@ -115,7 +115,7 @@ describe.each(["rc4-40", "rc4-128", "aes-128", "aes-256"])(
       },
     );
 
-    it("is refused when it asks for one", async () => {
+    it("is rejected when it requires a password", async () => {
       expect(await inspect(encrypt(makePdf(), "user-password=user"))).toMatchObject({
         reason: "encrypted",
       });

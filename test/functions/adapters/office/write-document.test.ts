@@ -2,7 +2,7 @@ import * as mupdf from "mupdf";
 import { expect, it } from "vitest";
 import { writeDocument } from "../../../../functions/adapters/office/write-document.ts";
 
-it("takes texts as texts, whatever is in them, and tables of any width", async () => {
+it("escapes markup in text and accepts tables of any width", async () => {
   const hostile = '</w:t><w:p> & "\u0000\uD800\uFFFE</w:document>';
   const bytes = await writeDocument({
     issuer: [hostile],
@@ -20,9 +20,9 @@ it("takes texts as texts, whatever is in them, and tables of any width", async (
       { caption: "Không có gì", columns: ["A", "B"], rows: [] },
     ],
   });
-  const opened = mupdf.Document.openDocument(bytes, "report.docx");
-  const pages = Array.from({ length: opened.countPages() }, (_, at) =>
-    opened.loadPage(at).toStructuredText("").asText(),
+  const document = mupdf.Document.openDocument(bytes, "report.docx");
+  const pages = Array.from({ length: document.countPages() }, (_, index) =>
+    document.loadPage(index).toStructuredText("").asText(),
   ).join("");
   expect(pages.split('</w:t><w:p> & "')).toHaveLength(1 + 7);
   expect(pages).toContain("1.000");

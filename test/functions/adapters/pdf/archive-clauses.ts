@@ -1,14 +1,14 @@
 import {
-  advancesOf,
-  contentOf,
-  descriptors,
-  elements,
-  has,
-  isNowhere,
-  items,
+  readGlyphAdvances,
+  readPageContent,
+  fontDescriptors,
+  structureElements,
+  hasPath,
+  isInvisible,
+  arrayItems,
   readPdf,
-  typed,
-  type Pdf,
+  objectsOfType,
+  type ParsedPdf,
 } from "./archived-pdf.ts";
 
 const standardRoles = new Set([
@@ -27,8 +27,8 @@ const standardRoles = new Set([
   "Form",
 ]);
 
-/** What stands outside every marked sequence: nothing there may paint. */
-const unmarked = (content: string) => {
+/** Returns the page content outside all marked-content sequences, where nothing may be painted. */
+const unmarkedContent = (content: string) => {
   let depth = 0;
   const outside: string[] = [];
   for (const line of content.split("\n")) {
@@ -39,20 +39,23 @@ const unmarked = (content: string) => {
   return outside.join("\n");
 };
 
-/** Clauses of ISO 19005-3 (level A) that can be told from a file's objects, and whether a file keeps each. */
-export const archiveClauses: Readonly<Record<string, (pdf: Pdf) => boolean>> = {
+/**
+ * Checks for the ISO 19005-3 (PDF/A-3 level A) clauses that can be verified from a file's objects,
+ * keyed by clause.
+ */
+export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> = {
   "6.1.2 header and binary mark": ({ bytes }) =>
     /^%PDF-1\.[0-7]\n%[\x80-\xff]{4}/u.test(bytes.subarray(0, 20).toString("latin1")),
-  "6.1.3 identifier": ({ trailer }) => items(trailer.get("ID")).length === 2,
-  "6.1.3 not encrypted": ({ trailer }) => !has(trailer, "Encrypt"),
-  "6.1.3 nothing after the end": ({ bytes }) =>
+  "6.1.3 identifier": ({ trailer }) => arrayItems(trailer.get("ID")).length === 2,
+  "6.1.3 not encrypted": ({ trailer }) => !hasPath(trailer, "Encrypt"),
+  "6.1.3 no data after EOF": ({ bytes }) =>
     /%%EOF\s?$/u.test(bytes.subarray(-8).toString("latin1")),
-  "6.1.7 streams inside the file, plainly packed": ({ objects }) =>
+  "6.1.7 streams are internal and Flate-compressed": ({ objects }) =>
     objects.every(
-      (each) =>
-        !each.isStream() ||
-        (!has(each, "F") &&
-          (!has(each, "Filter") || each.get("Filter").asName() === "FlateDecode")),
+      (entry) =>
+        !entry.isStream() ||
+        (!hasPath(entry, "F") &&
+          (!hasPath(entry, "Filter") || entry.get("Filter").asName() === "FlateDecode")),
     ),
   "6.2.3 output intent with a profile": ({ catalog }) => {
     const intent = catalog.get("OutputIntents", 0);
@@ -64,31 +67,37 @@ export const archiveClauses: Readonly<Record<string, (pdf: Pdf) => boolean>> = {
     return isRgb && icc.readUInt32BE(0) === icc.length && icc.toString("latin1", 36, 40) === "acsp";
   },
   "6.2.4 no colours but grey and RGB": ({ pages }) =>
-    pages.every((page) => !/\s(k|K|cs|CS|sc|SC|scn|SCN)\s/u.test(contentOf(page))),
-  "6.2.10 transparency says its colours": ({ pages }) =>
-    pages.every((page) => has(page, "Group") && page.get("Group", "CS").asName() === "DeviceRGB"),
+    pages.every((page) => !/\s(k|K|cs|CS|sc|SC|scn|SCN)\s/u.test(readPageContent(page))),
+  "6.2.10 transparency groups declare a colour space": ({ pages }) =>
+    pages.every(
+      (page) => hasPath(page, "Group") && page.get("Group", "CS").asName() === "DeviceRGB",
+    ),
   "6.2.11.4 fonts embedded": (pdf) =>
-    descriptors(pdf).length > 0 && descriptors(pdf).every((each) => has(each, "FontFile2")),
+    fontDescriptors(pdf).length > 0 &&
+    fontDescriptors(pdf).every((entry) => hasPath(entry, "FontFile2")),
   "6.2.11.5 widths as in the font": (pdf) =>
     pdf.objects
-      .filter((each) => each.isDictionary() && has(each, "CIDToGIDMap"))
+      .filter((entry) => entry.isDictionary() && hasPath(entry, "CIDToGIDMap"))
       .every((font) => {
         const file = font.get("FontDescriptor", "FontFile2").readStream().asUint8Array();
-        const advance = advancesOf(Buffer.from(file));
-        const widths = items(font.get("W"));
+        const advance = readGlyphAdvances(Buffer.from(file));
+        const widths = arrayItems(font.get("W"));
         return widths.every(
           (entry, index) =>
             !entry.isArray() ||
-            items(entry).every(
-              (width, place) =>
-                Math.abs(width.asNumber() - advance((widths[index - 1]?.asNumber() ?? 0) + place)) <
-                1,
+            arrayItems(entry).every(
+              (width, offset) =>
+                Math.abs(
+                  width.asNumber() - advance((widths[index - 1]?.asNumber() ?? 0) + offset),
+                ) < 1,
             ),
         );
       }),
-  "6.2.11.7 every letter has its Unicode": ({ objects, pages }) => {
-    const fonts = objects.filter((each) => each.isDictionary() && has(each, "DescendantFonts"));
-    if (!fonts.every((font) => has(font, "ToUnicode"))) return false;
+  "6.2.11.7 every glyph maps to Unicode": ({ objects, pages }) => {
+    const fonts = objects.filter(
+      (entry) => entry.isDictionary() && hasPath(entry, "DescendantFonts"),
+    );
+    if (!fonts.every((font) => hasPath(font, "ToUnicode"))) return false;
     const known = new Set(
       fonts.flatMap((font) =>
         [
@@ -101,92 +110,95 @@ export const archiveClauses: Readonly<Record<string, (pdf: Pdf) => boolean>> = {
       ),
     );
     const shown = pages.flatMap((page) =>
-      [...contentOf(page).matchAll(/<([0-9a-f]{4,})>/gu)].flatMap(
+      [...readPageContent(page).matchAll(/<([0-9a-f]{4,})>/gu)].flatMap(
         ([, hex]) => hex!.match(/.{4}/gu) ?? [],
       ),
     );
     return shown.length > 0 && shown.every((code) => known.has(code) && code !== "0000");
   },
-  "6.3 annotations are printed and have a look": (pdf) =>
-    typed(pdf, "Annot").every(
-      (each) =>
-        (each.get("F").asNumber() & 0x27) === 4 && (has(each, "AP", "N") || isNowhere(each)),
+  "6.3 annotations are printable and have an appearance": (pdf) =>
+    objectsOfType(pdf, "Annot").every(
+      (entry) =>
+        (entry.get("F").asNumber() & 0x27) === 4 &&
+        (hasPath(entry, "AP", "N") || isInvisible(entry)),
     ),
-  "6.4 no form that changes by itself": ({ catalog }) =>
-    !has(catalog, "AcroForm", "XFA") && !has(catalog, "AcroForm", "NeedAppearances"),
+  "6.4 no dynamic forms": ({ catalog }) =>
+    !hasPath(catalog, "AcroForm", "XFA") && !hasPath(catalog, "AcroForm", "NeedAppearances"),
   "6.5 no actions": ({ catalog, objects }) =>
-    !has(catalog, "OpenAction") &&
-    !has(catalog, "Names", "JavaScript") &&
-    objects.every((each) => !each.isDictionary() || !has(each, "AA")),
-  "6.6.2 metadata, not packed": ({ catalog }) =>
-    has(catalog, "Metadata") && !has(catalog, "Metadata", "Filter"),
-  "6.6.3 information says what XMP says": ({ trailer, xmp }) =>
+    !hasPath(catalog, "OpenAction") &&
+    !hasPath(catalog, "Names", "JavaScript") &&
+    objects.every((entry) => !entry.isDictionary() || !hasPath(entry, "AA")),
+  "6.6.2 uncompressed metadata": ({ catalog }) =>
+    hasPath(catalog, "Metadata") && !hasPath(catalog, "Metadata", "Filter"),
+  "6.6.3 Info dictionary matches XMP": ({ trailer, xmp }) =>
     ["Title", "Subject", "Author", "Keywords", "Producer", "Creator"].every((key) =>
       xmp.includes(`>${trailer.get("Info", key).asString()}<`),
     ),
-  "6.6.4 names part 3, level A": ({ xmp }) =>
+  "6.6.4 declares part 3, level A": ({ xmp }) =>
     xmp.includes("<pdfaid:part>3</pdfaid:part>") &&
     xmp.includes("<pdfaid:conformance>A</pdfaid:conformance>"),
   "6.7.2 marked": ({ catalog }) =>
-    has(catalog, "MarkInfo") && catalog.get("MarkInfo", "Marked").asBoolean(),
+    hasPath(catalog, "MarkInfo") && catalog.get("MarkInfo", "Marked").asBoolean(),
   "6.7.2 nothing painted is unmarked": ({ pages }) =>
-    pages.every((page) => !/\b(Tj|TJ|S|f|Do|B)\b/u.test(unmarked(contentOf(page)))),
-  "6.7.3 every mark finds its element": ({ catalog, pages }) => {
-    const numbers = items(catalog.get("StructTreeRoot", "ParentTree", "Nums"));
+    pages.every((page) => !/\b(Tj|TJ|S|f|Do|B)\b/u.test(unmarkedContent(readPageContent(page)))),
+  "6.7.3 every MCID has a structure element": ({ catalog, pages }) => {
+    const numbers = arrayItems(catalog.get("StructTreeRoot", "ParentTree", "Nums"));
     return pages.every((page) => {
-      const marks = [...contentOf(page).matchAll(/MCID (\d+)/gu)].map(([, id]) => Number(id));
-      const at = numbers.findIndex(
+      const marks = [...readPageContent(page).matchAll(/MCID (\d+)/gu)].map(([, id]) => Number(id));
+      const position = numbers.findIndex(
         (entry, index) =>
           index % 2 === 0 && entry.asNumber() === page.get("StructParents").asNumber(),
       );
-      const parents = items(numbers[at + 1]!);
-      return marks.length === parents.length && parents.every((parent) => has(parent, "S"));
+      const parents = arrayItems(numbers[position + 1]!);
+      return marks.length === parents.length && parents.every((parent) => hasPath(parent, "S"));
     });
   },
-  "6.7.3 elements are of the standard's kinds": (pdf) =>
-    elements(pdf).length > 10 &&
-    elements(pdf).every((each) => standardRoles.has(each.get("S").asName())),
-  "6.7.3 rows hold cells alone": (pdf) =>
-    elements(pdf)
-      .filter((each) => each.get("S").asName() === "TR")
+  "6.7.3 structure elements have standard roles": (pdf) =>
+    structureElements(pdf).length > 10 &&
+    structureElements(pdf).every((entry) => standardRoles.has(entry.get("S").asName())),
+  "6.7.3 table rows contain only cells": (pdf) =>
+    structureElements(pdf)
+      .filter((entry) => entry.get("S").asName() === "TR")
       .every((row) => {
-        const cells = items(row.get("K"));
+        const cells = arrayItems(row.get("K"));
         return (
           cells.length > 1 && cells.every((cell) => ["TD", "TH"].includes(cell.get("S").asName()))
         );
       }),
-  "6.7.3 figures say what they are": (pdf) =>
-    elements(pdf).every((each) => each.get("S").asName() !== "Figure" || has(each, "Alt")),
+  "6.7.3 figures have alt text": (pdf) =>
+    structureElements(pdf).every(
+      (entry) => entry.get("S").asName() !== "Figure" || hasPath(entry, "Alt"),
+    ),
   "6.7.4 language": ({ catalog }) => catalog.get("Lang").asString() === "vi-VN",
-  "6.8 what is attached says what it is": (pdf) => {
-    const files = typed(pdf, "Filespec");
-    const known = items(pdf.catalog.get("AF")).map((each) => each.asIndirect());
+  "6.8 attachments declare their type and relationship": (pdf) => {
+    const files = objectsOfType(pdf, "Filespec");
+    const known = arrayItems(pdf.catalog.get("AF")).map((entry) => entry.asIndirect());
     return (
       files.length > 0 &&
       known.length === files.length &&
       files.every(
         (file) =>
-          has(file, "F") &&
-          has(file, "UF") &&
+          hasPath(file, "F") &&
+          hasPath(file, "UF") &&
           file.get("AFRelationship").asName() === "Data" &&
-          has(file, "EF", "F", "Subtype"),
+          hasPath(file, "EF", "F", "Subtype"),
       )
     );
   },
 };
 
-/** The clauses that a file breaks. */
-export const brokenClauses = (file: Uint8Array): string[] => {
+/** Returns the names of the PDF/A-3 clauses that a file violates. */
+export const findPdfAViolations = (file: Uint8Array): string[] => {
   const pdf = readPdf(file);
-  return Object.entries(archiveClauses)
-    .filter(([, keeps]) => !isKept(keeps, pdf))
+  return Object.entries(pdfAChecks)
+    .filter(([, check]) => !passes(check, pdf))
     .map(([clause]) => clause);
 };
 
-/** What cannot even be read is broken. */
-const isKept = (keeps: (pdf: Pdf) => boolean, pdf: Pdf) => {
+/** A check that throws counts as a violation. */
+const passes = (check: (pdf: ParsedPdf) => boolean, pdf: ParsedPdf) => {
   try {
-    return keeps(pdf);
+    return check(pdf);
   } catch {
     return false;
   }

@@ -1,69 +1,75 @@
 import * as mupdf from "mupdf";
 
-/** A file opened by an engine that is not the one which wrote it. */
-export type Pdf = {
+/** A PDF parsed by MuPDF, which is independent of the code that wrote it. */
+export type ParsedPdf = {
   readonly bytes: Buffer;
   readonly trailer: mupdf.PDFObject;
   readonly catalog: mupdf.PDFObject;
   readonly pages: readonly mupdf.PDFObject[];
-  /** Every object of the file. */
+  /** Every indirect object in the file. */
   readonly objects: readonly mupdf.PDFObject[];
   readonly xmp: string;
 };
 
-/** Whether something stands at a path. */
-export const has = (object: mupdf.PDFObject, ...path: string[]) => !object.get(...path).isNull();
-/** The entries of an array; none of anything else. */
-export const items = (array: mupdf.PDFObject) =>
+/** Returns whether a PDF object has a value at the given key path. */
+export const hasPath = (object: mupdf.PDFObject, ...path: string[]) =>
+  !object.get(...path).isNull();
+/** Returns the entries of a PDF array, or an empty list for any other object. */
+export const arrayItems = (array: mupdf.PDFObject) =>
   Array.from({ length: array.isArray() ? array.length : 0 }, (_, index) => array.get(index));
-/** All objects that name a type. */
-export const typed = ({ objects }: Pdf, type: string) =>
+/** Returns all dictionaries with the given `/Type`. */
+export const objectsOfType = ({ objects }: ParsedPdf, type: string) =>
   objects.filter(
-    (each) => each.isDictionary() && has(each, "Type") && each.get("Type").asName() === type,
+    (entry) =>
+      entry.isDictionary() && hasPath(entry, "Type") && entry.get("Type").asName() === type,
   );
-/** What a page draws. */
-export const contentOf = (page: mupdf.PDFObject) => {
+/** Returns a page's decoded content streams as one string. */
+export const readPageContent = (page: mupdf.PDFObject) => {
   const content = page.get("Contents");
-  const streams = content.isArray() ? items(content) : [content];
+  const streams = content.isArray() ? arrayItems(content) : [content];
   return streams.map((stream) => stream.readStream().asString()).join("\n");
 };
-/** A signature that shows nothing needs no look. */
-export const isNowhere = (annotation: mupdf.PDFObject) =>
-  items(annotation.get("Rect")).every((side) => side.asNumber() === 0);
-/** Of every font. */
-export const descriptors = (pdf: Pdf) => typed(pdf, "FontDescriptor");
-/** Of the structure. */
-export const elements = (pdf: Pdf) =>
+/**
+ * Returns whether an annotation has an all-zero rectangle. An invisible signature needs no
+ * appearance stream.
+ */
+export const isInvisible = (annotation: mupdf.PDFObject) =>
+  arrayItems(annotation.get("Rect")).every((side) => side.asNumber() === 0);
+/** Returns the font descriptors of a PDF. */
+export const fontDescriptors = (pdf: ParsedPdf) => objectsOfType(pdf, "FontDescriptor");
+/** Returns the elements of a PDF's structure tree. */
+export const structureElements = (pdf: ParsedPdf) =>
   pdf.objects.filter(
-    (each) => each.isDictionary() && has(each, "S") && has(each, "P") && has(each, "K"),
+    (entry) =>
+      entry.isDictionary() && hasPath(entry, "S") && hasPath(entry, "P") && hasPath(entry, "K"),
   );
 
-/** The advance of each glyph of a TrueType file, in thousandths. */
-export const advancesOf = (file: Buffer) => {
-  const place = (tag: string) => {
-    const at =
+/** Returns a lookup of glyph advance widths in a TrueType file, in thousandths of an em. */
+export const readGlyphAdvances = (file: Buffer) => {
+  const tableOffset = (tag: string) => {
+    const recordOffset =
       12 +
       16 *
         Array.from({ length: file.readUInt16BE(4) }, (_, index) =>
           file.toString("latin1", 12 + 16 * index, 16 + 16 * index),
         ).indexOf(tag);
-    return file.readUInt32BE(at + 8);
+    return file.readUInt32BE(recordOffset + 8);
   };
-  const [head, hmtx] = [place("head"), place("hmtx")];
+  const [head, hmtx] = [tableOffset("head"), tableOffset("hmtx")];
   return (glyph: number) =>
     (file.readUInt16BE(hmtx + 4 * glyph) * 1000) / file.readUInt16BE(head + 18);
 };
 
-/** Opens a PDF for its objects. */
-export const openedPdf = (file: Uint8Array): mupdf.PDFDocument => {
+/** Opens a PDF with MuPDF for object-level access. */
+export const openPdf = (file: Uint8Array): mupdf.PDFDocument => {
   const document = mupdf.Document.openDocument(file, "application/pdf");
   if (document instanceof mupdf.PDFDocument) return document;
   throw new Error("not a PDF");
 };
 
-/** Everything that the clauses ask about. */
-export const readPdf = (file: Uint8Array): Pdf => {
-  const document = openedPdf(file);
+/** Parses a PDF into the parts that the PDF/A checks inspect. */
+export const readPdf = (file: Uint8Array): ParsedPdf => {
+  const document = openPdf(file);
   const trailer = document.getTrailer();
   const catalog = trailer.get("Root");
   const objects = Array.from({ length: document.countObjects() - 1 }, (_, index) =>
@@ -74,7 +80,7 @@ export const readPdf = (file: Uint8Array): Pdf => {
     trailer,
     catalog,
     pages: Array.from({ length: document.countPages() }, (_, index) => document.findPage(index)),
-    objects: objects.filter((each) => !each.resolve().isNull()),
-    xmp: has(catalog, "Metadata") ? catalog.get("Metadata").readStream().asString() : "",
+    objects: objects.filter((entry) => !entry.resolve().isNull()),
+    xmp: hasPath(catalog, "Metadata") ? catalog.get("Metadata").readStream().asString() : "",
   };
 };

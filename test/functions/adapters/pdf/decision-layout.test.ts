@@ -1,53 +1,66 @@
 import * as mupdf from "mupdf";
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import type { DecisionPaper } from "../../../../schemas/papers/paper.ts";
-import { faultsOf, onAppendix, onFirstPage, onLastPage } from "./decree-letters.ts";
-import { closingPage, places } from "./decree-places.ts";
-import { lineOf, textLines } from "./measured-page.ts";
-import { rendered, wholePage, type RenderedPage } from "./rendered.ts";
+import type { DecisionDocument } from "../../../../schemas/papers/paper.ts";
+import {
+  findTypographyFaults,
+  appendixRules,
+  firstPageRules,
+  lastPageRules,
+} from "./decree-letters.ts";
+import { findSignaturePage, layoutRules } from "./decree-places.ts";
+import { findLine, bodyLines } from "./measured-page.ts";
+import { renderPages, wholePage, type RenderedPage } from "./rendered.ts";
 import { flagDecision, medalDecision } from "./sample-papers.ts";
-import { spoiledDecision, spoilings } from "./spoiled-decision.ts";
+import { corruptDecision, corruptions } from "./spoiled-decision.ts";
 
-const [article, ...rest] = flagDecision().articles as [DecisionPaper["articles"][0]];
-const listing = (names: readonly string[]) =>
+const [article, ...rest] = flagDecision().articles as [DecisionDocument["articles"][0]];
+const decisionListing = (names: readonly string[]) =>
   flagDecision({ articles: [{ ...article, awardees: names.map((name) => ({ name })) }, ...rest] });
 const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ tổng hợp ".repeat(5).slice(0, 200);
 
-/** Every form that a decision takes. */
-const decisions: Readonly<Record<string, DecisionPaper>> = {
-  "one awardee": listing(["Hợp tác xã đan len Quý Anh"]),
-  "twenty awardees in the text": listing(Array.from({ length: 20 }, (_, at) => `Hợp tác xã ${at}`)),
-  "names of 200 characters": listing([long, "Ẫ".repeat(200), long]),
+/** One sample of each decision layout. */
+const decisions: Readonly<Record<string, DecisionDocument>> = {
+  "one awardee": decisionListing(["Hợp tác xã đan len Quý Anh"]),
+  "twenty awardees in the text": decisionListing(
+    Array.from({ length: 20 }, (_, index) => `Hợp tác xã ${index}`),
+  ),
+  "names of 200 characters": decisionListing([long, "Ẫ".repeat(200), long]),
   "419 in a list, KT.": medalDecision(419),
   "a draft": flagDecision({ mode: "draft", number: null, date: null }),
 };
 
-const signedBy = ({ signature: { above, instead, title, name } }: DecisionPaper) =>
-  onLastPage(above ?? instead ?? title, title, name);
+const signatureRules = ({ signature: { above, instead, title, name } }: DecisionDocument) =>
+  lastPageRules(above ?? instead ?? title, title, name);
 
-describe.each(Object.entries(decisions))("%s, by Decree 30/2020", (_, paper) => {
+describe.each(Object.entries(decisions))("%s: conforms to Decree 30/2020", (_, decision) => {
   let pages: RenderedPage[];
   beforeAll(async () => {
-    pages = rendered(await drawDecision(paper), 120);
+    pages = renderPages(await drawDecision(decision), 120);
   });
 
-  it.each(onFirstPage(paper.authority))("$clause: $what in $cut of $sizes points", (component) => {
-    expect(faultsOf(pages[0]!, component)).toEqual([]);
-  });
+  it.each(firstPageRules(decision.authority))(
+    "$clause: $what is set in $cut at $sizes points",
+    (component) => {
+      expect(findTypographyFaults(pages[0]!, component)).toEqual([]);
+    },
+  );
 
-  it.each(signedBy(paper))("$clause: $what in $cut of $sizes points", (component) => {
-    expect(faultsOf(closingPage(pages), component)).toEqual([]);
-  });
+  it.each(signatureRules(decision))(
+    "$clause: $what is set in $cut at $sizes points",
+    (component) => {
+      expect(findTypographyFaults(findSignaturePage(pages), component)).toEqual([]);
+    },
+  );
 
-  it.each(places)("$clause: $what lies in its range", ({ measure, least, most }) => {
+  it.each(layoutRules)("$clause: $what is within its range", ({ measure, min, max }) => {
     const measured = measure(pages);
     expect(measured.length).toBeGreaterThan(0);
-    expect(measured.filter((value) => !isWithin(value, least, most))).toEqual([]);
+    expect(measured.filter((value) => !isWithin(value, min, max))).toEqual([]);
   });
 
-  it("II.6: each basis ends with a semicolon, the last with a full stop, the text with ./.", () => {
-    const text = textLines(pages)
+  it("II.6: each legal basis ends with a semicolon, the last with a full stop, and the body with ./.", () => {
+    const text = bodyLines(pages)
       .flat()
       .map((line) => line.text.trim())
       .join(" ");
@@ -57,7 +70,7 @@ describe.each(Object.entries(decisions))("%s, by Decree 30/2020", (_, paper) => 
     expect(text).toMatch(/[^\s.]\.\/\.$/u);
   });
 
-  it("I.7: the number stands in the middle of the margin, upright, 13 to 14 points", () => {
+  it("I.7: the page number is centred in the top margin, upright, at 13 to 14 points", () => {
     for (const page of pages) {
       const digits = page.letters.filter(({ top, text }) => top < 18 && text.trim() !== "");
       if (page === pages[0]) expect(digits).toEqual([]);
@@ -72,34 +85,34 @@ describe.each(Object.entries(decisions))("%s, by Decree 30/2020", (_, paper) => 
   });
 });
 
-describe("the list of a decision, by Decree 30/2020", () => {
+describe("the appendix of a decision conforms to Decree 30/2020", () => {
   let pages: RenderedPage[];
   beforeAll(async () => {
-    pages = rendered(await drawDecision(medalDecision(40))).slice(1);
+    pages = renderPages(await drawDecision(medalDecision(40))).slice(1);
   });
 
-  it.each(onAppendix)("$clause: $what in $cut of $sizes points", (component) => {
-    expect(faultsOf(pages[0]!, component)).toEqual([]);
+  it.each(appendixRules)("$clause: $what is set in $cut at $sizes points", (component) => {
+    expect(findTypographyFaults(pages[0]!, component)).toEqual([]);
   });
 
-  it("III.1: is headed in the middle, numbered by itself, and repeats the head of its table", () => {
+  it("III.1: has a centred heading, its own page numbers and a repeated table header", () => {
     for (const start of ["Phụ lục", "DANH SÁCH", "(Kèm theo"]) {
-      const { left, right } = lineOf(pages[0]!, start);
+      const { left, right } = findLine(pages[0]!, start);
       expect((left + right) / 2).toBeCloseTo(111, 0);
     }
     const numbers = pages.map(({ lines }) => lines.find(({ top }) => top < 17)?.text.trim());
     expect(numbers).toEqual([undefined, "2", "3"]);
-    for (const page of pages) expect(lineOf(page, "Họ và tên").right).toBeGreaterThan(0);
+    for (const page of pages) expect(findLine(page, "Họ và tên").right).toBeGreaterThan(0);
   });
 });
 
-describe("the seal, by Decree 30/2020, II.8", () => {
-  it("is red, as large as it is, and lies over a third of the blue signature, on its left", async () => {
-    const paper = flagDecision({ mode: "configured" });
-    const seal = square([1, 0, 0]);
-    const signature = square([0, 0, 1]);
-    const [alone] = rendered(await drawDecision(paper, { signature }), 150);
-    const [both] = rendered(await drawDecision(paper, { signature, seal }), 150);
+describe("the seal conforms to Decree 30/2020, II.8", () => {
+  it("is red, full size, and covers the left third of the blue signature", async () => {
+    const decision = flagDecision({ mode: "configured" });
+    const seal = solidPng([1, 0, 0]);
+    const signature = solidPng([0, 0, 1]);
+    const [alone] = renderPages(await drawDecision(decision, { signature }), 150);
+    const [both] = renderPages(await drawDecision(decision, { signature, seal }), 150);
     const blue = alone!.bounds(wholePage, "blue")!;
     const red = both!.bounds(wholePage, "red")!;
     expect(red.right - red.left).toBeCloseTo(36, 0);
@@ -110,65 +123,64 @@ describe("the seal, by Decree 30/2020, II.8", () => {
   });
 });
 
-describe("numbers and days below ten, by Decree 30/2020, II.3 and II.4", () => {
+describe("zero-padding of numbers and dates conforms to Decree 30/2020, II.3 and II.4", () => {
   it.each([
     [5, "2019-05-08", "Số: 05/QĐ-LMHTXVN", "ngày 08 tháng 5 năm 2019"],
     [9, "2023-01-31", "Số: 09/QĐ-LMHTXVN", "ngày 31 tháng 01 năm 2023"],
     [10, "2023-02-09", "Số: 10/QĐ-LMHTXVN", "ngày 09 tháng 02 năm 2023"],
     [178, "2023-03-10", "Số: 178/QĐ-LMHTXVN", "ngày 10 tháng 3 năm 2023"],
-  ])("%d of %s is printed %s, %s", async (number, date, numbered, dated) => {
-    const [page] = rendered(await drawDecision(flagDecision({ number, date })));
+  ])("number %d dated %s is printed as %s, %s", async (number, date, numbered, dated) => {
+    const [page] = renderPages(await drawDecision(flagDecision({ number, date })));
     const texts = page!.lines.map(({ text }) => text.trim());
     expect(texts).toContain(numbered);
     expect(texts).toContain(`Hà Nội, ${dated}`);
   });
 });
 
-describe("a decision that is drawn wrongly", () => {
-  it("fails every row of these tables", async () => {
-    const paper = medalDecision(1);
-    const pdf = await drawDecision(paper);
+describe("the layout checks", () => {
+  it("each fail for at least one deliberately corrupted decision", async () => {
+    const decision = medalDecision(1);
+    const pdf = await drawDecision(decision);
     const failed = new Set<string>();
-    for (const spoiling of Object.values(spoilings)) {
-      const pages = rendered(await spoiledDecision(pdf, spoiling), 60);
-      for (const each of failuresOf(pages, paper)) failed.add(each);
+    for (const corruption of Object.values(corruptions)) {
+      const pages = renderPages(await corruptDecision(pdf, corruption), 60);
+      for (const check of failedChecks(pages, decision)) failed.add(check);
     }
-    expect(allRows(paper).filter((row) => !failed.has(row))).toEqual([]);
-    expect(failuresOf(rendered(pdf, 150), paper)).toEqual([]);
+    expect(allCheckNames(decision).filter((row) => !failed.has(row))).toEqual([]);
+    expect(failedChecks(renderPages(pdf, 150), decision)).toEqual([]);
   }, 60_000);
 });
 
-const allRows = (paper: DecisionPaper) => [
-  ...[...onFirstPage(paper.authority), ...signedBy(paper), ...onAppendix].flatMap((each) => [
-    `size of ${each.what}`,
-    `cut of ${each.what}`,
-  ]),
-  ...places.map(({ what }) => what),
+const allCheckNames = (decision: DecisionDocument) => [
+  ...[...firstPageRules(decision.authority), ...signatureRules(decision), ...appendixRules].flatMap(
+    (check) => [`size of ${check.what}`, `cut of ${check.what}`],
+  ),
+  ...layoutRules.map(({ what }) => what),
 ];
 
-const failuresOf = (pages: readonly RenderedPage[], paper: DecisionPaper): string[] => {
+const failedChecks = (pages: readonly RenderedPage[], decision: DecisionDocument): string[] => {
   const faults = (
     [
-      [pages[0]!, onFirstPage(paper.authority)],
-      [pages[0]!, signedBy(paper)],
-      [pages[1]!, onAppendix],
+      [pages[0]!, firstPageRules(decision.authority)],
+      [pages[0]!, signatureRules(decision)],
+      [pages[1]!, appendixRules],
     ] as const
   ).flatMap(([page, components]) =>
-    components.flatMap((each) =>
-      tried(() => faultsOf(page, each)).flatMap((fault) => [
-        ...(fault.endsWith(" pt") ? [`size of ${each.what}`] : []),
-        ...(fault.includes("Tinos") ? [`cut of ${each.what}`] : []),
+    components.flatMap((check) =>
+      measureOrEmpty(() => findTypographyFaults(page, check)).flatMap((fault) => [
+        ...(fault.endsWith(" pt") ? [`size of ${check.what}`] : []),
+        ...(fault.includes("Tinos") ? [`cut of ${check.what}`] : []),
       ]),
     ),
   );
-  const misplaced = places.filter(({ measure, least, most }) =>
-    tried(() => measure(pages)).some((value) => !isWithin(value, least, most)),
+  const misplaced = layoutRules.filter(({ measure, min, max }) =>
+    measureOrEmpty(() => measure(pages)).some((value) => !isWithin(value, min, max)),
   );
   return [...faults, ...misplaced.map(({ what }) => what)];
 };
 
-/** A component that is not found at all is no proof that its measure works. */
-const tried = <T>(measure: () => readonly T[]): readonly T[] => {
+/** Ignores a measurement that throws: a missing component does not prove that its check works. */
+const measureOrEmpty = <T>(measure: () => readonly T[]): readonly T[] => {
   try {
     return measure();
   } catch {
@@ -176,10 +188,10 @@ const tried = <T>(measure: () => readonly T[]): readonly T[] => {
   }
 };
 
-const isWithin = (value: number, least: number, most: number) => value >= least && value <= most;
+const isWithin = (value: number, min: number, max: number) => value >= min && value <= max;
 
-/** A picture of one colour. */
-const square = (colour: mupdf.Color) => {
+/** Returns a single-colour square PNG. */
+const solidPng = (colour: mupdf.Color) => {
   const pixmap = new mupdf.Pixmap(mupdf.ColorSpace.DeviceRGB, [0, 0, 20, 20], true);
   pixmap.clear();
   const path = new mupdf.Path();

@@ -2,15 +2,18 @@ import * as mupdf from "mupdf";
 import { create } from "qrcode";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import type { DecisionPaper } from "../../../../schemas/papers/paper.ts";
-import { rendered, wholePage, type RenderedPage } from "./rendered.ts";
+import type { DecisionDocument } from "../../../../schemas/papers/paper.ts";
+import { renderPages, wholePage, type RenderedPage } from "./rendered.ts";
 import { flagDecision, medalDecision } from "./sample-papers.ts";
 
 const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ tổng hợp ".repeat(5).slice(0, 200);
 const unbroken = "Ẫ".repeat(200);
 
-/** Nothing but the page number above, the notice below, and white at both sides. */
-const staysInside = (page: RenderedPage) => {
+/**
+ * Asserts that the margins are blank, apart from the page number at the top and the notice at the
+ * bottom.
+ */
+const expectWithinMargins = (page: RenderedPage) => {
   const ink = page.bounds({ ...wholePage, top: 19, bottom: 282 });
   expect(ink?.left).toBeGreaterThan(29.5);
   expect(ink?.right).toBeLessThan(195);
@@ -18,8 +21,8 @@ const staysInside = (page: RenderedPage) => {
   expect(ink?.bottom).toBeLessThan(278);
 };
 
-/** The numbers in the first column, whose letters stand left of all names. */
-const orderNumbers = ({ letters }: RenderedPage): number[] => {
+/** Returns the row numbers in the table's first column, to the left of all names. */
+const rowNumbers = ({ letters }: RenderedPage): number[] => {
   const rows = new Map<number, string>();
   for (const { text, left, right, top } of letters) {
     const row = Math.round(top * 10);
@@ -35,14 +38,14 @@ const textOf = (pages: readonly RenderedPage[]) =>
 
 describe("decisions of every length", () => {
   it.each([1, 2, 15, 16, 17, 34, 419])(
-    "lists %d awardees once each, in order, inside the margins, under a repeated head",
+    "lists %d awardees once each, in order, inside the margins, under a repeated table header",
     async (count) => {
-      const paper = medalDecision(count);
-      const pages = rendered(await drawDecision(paper), 60);
-      pages.forEach(staysInside);
+      const decision = medalDecision(count);
+      const pages = renderPages(await drawDecision(decision), 60);
+      pages.forEach(expectWithinMargins);
 
       const list = pages.slice(1);
-      const numbers = list.flatMap(orderNumbers);
+      const numbers = list.flatMap(rowNumbers);
       expect(numbers).toEqual(Array.from({ length: count }, (_, index) => index + 1));
       for (const { lines } of list) {
         expect(lines.filter(({ text }) => text.trim() === "Họ và tên")).toHaveLength(1);
@@ -51,8 +54,8 @@ describe("decisions of every length", () => {
     30_000,
   );
 
-  it("numbers pages from the second, the list apart from the text", async () => {
-    const pages = rendered(await drawDecision(medalDecision(60)), 60);
+  it("numbers pages from the second, and numbers the appendix separately", async () => {
+    const pages = renderPages(await drawDecision(medalDecision(60)), 60);
     const numbers = pages.map(({ lines }) => lines.filter(({ top }) => top < 17));
     expect(numbers.map((found) => found.map(({ text }) => text.trim()))).toEqual([
       [],
@@ -67,15 +70,15 @@ describe("decisions of every length", () => {
   it.each([
     ["names of 200 characters", [long, unbroken]],
     ["fifteen names in the text", Array.from({ length: 15 }, (_, index) => `${index} ${long}`)],
-  ])("keeps %s inside the margins, complete, and off the seal", async (_, names) => {
+  ])("prints %s in full, inside the margins and clear of the seal", async (_, names) => {
     const awardees = names.map((name) => ({ name, place: name, note: name.slice(0, 60) }));
-    const paper = flagDecision({
+    const decision = flagDecision({
       articles: [{ paragraphs: ["Tặng Cờ thi đua cho:"], awardees }],
       recipients: Array.from({ length: 20 }, (_r, index) => `Đơn vị thứ ${index + 1}, ${long}`),
       appendix: { title: long, decidedBy: long, rows: awardees },
     });
-    const pages = rendered(await drawDecision(paper), 60);
-    pages.forEach(staysInside);
+    const pages = renderPages(await drawDecision(decision), 60);
+    pages.forEach(expectWithinMargins);
 
     const seals = pages.flatMap((page) => {
       const seal = page.bounds(wholePage, "red");
@@ -90,9 +93,9 @@ describe("decisions of every length", () => {
     expect(textOf(pages)).toContain("Đơn vị thứ 20");
   });
 
-  it("shows markup, formulas and unknown letters as text", async () => {
+  it("prints markup, formulas and unsupported characters as plain text", async () => {
     const name = '=HYPERLINK("x") <script>alert(1)</script> (\\) 合 \u0000\u202e😀';
-    const [page] = rendered(
+    const [page] = renderPages(
       await drawDecision(
         flagDecision({ articles: [{ paragraphs: ["Tặng:"], awardees: [{ name }] }] }),
       ),
@@ -103,19 +106,19 @@ describe("decisions of every length", () => {
   });
 });
 
-describe("where the text ends near the foot of a page", () => {
-  const listed = async (count: number) => {
+describe("when the text ends near the bottom of a page", () => {
+  const renderWithAwardees = async (count: number) => {
     const [first, ...rest] = flagDecision().articles;
     const awardees = Array.from({ length: count }, (_, index) => ({ name: `Hợp tác xã ${index}` }));
-    const articles = [{ ...first, awardees }, ...rest] as DecisionPaper["articles"];
-    return rendered(await drawDecision(flagDecision({ articles })), 60);
+    const articles = [{ ...first, awardees }, ...rest] as DecisionDocument["articles"];
+    return renderPages(await drawDecision(flagDecision({ articles })), 60);
   };
   const basisSize = ([page]: readonly RenderedPage[]) =>
     page?.letters.find(({ font, text }) => font.endsWith("-italic") && text === "C")?.size;
 
-  it("is set smaller when that saves the second page, and not otherwise", async () => {
-    const seen = await Promise.all([3, 4, 5, 6].map(listed));
-    expect(seen.map((pages) => [pages.length, basisSize(pages)])).toEqual([
+  it("uses a smaller font only if that avoids a second page", async () => {
+    const documents = await Promise.all([3, 4, 5, 6].map(renderWithAwardees));
+    expect(documents.map((pages) => [pages.length, basisSize(pages)])).toEqual([
       [1, 14],
       [1, 13],
       [1, 13],
@@ -125,7 +128,7 @@ describe("where the text ends near the foot of a page", () => {
 
   it("never leaves the signature on a page without text above it", async () => {
     for (const count of [5, 6, 7, 8, 9, 10, 11, 12]) {
-      const last = (await listed(count)).at(-1)!;
+      const last = (await renderWithAwardees(count)).at(-1)!;
       const title = last.lines.find(({ text }) => text.trim() === "TM. BAN CHẤP HÀNH")!;
       const above = last.lines.filter(({ top, bottom }) => top > 19 && bottom < title.top);
       expect(above.length).toBeGreaterThanOrEqual(2);
@@ -133,10 +136,10 @@ describe("where the text ends near the foot of a page", () => {
   });
 });
 
-describe("what a mode adds", () => {
-  it("a draft has a pale mark under the text and neither number, date, seal nor signature", async () => {
+describe("rendering modes", () => {
+  it("a draft has a pale watermark and no number, date, seal or signature", async () => {
     const draft = flagDecision({ mode: "draft", number: null, date: null });
-    const [page] = rendered(await drawDecision(draft)) as [RenderedPage];
+    const [page] = renderPages(await drawDecision(draft)) as [RenderedPage];
     expect(page.inkIn(wholePage, "pale")).toBeGreaterThan(300);
     expect(page.bounds(wholePage, "red")).toBeUndefined();
     expect(page.bounds(wholePage, "blue")).toBeUndefined();
@@ -144,22 +147,22 @@ describe("what a mode adds", () => {
     expect(textOf([page])).toContain("Hà Nội, ngày ….. tháng ….. năm 20…..");
   });
 
-  it("a sample says on every page that seal and certificate have no force", async () => {
-    for (const page of rendered(await drawDecision(medalDecision(30)), 60)) {
+  it("a sample states on every page that its seal and certificate have no legal force", async () => {
+    for (const page of renderPages(await drawDecision(medalDecision(30)), 60)) {
       expect(textOf([page])).toContain("là mẫu, không có giá trị pháp lý");
       expect(page.inkIn({ ...wholePage, top: 283, bottom: 292 })).toBeGreaterThan(20);
     }
   });
 
-  it("a configured organisation's paper shows no sample and no notice", async () => {
-    const [page] = rendered(await drawDecision(flagDecision({ mode: "configured" })));
+  it("configured mode shows no sample seal and no notice", async () => {
+    const [page] = renderPages(await drawDecision(flagDecision({ mode: "configured" })));
     expect(textOf(page ? [page] : [])).not.toMatch(/MẪU|là mẫu/u);
     expect(page?.bounds(wholePage, "red")).toBeUndefined();
   });
 });
 
-describe("the organisation's own pictures", () => {
-  const picture = (colour: mupdf.Color) => {
+describe("the organisation's own seal and signature images", () => {
+  const solidPng = (colour: mupdf.Color) => {
     const pixmap = new mupdf.Pixmap(mupdf.ColorSpace.DeviceRGB, [0, 0, 20, 20], true);
     pixmap.clear();
     const path = new mupdf.Path();
@@ -171,24 +174,24 @@ describe("the organisation's own pictures", () => {
     return pixmap.asPNG();
   };
 
-  it("stand where the sample's would, in real size, the seal over the signature", async () => {
-    const stamps = { seal: picture([1, 0, 0]), signature: picture([0, 0, 1]) };
-    const paper = flagDecision({ mode: "configured" });
-    const [page] = rendered(await drawDecision(paper, stamps), 200) as [RenderedPage];
+  it("replace the samples at actual size, with the seal overlapping the signature", async () => {
+    const images = { seal: solidPng([1, 0, 0]), signature: solidPng([0, 0, 1]) };
+    const decision = flagDecision({ mode: "configured" });
+    const [page] = renderPages(await drawDecision(decision, images), 200) as [RenderedPage];
     const seal = page.bounds(wholePage, "red")!;
     const signature = page.bounds(wholePage, "blue")!;
     expect(seal.right - seal.left).toBeCloseTo(36, 0);
     expect(seal.bottom - seal.top).toBeCloseTo(36, 0);
-    // A third of the signature's 48 mm lies under the seal.
+    // The seal covers a third of the 48 mm signature.
     expect(signature.right - seal.right).toBeCloseTo(32, 0);
   });
 });
 
-describe("the code that a reader scans", () => {
-  it("has every square of the address, and the address and digests beside it", async () => {
-    const paper = flagDecision();
-    const address = paper.verifyUrl ?? "";
-    const [page] = rendered(await drawDecision(paper), 300) as [RenderedPage];
+describe("the QR code", () => {
+  it("encodes the verification URL, which is printed beside it with the digests", async () => {
+    const decision = flagDecision();
+    const address = decision.verifyUrl ?? "";
+    const [page] = renderPages(await drawDecision(decision), 300) as [RenderedPage];
     const { modules } = create(address, { errorCorrectionLevel: "M" });
     const top = page.lines.find(({ text }) => text.includes("Kiểm tra văn bản"))!.top;
     const code = page.bounds({ left: 29, right: 51.5, top: top - 1, bottom: top + 22 }, "black")!;
@@ -202,7 +205,7 @@ describe("the code that a reader scans", () => {
       }
     }
     expect(code.right - code.left).toBeGreaterThan(20);
-    expect(textOf([page]).replace(/\n/gu, "")).toContain(paper.audit?.tally);
+    expect(textOf([page]).replace(/\n/gu, "")).toContain(decision.audit?.tally);
     expect(textOf([page])).toContain(address);
   });
 });

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from "node:crypto";
-import type { Signer } from "../../../../functions/adapters/signature/kms-signer.ts";
-import { signerOver } from "../../../support/signer-over.ts";
+import type { DigestSigner } from "../../../../functions/adapters/signature/kms-signer.ts";
+import { keyPairSigner } from "../../../support/signer-over.ts";
 
-/** A signer with a fresh key of its own, which sees digests only, as KMS does. */
-export const keyInMemory = (bits = 2048): Signer =>
-  signerOver(generateKeyPairSync("rsa", { modulusLength: bits }));
+/** Creates a signer with a new in-memory RSA key. Like KMS, it receives only digests. */
+export const createInMemorySigner = (bits = 2048): DigestSigner =>
+  keyPairSigner(generateKeyPairSync("rsa", { modulusLength: bits }));

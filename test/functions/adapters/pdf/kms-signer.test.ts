@@ -4,37 +4,37 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { checkSignature } from "../../../../functions/adapters/signature/check-signature.ts";
+import { verifyPdfSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { kmsSigner } from "../../../../functions/adapters/signature/kms-signer.ts";
-import { accessFor } from "../../../../infra/local/access.ts";
+import { createAccess } from "../../../../infra/local/access.ts";
 import type { Emulator } from "../../../../infra/local/emulators/emulator.ts";
 import { startKms } from "../../../../infra/local/emulators/kms/start-kms.ts";
 import { aFunction } from "../../../support/embedded-tables.ts";
 import { flagDecision } from "./sample-papers.ts";
 
-const access = accessFor("a secret", {
+const access = createAccess("a secret", {
   Signer: aFunction({ keys: ["sign decisions"] }),
   Reader: aFunction({ table: ["GetItem"] }),
 });
-const facts = { at: "2023-01-08T03:04:05.000Z", reason: "Ban hành", name: "Liên minh" };
+const signatureInfo = { at: "2023-01-08T03:04:05.000Z", reason: "Ban hành", name: "Liên minh" };
 
 describe("signing with a key in KMS", () => {
   let folder: string;
   let kms: Emulator;
-  const asked: string[] = [];
+  const commands: string[] = [];
   const clients: KMSClient[] = [];
 
-  const as = (name: "Signer" | "Reader") => {
+  const clientFor = (name: "Signer" | "Reader") => {
     const client = new KMSClient({
       endpoint: kms.url,
       region: "local",
-      credentials: access.keysOf(name),
+      credentials: access.credentialsFor(name),
       maxAttempts: 1,
     });
     client.middlewareStack.add(
       (next, context) => (args) => {
-        asked.push(String(context.commandName));
+        commands.push(String(context.commandName));
         return next(args);
       },
       { step: "initialize" },
@@ -53,27 +53,27 @@ describe("signing with a key in KMS", () => {
     await rm(folder, { recursive: true });
   });
 
-  it("needs one call for each document after the first, and gives the same file again", async () => {
-    const signer = kmsSigner("alias/decisions", undefined, as("Signer"));
+  it("makes one KMS call per document after the first, with reproducible output", async () => {
+    const signer = kmsSigner("alias/decisions", undefined, clientFor("Signer"));
     const pdf = await drawDecision(flagDecision());
-    asked.length = 0;
+    commands.length = 0;
 
-    const signed = await signPdf({ pdf, signer, ...facts });
-    expect(await checkSignature(signed)).toMatchObject({ valid: true, coversWholeFile: true });
-    // The second signature is the sample certificate's own.
-    expect(asked).toEqual(["GetPublicKeyCommand", "SignCommand", "SignCommand"]);
+    const signed = await signPdf({ pdf, signer, ...signatureInfo });
+    expect(await verifyPdfSignature(signed)).toMatchObject({ valid: true, coversWholeFile: true });
+    // The extra Sign call self-signs the sample certificate.
+    expect(commands).toEqual(["GetPublicKeyCommand", "SignCommand", "SignCommand"]);
 
-    const again = await signPdf({ pdf, signer, ...facts });
+    const again = await signPdf({ pdf, signer, ...signatureInfo });
     expect(Buffer.compare(again, signed)).toBe(0);
-    expect(asked.slice(3)).toEqual(["SignCommand"]);
+    expect(commands.slice(3)).toEqual(["SignCommand"]);
   });
 
-  it("fails without the permission, and asks again the next time", async () => {
-    const signer = kmsSigner("alias/decisions", undefined, as("Reader"));
+  it("fails without the permission and does not cache the failure", async () => {
+    const signer = kmsSigner("alias/decisions", undefined, clientFor("Reader"));
     const pdf = await drawDecision(flagDecision());
-    asked.length = 0;
-    await expect(signPdf({ pdf, signer, ...facts })).rejects.toThrow();
-    await expect(signPdf({ pdf, signer, ...facts })).rejects.toThrow();
-    expect(asked).toEqual(["GetPublicKeyCommand", "GetPublicKeyCommand"]);
+    commands.length = 0;
+    await expect(signPdf({ pdf, signer, ...signatureInfo })).rejects.toThrow();
+    await expect(signPdf({ pdf, signer, ...signatureInfo })).rejects.toThrow();
+    expect(commands).toEqual(["GetPublicKeyCommand", "GetPublicKeyCommand"]);
   });
 });

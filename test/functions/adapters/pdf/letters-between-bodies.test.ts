@@ -1,20 +1,25 @@
 import { describe, expect, it } from "vitest";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
-import { returnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
+import { buildReturnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import type { LetterPaper } from "../../../../schemas/papers/letter-paper.ts";
+import type { LetterDocument } from "../../../../schemas/papers/letter-paper.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
-import { rendered } from "./rendered.ts";
+import { renderPages } from "./rendered.ts";
 import { longName } from "./sample-certificates.ts";
-import { coop, returnFacts, sampleNotice, sampleSubmission } from "./sample-letters.ts";
+import {
+  sampleCooperative,
+  returnNoticeInput,
+  sampleReturnNotice,
+  sampleSubmission,
+} from "./sample-letters.ts";
 
-const textOf = async (paper: LetterPaper) => {
-  const pages = rendered(await drawLetter(paper), 72);
+const textOf = async (content: LetterDocument) => {
+  const pages = renderPages(await drawLetter(content), 72);
   return pages.map(({ lines }) => lines.map(({ text }) => text.trim()).join(" ")).join(" ");
 };
 
 describe("the submission letter of a cooperative", () => {
-  it("says who writes to whom, on what ground, for whom, and leaves number, day and name to the hand", async () => {
+  it("names sender, recipient, legal basis and nominee, and leaves number, date and signer blank", async () => {
     const text = await textOf(sampleSubmission());
     for (const part of [
       "HTX PÔ KÔ",
@@ -37,16 +42,20 @@ describe("the submission letter of a cooperative", () => {
     expect(text).not.toContain("Tờ trình;");
   });
 
-  it("goes to the national alliance when a provincial one writes", () => {
-    const own = sampleSubmission({ allianceId: coop.id });
-    expect(own.address).toBe("Kính gửi: Liên minh Hợp tác xã Việt Nam");
+  it("is addressed to the national alliance when a provincial alliance sends it", () => {
+    const provincialLetter = sampleSubmission({ allianceId: sampleCooperative.id });
+    expect(provincialLetter.address).toBe("Kính gửi: Liên minh Hợp tác xã Việt Nam");
   });
 
-  it("keeps a name of 200 characters and 8,000 typed characters whole, over several pages", async () => {
+  it("prints a 200-character name and 8,000 characters of text in full, over several pages", async () => {
     const achievements = "Thành tích tiêu biểu của đơn vị trong năm. ".repeat(185).slice(0, 8000);
-    const nominee = { kind: "collective", name: longName, organisationId: coop.id } as const;
-    const paper = sampleSubmission({ achievements, nominee }, longName);
-    const pages = rendered(await drawLetter(paper), 72);
+    const nominee = {
+      kind: "collective",
+      name: longName,
+      organisationId: sampleCooperative.id,
+    } as const;
+    const content = sampleSubmission({ achievements, nominee }, longName);
+    const pages = renderPages(await drawLetter(content), 72);
     expect(pages.length).toBeGreaterThan(2);
     const text = pages
       .flatMap(({ letters }) => letters.map((letter) => letter.text))
@@ -55,15 +64,15 @@ describe("the submission letter of a cooperative", () => {
     expect(text).toContain(longName.toLocaleUpperCase("vi").replaceAll(" ", ""));
     expect(text.split("Thànhtíchtiêubiểu").length - 1).toBe(achievements.split("Thành").length - 1);
     for (const { right, text: letter } of pages.flatMap(({ letters }) => letters)) {
-      // The space by which a voice parts the last word from the next line's is not seen.
+      // Skips the invisible trailing space that separates lines for screen readers.
       if (letter !== " ") expect(right).toBeLessThan(193);
     }
   });
 });
 
-describe("the notice of a return", () => {
-  it("says what came back, why paper by paper, and until when, from records alone", async () => {
-    const text = await textOf(sampleNotice("province-review"));
+describe("the return notice", () => {
+  it("states what was returned, the reason per document and the deadline, reproducibly", async () => {
+    const text = await textOf(sampleReturnNotice("province-review"));
     for (const part of [
       "LIÊN MINH HTX TỈNH KON TUM",
       "/TB-LMHTX",
@@ -80,22 +89,25 @@ describe("the notice of a return", () => {
     ]) {
       expect(text).toContain(part);
     }
-    const [one, two] = [sampleNotice("province-review"), sampleNotice("province-review")];
-    expect(Buffer.compare(await drawLetter(one), await drawLetter(two))).toBe(0);
+    const [first, second] = [
+      sampleReturnNotice("province-review"),
+      sampleReturnNotice("province-review"),
+    ];
+    expect(Buffer.compare(await drawLetter(first), await drawLetter(second))).toBe(0);
   });
 
   it.each<[StageName, string, string, string]>([
     ["appraisal", "LIÊN MINH HỢP TÁC XÃ VIỆT NAM", "TB-LMHTXVN", "BAN TỔ CHỨC CÁN BỘ"],
     ["cluster-vote", "CỤM THI ĐUA 5 TỈNH TÂY NGUYÊN", "TB-CTĐ", "CỤM TRƯỞNG"],
     ["council-vote", "HỘI ĐỒNG THI ĐUA - KHEN THƯỞNG", "TB-HĐTĐKT", "THƯỜNG TRỰC HỘI ĐỒNG"],
-  ])("by %s is issued by %s", (stage, issuer, code, title) => {
-    const notice = sampleNotice(stage, { reviewer: undefined });
+  ])("for stage %s is issued by %s", (stage, issuer, code, title) => {
+    const notice = sampleReturnNotice(stage, { reviewer: undefined });
     expect(notice.issuer.join(" ")).toBe(issuer);
     expect([notice.code, notice.signature.title, notice.signature.name]).toEqual([code, title, ""]);
   });
 
-  it("is none of a stage that did not return", () => {
+  it("is not produced for a stage that did not return the dossier", () => {
     const returned = { answer: { outcome: "advanced" } } as StageRecord;
-    expect(returnNotice({ ...returnFacts("appraisal"), returned })).toBeUndefined();
+    expect(buildReturnNotice({ ...returnNoticeInput("appraisal"), returned })).toBeUndefined();
   });
 });

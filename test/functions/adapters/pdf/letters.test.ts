@@ -2,24 +2,26 @@ import * as mupdf from "mupdf";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { drawPages, flow } from "../../../../functions/adapters/pdf/draw-pages.ts";
+import { drawPages, paginate } from "../../../../functions/adapters/pdf/draw-pages.ts";
 import { fullWidth } from "../../../../functions/adapters/pdf/measures.ts";
-import { paperDocument } from "../../../../functions/adapters/pdf/paper-document.ts";
-import { textBlock } from "../../../../functions/adapters/pdf/text-block.ts";
-import type { FaceStyle } from "../../../../functions/adapters/pdf/type-face.ts";
-import { rendered, type Letter, type RenderedPage } from "./rendered.ts";
+import { createPdfBuilder } from "../../../../functions/adapters/pdf/paper-document.ts";
+import { layoutText } from "../../../../functions/adapters/pdf/text-block.ts";
+import type { FontStyle } from "../../../../functions/adapters/pdf/type-face.ts";
+import { renderPages, type RenderedChar, type RenderedPage } from "./rendered.ts";
 import { flagDecision, vietnameseLetters } from "./sample-papers.ts";
 
 const dotsPerInch = 144;
-const files: Record<FaceStyle, string> = {
+const files: Record<FontStyle, string> = {
   regular: "400Regular/Tinos_400Regular.ttf",
   bold: "700Bold/Tinos_700Bold.ttf",
   italic: "400Regular_Italic/Tinos_400Regular_Italic.ttf",
   boldItalic: "700Bold_Italic/Tinos_700Bold_Italic.ttf",
 };
 
-/** How much ink the original font file, drawn by the renderer itself, needs for a letter. */
-const inkOfOriginal = (style: FaceStyle, size: number) => {
+/**
+ * Returns a function that measures a letter's ink when MuPDF draws it from the original font file.
+ */
+const inkOfOriginal = (style: FontStyle, size: number) => {
   const path = `node_modules/@expo-google-fonts/tinos/${files[style]}`;
   const font = new mupdf.Font("Tinos", readFileSync(path));
   return (letter: string): number => {
@@ -36,15 +38,15 @@ const inkOfOriginal = (style: FaceStyle, size: number) => {
   };
 };
 
-const inkAround = (page: RenderedPage, { left, top, right, bottom }: Letter) =>
+const inkAround = (page: RenderedPage, { left, top, right, bottom }: RenderedChar) =>
   page.inkIn({ left: left - 1.5, top: top - 1.5, right: right + 1.5, bottom: bottom + 1 }, "trace");
 
 describe("every Vietnamese letter, in rendered pixels", () => {
   it.each(["regular", "bold", "italic", "boldItalic"] as const)(
-    "has in the %s cut the ink that it has in the original font",
+    "has the same ink coverage in the %s style as in the original font",
     async (style) => {
       const size = 14;
-      const document = await paperDocument({
+      const document = await createPdfBuilder({
         title: "letters",
         subject: "letters",
         author: "test",
@@ -53,45 +55,45 @@ describe("every Vietnamese letter, in rendered pixels", () => {
         data: style,
       });
       const pieces = vietnameseLetters.flatMap((text) =>
-        textBlock([{ text, style, size }], fullWidth, { gap: 10 }),
+        layoutText([{ text, style, size }], fullWidth, { gap: 10 }),
       );
-      drawPages(document, "configured", flow(pieces));
+      drawPages(document, "configured", paginate(pieces));
       const expected = inkOfOriginal(style, size);
 
-      const seen = rendered(await document.finish(), dotsPerInch).flatMap((page) =>
+      const measured = renderPages(await document.finish(), dotsPerInch).flatMap((page) =>
         page.letters
-          // The page numbers stand above the text.
+          // Skips the page numbers above the text.
           .filter(({ top }) => top > 18)
           .map((letter) => ({ letter: letter.text, ink: inkAround(page, letter) })),
       );
 
-      expect(seen.map(({ letter }) => letter)).toEqual(vietnameseLetters);
-      const wrong = seen.filter(
+      expect(measured.map(({ letter }) => letter)).toEqual(vietnameseLetters);
+      const wrong = measured.filter(
         ({ letter, ink }) => Math.abs(ink - expected(letter)) > 0.03 * expected(letter) + 0.5,
       );
       expect(wrong).toEqual([]);
     },
   );
 
-  it("is complete in a name of 200 letters, in the text and in the list", async () => {
+  it("is printed in a 200-letter name, in both the body and the appendix", async () => {
     const name = [...vietnameseLetters, ...vietnameseLetters]
       .slice(0, 200)
       .map((letter, index) => (index % 9 === 8 ? " " : letter))
       .join("");
-    const paper = flagDecision({
+    const decision = flagDecision({
       articles: [{ paragraphs: ["Tặng thưởng:"], awardees: [{ name }] }],
       appendix: { title: "Danh sách", decidedBy: "Chủ tịch", rows: [{ name, note: name }] },
     });
 
-    const pages = rendered(await drawDecision(paper), dotsPerInch);
+    const pages = renderPages(await drawDecision(decision), dotsPerInch);
 
-    const wanted = name.replaceAll(" ", "");
+    const compactName = name.replaceAll(" ", "");
     const text = pages.map((page) => page.letters.map((letter) => letter.text).join("")).join("");
-    const found = text.replace(/\s/gu, "").split(wanted).length - 1;
+    const found = text.replace(/\s/gu, "").split(compactName).length - 1;
     expect(found).toBe(3);
     const blank = pages.flatMap((page) =>
       page.letters.filter(
-        // The seal's letters are turned, so their boxes say nothing.
+        // Skips the seal's letters: they are rotated, so their boxes are meaningless.
         (letter) => letter.size >= 11 && letter.text.trim() !== "" && page.inkIn(letter) < 0.3,
       ),
     );

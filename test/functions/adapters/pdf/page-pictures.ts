@@ -1,7 +1,7 @@
 import * as mupdf from "mupdf";
 
-/** Grey pixels of a page. */
-export type Picture = {
+/** A greyscale bitmap of a page, one byte per pixel. */
+export type GreyBitmap = {
   readonly width: number;
   readonly height: number;
   readonly pixels: Uint8Array | Uint8ClampedArray;
@@ -9,38 +9,44 @@ export type Picture = {
 
 const dotsPerInch = 72;
 
-/** Every page of a PDF in grey, small, and as PNG. */
-export const pagePictures = (pdf: Uint8Array): (Picture & { readonly png: Uint8Array })[] => {
+/** Renders every page of a PDF in greyscale at 72 dpi, as both pixels and PNG. */
+export const renderPageBitmaps = (
+  pdf: Uint8Array,
+): (GreyBitmap & { readonly png: Uint8Array })[] => {
   const document = mupdf.Document.openDocument(pdf, "application/pdf");
   const scale = mupdf.Matrix.scale(dotsPerInch / 72, dotsPerInch / 72);
   return Array.from({ length: document.countPages() }, (_, index) => {
     const page = document.loadPage(index);
     const pixmap = page.toPixmap(scale, mupdf.ColorSpace.DeviceGray, false, false);
-    return { ...pictureOf(pixmap), png: pixmap.asPNG() };
+    return { ...toBitmap(pixmap), png: pixmap.asPNG() };
   });
 };
 
-/** A picture that was kept as PNG. */
-export const keptPicture = (png: Uint8Array): Picture => pictureOf(new mupdf.Image(png).toPixmap());
+/** Decodes a stored PNG snapshot into a greyscale bitmap. */
+export const decodeSnapshot = (png: Uint8Array): GreyBitmap =>
+  toBitmap(new mupdf.Image(png).toPixmap());
 
-/** About as large as a diacritic at this size: what is lost in one must show. */
-const cell = 4;
+/** About the size of a diacritic at this resolution, so that a missing one is detected. */
+const cellPx = 4;
 
-/** The largest difference between two pictures over any small square, in wholly black dots. */
-export const largestDifference = (one: Picture, two: Picture): number => {
-  if (one.width !== two.width || one.height !== two.height) return Infinity;
-  const across = Math.ceil(one.width / cell);
-  const sums = new Float64Array(across * Math.ceil(one.height / cell));
-  one.pixels.forEach((value, at) => {
-    const [x, y] = [at % one.width, Math.floor(at / one.width)];
-    sums[Math.floor(y / cell) * across + Math.floor(x / cell)]! += Math.abs(
-      value - (two.pixels[at] ?? 0),
+/**
+ * Returns the largest difference between two bitmaps within any 4 × 4 pixel cell, in fully black
+ * pixels.
+ */
+export const largestDifference = (a: GreyBitmap, b: GreyBitmap): number => {
+  if (a.width !== b.width || a.height !== b.height) return Infinity;
+  const columnCount = Math.ceil(a.width / cellPx);
+  const sums = new Float64Array(columnCount * Math.ceil(a.height / cellPx));
+  a.pixels.forEach((value, index) => {
+    const [x, y] = [index % a.width, Math.floor(index / a.width)];
+    sums[Math.floor(y / cellPx) * columnCount + Math.floor(x / cellPx)]! += Math.abs(
+      value - (b.pixels[index] ?? 0),
     );
   });
   return Math.max(...sums) / 255;
 };
 
-const pictureOf = (pixmap: mupdf.Pixmap): Picture => {
+const toBitmap = (pixmap: mupdf.Pixmap): GreyBitmap => {
   const [width, height, stride] = [pixmap.getWidth(), pixmap.getHeight(), pixmap.getStride()];
   const all = pixmap.getPixels();
   const step = pixmap.getNumberOfComponents();

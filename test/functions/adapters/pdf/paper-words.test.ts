@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
-  dateInWords,
-  endedWith,
-  numberLine,
+  formatOfficialDate,
+  withEndPunctuation,
+  formatNumberLine,
 } from "../../../../functions/adapters/pdf/decree-parts.ts";
 
-describe("numbers and dates as a paper prints them", () => {
+describe("number, date and punctuation formatting in documents", () => {
   it.each([
     [1, "Số: 01/QĐ-LMHTXVN"],
     [9, "Số: 09/QĐ-LMHTXVN"],
@@ -13,7 +13,7 @@ describe("numbers and dates as a paper prints them", () => {
     [178, "Số: 178/QĐ-LMHTXVN"],
     [null, "Số: \u00a0\u00a0\u00a0\u00a0\u00a0\u00a0\u00a0\u00a0/QĐ-LMHTXVN"],
   ])("prints number %s as «%s»", (number, printed) => {
-    expect(numberLine(number, "QĐ-LMHTXVN")).toBe(printed);
+    expect(formatNumberLine(number, "QĐ-LMHTXVN")).toBe(printed);
   });
 
   it.each([
@@ -23,8 +23,8 @@ describe("numbers and dates as a paper prints them", () => {
     ["2023-03-10", "ngày 10 tháng 3 năm 2023"],
     ["2022-10-16", "ngày 16 tháng 10 năm 2022"],
     [null, "ngày ….. tháng ….. năm 20….."],
-  ])("writes the day %s as «%s»", (date, written) => {
-    expect(dateInWords(date)).toBe(written);
+  ])("prints date %s as «%s»", (date, written) => {
+    expect(formatOfficialDate(date)).toBe(written);
   });
 
   it.each([
@@ -33,6 +33,6 @@ describe("numbers and dates as a paper prints them", () => {
     ["thi hành Quyết định này.", "./.", "thi hành Quyết định này./."],
     ["thi hành Quyết định này./.", "./.", "thi hành Quyết định này./."],
   ] as const)("ends «%s» with «%s»", (text, mark, ended) => {
-    expect(endedWith(text, mark)).toBe(ended);
+    expect(withEndPunctuation(text, mark)).toBe(ended);
   });
 });

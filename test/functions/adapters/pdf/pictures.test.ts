@@ -1,23 +1,27 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { keptPicture, largestDifference, pagePictures } from "./page-pictures.ts";
+import { decodeSnapshot, largestDifference, renderPageBitmaps } from "./page-pictures.ts";
 import { flagDecision } from "./sample-papers.ts";
 import { templates } from "./templates.ts";
 
 const folder = new URL("pictures/", import.meta.url);
-const kept = (file: string) => keptPicture(readFileSync(new URL(file, folder)));
+const loadSnapshot = (file: string) => decodeSnapshot(readFileSync(new URL(file, folder)));
 
-/** In wholly black dots of a small square; the faintest mark that is lost makes three times as much. */
+/**
+ * In fully black pixels per cell. Losing the faintest diacritic causes three times this difference.
+ */
 const tolerance = 0.1;
 
-describe("every page of every template, in pixels", () => {
-  it.each(Object.entries(templates))("%s looks as it was reviewed", async (name, draw) => {
-    const pages = pagePictures(await draw());
+describe("visual snapshots of every template", () => {
+  it.each(Object.entries(templates))("%s matches its snapshot", async (name, draw) => {
+    const pages = renderPageBitmaps(await draw());
     const files = readdirSync(folder).filter((file) => file.replace(/-\d+\.png$/u, "") === name);
     expect(files).toHaveLength(pages.length);
     pages.forEach((page, index) => {
-      expect(largestDifference(page, kept(`${name}-${index + 1}.png`))).toBeLessThan(tolerance);
+      expect(largestDifference(page, loadSnapshot(`${name}-${index + 1}.png`))).toBeLessThan(
+        tolerance,
+      );
     });
   });
 
@@ -26,13 +30,15 @@ describe("every page of every template, in pixels", () => {
     ["Nguyễn", "Nguyên"],
     ["Nguyễn", "Nguyển"],
     ["Văn", "Van"],
-  ])("would not look so if %s lost a mark and were %s", async (right, wrong) => {
+  ])("detects a wrong diacritic: %s printed as %s", async (right, wrong) => {
     const { signature } = flagDecision();
     const name = signature.name.replace(right, wrong);
     expect(name).not.toBe(signature.name);
-    const [page] = pagePictures(
+    const [page] = renderPageBitmaps(
       await drawDecision(flagDecision({ signature: { ...signature, name } })),
     );
-    expect(largestDifference(page!, kept("decision-flag-1.png"))).toBeGreaterThan(3 * tolerance);
+    expect(largestDifference(page!, loadSnapshot("decision-flag-1.png"))).toBeGreaterThan(
+      3 * tolerance,
+    );
   });
 });

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { templates } from "./templates.ts";
 
-/** Run as a program of its own: the digest of every template, in the order of the table. */
+/** Runs as a child process: prints the SHA-256 digest of every template, in declaration order. */
 for (const [name, draw] of Object.entries(templates)) {
   const digest = createHash("sha256")
     .update(await draw())

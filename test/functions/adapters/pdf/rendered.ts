@@ -1,6 +1,6 @@
 import * as mupdf from "mupdf";
 
-/** A rectangle of the page in millimetres from its upper left corner. */
+/** A rectangle on a page, in millimetres from the top left corner. */
 export type Area = {
   readonly left: number;
   readonly top: number;
@@ -8,10 +8,17 @@ export type Area = {
   readonly bottom: number;
 };
 
-/** A letter where the text layer says it is. */
-export type Letter = Area & { readonly text: string; readonly size: number; readonly font: string };
+/** A character with its position, size and font from the PDF's text layer. */
+export type RenderedChar = Area & {
+  readonly text: string;
+  readonly size: number;
+  readonly font: string;
+};
 
-/** Which ink to look for: `trace` with the palest edges of letters, `black` for text, `red` for seals, `blue` for signatures, `pale` for a watermark. */
+/**
+ * Which pixels to match: `trace` includes the faintest anti-aliased edges, `black` is text, `red`
+ * seals, `blue` signatures and `pale` a watermark.
+ */
 export type Ink = "any" | "trace" | "black" | "red" | "blue" | "pale";
 
 const isInk: Readonly<Record<Ink, (r: number, g: number, b: number) => boolean>> = {
@@ -23,56 +30,60 @@ const isInk: Readonly<Record<Ink, (r: number, g: number, b: number) => boolean>>
   pale: (r, g, b) => r > 215 && r < 245 && r === g && g === b,
 };
 
-/** One page as pixels, with questions about them. */
-export type RenderedPage = ReturnType<typeof renderedPage>;
+/** A rendered PDF page, with its text layer and methods that measure its pixels. */
+export type RenderedPage = ReturnType<typeof renderPage>;
 
-/** Renders every page of a PDF with an engine that is not the one which drew it. */
-export const rendered = (pdf: Uint8Array, dotsPerInch = 100): RenderedPage[] => {
+/** Renders every page of a PDF with MuPDF, which is independent of the code that wrote it. */
+export const renderPages = (pdf: Uint8Array, dotsPerInch = 100): RenderedPage[] => {
   const document = mupdf.Document.openDocument(pdf, "application/pdf");
   return Array.from({ length: document.countPages() }, (_, index) =>
-    renderedPage(document.loadPage(index), dotsPerInch),
+    renderPage(document.loadPage(index), dotsPerInch),
   );
 };
 
-const renderedPage = (page: mupdf.Page, dotsPerInch: number) => {
-  const dots = dotsPerInch / 25.4;
-  let known: Picture | undefined;
-  // Pages of long papers are many, and each test asks few of them.
-  const picture = () => (known ??= pictureOf(page, dotsPerInch / 72));
-  let letters: Letter[] | undefined;
+const renderPage = (page: mupdf.Page, dotsPerInch: number) => {
+  const pixelsPerMm = dotsPerInch / 25.4;
+  let cached: RgbBitmap | undefined;
+  // Rasterised lazily: long documents have many pages and each test inspects only a few.
+  const picture = () => (cached ??= rasterise(page, dotsPerInch / 72));
+  let letters: RenderedChar[] | undefined;
   let lines: (Area & { text: string })[] | undefined;
 
-  const scan = (area: Area, visit: (x: number, y: number, darkness: number) => void, ink: Ink) => {
+  const scan = (
+    area: Area,
+    onPixel: (x: number, y: number, darkness: number) => void,
+    ink: Ink,
+  ) => {
     const { pixels, width, height, stride } = picture();
-    const [x1, x2] = [Math.floor(area.left * dots), Math.ceil(area.right * dots)];
-    const [y1, y2] = [Math.floor(area.top * dots), Math.ceil(area.bottom * dots)];
+    const [x1, x2] = [Math.floor(area.left * pixelsPerMm), Math.ceil(area.right * pixelsPerMm)];
+    const [y1, y2] = [Math.floor(area.top * pixelsPerMm), Math.ceil(area.bottom * pixelsPerMm)];
     for (let y = Math.max(0, y1); y < Math.min(height, y2); y++) {
       for (let x = Math.max(0, x1); x < Math.min(width, x2); x++) {
-        const at = y * stride + x * 3;
-        const [r, g, b] = [pixels[at]!, pixels[at + 1]!, pixels[at + 2]!];
+        const offset = y * stride + x * 3;
+        const [r, g, b] = [pixels[offset]!, pixels[offset + 1]!, pixels[offset + 2]!];
         if (r === 255 && g === 255 && b === 255) continue;
-        if (isInk[ink](r, g, b)) visit(x, y, 255 - (r + g + b) / 3);
+        if (isInk[ink](r, g, b)) onPixel(x, y, 255 - (r + g + b) / 3);
       }
     }
   };
 
   return {
-    sheet: sheetOf(page),
+    sheet: pageSize(page),
     get letters() {
-      return (letters ??= lettersOf(page));
+      return (letters ??= extractChars(page));
     },
     get lines() {
-      return (lines ??= linesOf(page));
+      return (lines ??= extractLines(page));
     },
 
-    /** How dark a place is: one for each dot that is wholly black. */
+    /** Returns the amount of ink in an area, counting one per fully black pixel. */
     inkIn: (area: Area, ink: Ink = "any"): number => {
       let total = 0;
       scan(area, (_x, _y, darkness) => (total += darkness / 255), ink);
       return total;
     },
 
-    /** The smallest rectangle around all such ink in a place; undefined where there is none. */
+    /** Returns the bounding box of the matching ink in an area, or undefined if there is none. */
     bounds: (area: Area = wholePage, ink: Ink = "any"): Area | undefined => {
       let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
       const widen = (x: number, y: number) => {
@@ -83,54 +94,64 @@ const renderedPage = (page: mupdf.Page, dotsPerInch: number) => {
       };
       scan(area, widen, ink);
       if (left === Infinity) return undefined;
-      return { left: left / dots, top: top / dots, right: right / dots, bottom: bottom / dots };
+      return {
+        left: left / pixelsPerMm,
+        top: top / pixelsPerMm,
+        right: right / pixelsPerMm,
+        bottom: bottom / pixelsPerMm,
+      };
     },
   };
 };
 
-type Picture = {
+type RgbBitmap = {
   readonly pixels: Uint8ClampedArray;
   readonly width: number;
   readonly height: number;
   readonly stride: number;
 };
 
-const pictureOf = (page: mupdf.Page, scale: number): Picture => {
+const rasterise = (page: mupdf.Page, scale: number): RgbBitmap => {
   const pixmap = page.toPixmap(
     mupdf.Matrix.scale(scale, scale),
     mupdf.ColorSpace.DeviceRGB,
     false,
-    // Without the mark by which this engine invites to sign an empty field.
+    // Omits the placeholder that MuPDF draws on an unsigned signature field.
     false,
   );
   const [width, height, stride] = [pixmap.getWidth(), pixmap.getHeight(), pixmap.getStride()];
-  // A copy: the renderer's memory moves when it grows.
+  // Copied because MuPDF's WebAssembly memory moves when it grows.
   return { pixels: pixmap.getPixels().slice(), width, height, stride };
 };
 
-/** All of an A4 sheet. */
+/** The area of a whole portrait A4 page. */
 export const wholePage: Area = { left: 0, top: 0, right: 210, bottom: 297 };
 
-const mm = 25.4 / 72;
+const mmPerPoint = 25.4 / 72;
 
-const sheetOf = (page: mupdf.Page) => {
+const pageSize = (page: mupdf.Page) => {
   const [left, top, right, bottom] = page.getBounds();
-  return { width: (right - left) * mm, height: (bottom - top) * mm };
+  return { width: (right - left) * mmPerPoint, height: (bottom - top) * mmPerPoint };
 };
 
-const lettersOf = (page: mupdf.Page): Letter[] => {
-  const letters: Letter[] = [];
+const extractChars = (page: mupdf.Page): RenderedChar[] => {
+  const letters: RenderedChar[] = [];
   page.toStructuredText("preserve-whitespace").walk({
     onChar: (text, _origin, font, size, [x1, y1, x2, , , , , y2]) => {
-      const box = { left: x1 * mm, top: y1 * mm, right: x2 * mm, bottom: y2 * mm };
+      const box = {
+        left: x1 * mmPerPoint,
+        top: y1 * mmPerPoint,
+        right: x2 * mmPerPoint,
+        bottom: y2 * mmPerPoint,
+      };
       letters.push({ text, size: Math.round(size * 10) / 10, font: font.getName(), ...box });
     },
   });
   return letters;
 };
 
-/** The text of each line with the box around it, up to its last letter that is seen. */
-const linesOf = (page: mupdf.Page): (Area & { text: string })[] => {
+/** Returns each line's text and bounding box, excluding trailing whitespace from the box. */
+const extractLines = (page: mupdf.Page): (Area & { text: string })[] => {
   const lines: (Area & { text: string })[] = [];
   let text = "";
   let box: mupdf.Rect = [0, 0, 0, 0];
@@ -145,8 +166,8 @@ const linesOf = (page: mupdf.Page): (Area & { text: string })[] => {
       if (letter.trim() !== "") end = right;
     },
     endLine: () => {
-      const [left, top, , bottom] = box.map((value) => value * mm) as mupdf.Rect;
-      const right = end * mm;
+      const [left, top, , bottom] = box.map((value) => value * mmPerPoint) as mupdf.Rect;
+      const right = end * mmPerPoint;
       lines.push({ text, left, top, right, bottom });
     },
   });

@@ -1,12 +1,12 @@
 import {
-  certificateForm,
-  certificateWords,
+  certificateHeadline,
+  certificateMessages,
 } from "../../../../functions/decisions/certificates/certificates-paper.rules.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import { CertificatesPaper } from "../../../../schemas/papers/certificate-paper.ts";
+import { CertificatesDocument } from "../../../../schemas/papers/certificate-paper.ts";
 import { vietnameseLetters } from "./sample-papers.ts";
 
-/** A name of 200 characters with every Vietnamese letter that 200 can hold. */
+/** A very long name made of Vietnamese letters with every diacritic. */
 export const longName = vietnameseLetters
   .slice(0, 200)
   .map((letter, index) => (index % 7 === 6 ? " " : letter))
@@ -14,16 +14,18 @@ export const longName = vietnameseLetters
   .slice(0, 199)
   .concat("x");
 
-/** The certificates of an award, for a short name and a long one, as samples. */
+/**
+ * Builds sample-mode certificate content for an award, with one short and one long recipient name.
+ */
 export const sampleCertificates = (
   award: AwardCode = "MERIT_BCH",
-  over: Partial<CertificatesPaper> = {},
-): CertificatesPaper =>
-  CertificatesPaper.parse({
+  overrides: Partial<CertificatesDocument> = {},
+): CertificatesDocument =>
+  CertificatesDocument.parse({
     mode: "mock",
     issuer: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
     authority: "BAN CHẤP HÀNH LIÊN MINH HỢP TÁC XÃ VIỆT NAM",
-    ...certificateForm(award),
+    ...certificateHeadline(award),
     merit: "Đã có thành tích xuất sắc trong phong trào thi đua năm 2022",
     number: 5,
     code: "QĐ-LMHTXVN",
@@ -31,7 +33,7 @@ export const sampleCertificates = (
     place: "Hà Nội",
     signature: { above: "TM. BAN CHẤP HÀNH", title: "CHỦ TỊCH", name: "Nguyễn Văn Mẫu" },
     verifyUrl: "https://suyton.vca.org.vn/verify/5/2023",
-    words: { ...certificateWords, title: "Bằng khen theo Quyết định số 05/QĐ-LMHTXVN" },
+    words: { ...certificateMessages, title: "Bằng khen theo Quyết định số 05/QĐ-LMHTXVN" },
     holders: [
       { name: "Hợp tác xã đan len Quý Anh", about: "tỉnh Lâm Đồng", rollNumber: "05.01/2023" },
       {
@@ -40,5 +42,5 @@ export const sampleCertificates = (
         rollNumber: "05.02/2023",
       },
     ],
-    ...over,
+    ...overrides,
   });

@@ -1,43 +1,47 @@
-import { returnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
-import { submissionLetter } from "../../../../functions/nominations/letter/submission-letter.rules.ts";
-import { achievementReport } from "../../../../functions/nominations/report/report-papers.rules.ts";
+import { buildReturnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
+import { buildSubmissionLetter } from "../../../../functions/nominations/letter/submission-letter.rules.ts";
+import { buildAchievementReport } from "../../../../functions/nominations/report/report-papers.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import { LetterPaper } from "../../../../schemas/papers/letter-paper.ts";
+import { LetterDocument } from "../../../../schemas/papers/letter-paper.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 
 const season = { kind: "annual", name: "Cờ thi đua 2022", year: 2022 } as const;
 const alliance = { name: "Liên minh HTX tỉnh Kon Tum", province: "Kon Tum" } as const;
 
-/** The cooperative of the samples, which proposes itself. */
-export const coop = { id: "htx-po-ko", kind: "cooperative", name: "HTX Pô Kô" } as const;
+/** The self-nominating cooperative used in the sample letters. */
+export const sampleCooperative = {
+  id: "htx-po-ko",
+  kind: "cooperative",
+  name: "HTX Pô Kô",
+} as const;
 
-const typed = aDraft({
+const draft = aDraft({
   achievements: "Doanh thu tăng 20 %.\nLiên kết 120 hộ đồng bào.",
   earlierAwards: "",
 });
 
-/** The cooperative's tờ trình, from what it typed. */
+/** Builds the sample cooperative's submission letter (tờ trình) from its draft nomination. */
 export const sampleSubmission = (
-  more: Parameters<typeof aDraft>[0] = {},
-  name: string = coop.name,
-): LetterPaper =>
-  LetterPaper.parse(
-    submissionLetter({
-      nomination: { ...typed, ...more },
+  overrides: Parameters<typeof aDraft>[0] = {},
+  name: string = sampleCooperative.name,
+): LetterDocument =>
+  LetterDocument.parse(
+    buildSubmissionLetter({
+      nomination: { ...draft, ...overrides },
       season,
-      owner: { ...coop, name },
+      owner: { ...sampleCooperative, name },
       alliance: alliance.name,
       day: "2022-10-03",
     }),
   );
 
-/** The cooperative's achievement report, as its head has confirmed it. */
-export const sampleReport = (): LetterPaper =>
-  LetterPaper.parse(
-    achievementReport({
+/** Builds the sample cooperative's achievement report, confirmed by its head. */
+export const sampleReport = (): LetterDocument =>
+  LetterDocument.parse(
+    buildAchievementReport({
       nomination: {
-        ...typed,
+        ...draft,
         report: {
           year: 2022,
           texts: { about: "Trồng cà phê từ 2015.", achievements: "Xuất lô đầu tiên, 18 tấn." },
@@ -49,17 +53,17 @@ export const sampleReport = (): LetterPaper =>
         },
       },
       season,
-      owner: coop,
+      owner: sampleCooperative,
       alliance: alliance.name,
       day: "2022-10-03",
       confirmed: { by: "A Khai", email: "khai@htx.example", at: "2022-10-04T02:00:00.000Z" },
     }),
   );
 
-/** What a notice of return is made of, a stage having returned the cooperative's dossier. */
-export const returnFacts = (stage: StageName): Parameters<typeof returnNotice>[0] => {
+/** Builds the input of `buildReturnNotice` for the sample dossier returned at `stage`. */
+export const returnNoticeInput = (stage: StageName): Parameters<typeof buildReturnNotice>[0] => {
   const returned: StageRecord = {
-    nominationId: typed.id,
+    nominationId: draft.id,
     visit: 1,
     kind: "review",
     stage,
@@ -78,21 +82,26 @@ export const returnFacts = (stage: StageName): Parameters<typeof returnNotice>[0
     answeredAt: "2022-10-05T03:00:00.000Z",
   };
   return {
-    nomination: typed,
+    nomination: draft,
     season,
-    owner: coop,
+    owner: sampleCooperative,
     returned,
     reviewer: "Y Minh",
     mode: "mock",
     alliance,
     cluster: "Cụm thi đua 5 tỉnh Tây Nguyên",
     revision: { openedAt: "2022-10-05T03:00:01.000Z" },
-    judged: { number: 1, nomineeName: coop.name, submittedAt: "2022-10-04T01:00:00.000Z" },
+    reviewedVersion: {
+      number: 1,
+      nomineeName: sampleCooperative.name,
+      submittedAt: "2022-10-04T01:00:00.000Z",
+    },
   };
 };
 
-/** The notice of a return by a stage. */
-export const sampleNotice = (
+/** Builds the return notice for the sample dossier returned at `stage`. */
+export const sampleReturnNotice = (
   stage: StageName,
-  more: Partial<ReturnType<typeof returnFacts>> = {},
-): LetterPaper => LetterPaper.parse(returnNotice({ ...returnFacts(stage), ...more }));
+  overrides: Partial<ReturnType<typeof returnNoticeInput>> = {},
+): LetterDocument =>
+  LetterDocument.parse(buildReturnNotice({ ...returnNoticeInput(stage), ...overrides }));

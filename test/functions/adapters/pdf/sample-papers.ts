@@ -1,10 +1,12 @@
-import { DecisionPaper } from "../../../../schemas/papers/paper.ts";
+import { DecisionDocument } from "../../../../schemas/papers/paper.ts";
 
 const digest = (letter: string) => letter.repeat(64);
 
-/** The flag decision of the highland cluster, 2022, as a sample. */
-export const flagDecision = (over: Partial<DecisionPaper> = {}): DecisionPaper =>
-  DecisionPaper.parse({
+/**
+ * Builds a sample decision that awards the 2022 emulation flag in the Central Highlands cluster.
+ */
+export const flagDecision = (overrides: Partial<DecisionDocument> = {}): DecisionDocument =>
+  DecisionDocument.parse({
     mode: "mock",
     issuer: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
     number: 5,
@@ -40,17 +42,28 @@ export const flagDecision = (over: Partial<DecisionPaper> = {}): DecisionPaper =
     signature: { above: "TM. BAN CHẤP HÀNH", title: "CHỦ TỊCH", name: "Nguyễn Văn Mẫu" },
     verifyUrl: "https://suyton.vca.org.vn/verify/5/2023",
     audit: { tally: digest("4"), chain: digest("9") },
-    ...over,
+    ...overrides,
   });
 
-const families = ["Nguyễn", "Trần", "Lê", "Phạm", "Hoàng", "Huỳnh", "Vũ", "Võ", "Đặng", "Bùi"];
-const middles = ["Văn", "Thị", "Hữu", "Ngọc", "Đức", "Thị Thúy", "Quốc", "Minh", "Xuân"];
-const givens = ["Anh", "Bằng", "Cường", "Dũng", "Hiếu", "Khuê", "Lượng", "Mỹ", "Nghĩa", "Quỳnh"];
-const places = ["Đắk Lắk", "Kon Tum", "Gia Lai", "Lâm Đồng", "Đắk Nông", "Thừa Thiên Huế"];
+const familyNames = ["Nguyễn", "Trần", "Lê", "Phạm", "Hoàng", "Huỳnh", "Vũ", "Võ", "Đặng", "Bùi"];
+const middleNames = ["Văn", "Thị", "Hữu", "Ngọc", "Đức", "Thị Thúy", "Quốc", "Minh", "Xuân"];
+const givenNames = [
+  "Anh",
+  "Bằng",
+  "Cường",
+  "Dũng",
+  "Hiếu",
+  "Khuê",
+  "Lượng",
+  "Mỹ",
+  "Nghĩa",
+  "Quỳnh",
+];
+const provinces = ["Đắk Lắk", "Kon Tum", "Gia Lai", "Lâm Đồng", "Đắk Nông", "Thừa Thiên Huế"];
 const pick = (list: readonly string[], index: number) => list[index % list.length] ?? "";
 
-/** A medal decision whose awardees stand in an appendix. */
-export const medalDecision = (count: number): DecisionPaper =>
+/** Builds a sample medal decision that lists `count` awardees in an appendix. */
+export const medalDecision = (count: number): DecisionDocument =>
   flagDecision({
     number: 178,
     date: "2021-05-18",
@@ -75,9 +88,9 @@ export const medalDecision = (count: number): DecisionPaper =>
       decidedBy: "Chủ tịch Liên minh Hợp tác xã Việt Nam",
       columns: { name: "Họ và tên" },
       rows: Array.from({ length: count }, (_, index) => ({
-        name: `${pick(families, index)} ${pick(middles, index * 7)} ${pick(givens, index * 3)}`,
+        name: `${pick(familyNames, index)} ${pick(middleNames, index * 7)} ${pick(givenNames, index * 3)}`,
         kind: pick(["Giám đốc", "Chủ tịch Hội đồng quản trị", "Kế toán trưởng"], index),
-        place: `HTX nông nghiệp và dịch vụ tổng hợp ${index + 1}, tỉnh ${pick(places, index)}`,
+        place: `HTX nông nghiệp và dịch vụ tổng hợp ${index + 1}, tỉnh ${pick(provinces, index)}`,
       })),
     },
   });
@@ -89,7 +102,7 @@ const lower = [
   ...vowels.flatMap((vowel) => tones.map((tone) => `${vowel}${tone}`.normalize("NFC"))),
 ];
 
-/** Every letter of Vietnamese with every tone, small and capital. */
+/** Every Vietnamese letter with every tone, in lower and upper case. */
 export const vietnameseLetters: readonly string[] = [
   ...lower,
   ...lower.map((letter) => letter.toLocaleUpperCase("vi")),

@@ -2,23 +2,23 @@ import { unzlibSync, zlibSync } from "fflate";
 import type { PDFRawStream } from "pdf-lib";
 import { PDFArray, PDFDict, PDFDocument, PDFName } from "pdf-lib";
 
-/** A way to draw a decision wrongly: pages are changed as text, or the document as a whole. */
-export type Spoiling = {
+/** A deliberate layout defect, applied to each page's content stream or to the whole document. */
+export type Corruption = {
   readonly content?: (content: string) => string;
   readonly document?: (document: PDFDocument) => void;
 };
 
-const before = (operators: string): Spoiling => ({
+const prependOperators = (operators: string): Corruption => ({
   content: (content) => `${operators} ${content}`,
 });
 
-/** Ways to break what the decree asks for, each of which its measures must notice. */
-export const spoilings = {
-  smaller: before("0.7 0 0 0.7 0 0 cm"),
-  "up and to the right": before("1 0 0 1 60 60 cm"),
-  "down and to the left": before("1 0 0 1 -130 -80 cm"),
-  "with loose letters": before("0.6 Tc"),
-  slanting: before("1 0.05 0 1 0 0 cm"),
+/** Deliberate violations of Decree 30/2020 that the layout checks must detect. */
+export const corruptions = {
+  smaller: prependOperators("0.7 0 0 0.7 0 0 cm"),
+  "up and to the right": prependOperators("1 0 0 1 60 60 cm"),
+  "down and to the left": prependOperators("1 0 0 1 -130 -80 cm"),
+  "with loose letters": prependOperators("0.6 Tc"),
+  slanting: prependOperators("1 0.05 0 1 0 0 cm"),
   "crossed out": { content: (content) => `${content} 0 g 0 0 600 850 re f` },
   "with longer rules": {
     content: (content) =>
@@ -29,11 +29,11 @@ export const spoilings = {
   },
   "with another cut": {
     document: ({ context }) => {
-      for (const [, each] of context.enumerateIndirectObjects()) {
-        if (!(each instanceof PDFDict)) continue;
+      for (const [, entry] of context.enumerateIndirectObjects()) {
+        if (!(entry instanceof PDFDict)) continue;
         for (const key of ["BaseFont", "FontName"].map((name) => PDFName.of(name))) {
-          const name = each.get(key);
-          if (name instanceof PDFName) each.set(key, PDFName.of(`${name.decodeText()}-other`));
+          const name = entry.get(key);
+          if (name instanceof PDFName) entry.set(key, PDFName.of(`${name.decodeText()}-other`));
         }
       }
     },
@@ -43,12 +43,15 @@ export const spoilings = {
       for (const page of document.getPages()) page.setMediaBox(0, 0, 560, 800);
     },
   },
-} as const satisfies Record<string, Spoiling>;
+} as const satisfies Record<string, Corruption>;
 
-/** The file drawn wrongly. */
-export const spoiledDecision = async (pdf: Uint8Array, spoiling: Spoiling): Promise<Uint8Array> => {
+/** Returns a copy of a PDF with a layout defect applied. */
+export const corruptDecision = async (
+  pdf: Uint8Array,
+  corruption: Corruption,
+): Promise<Uint8Array> => {
   const document = await PDFDocument.load(pdf, { updateMetadata: false });
-  const { content, document: change } = spoiling;
+  const { content, document: change } = corruption;
   change?.(document);
   for (const { node } of document.getPages()) {
     if (!content) continue;

@@ -4,10 +4,13 @@ import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
 import { councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
 import { sampleCertificates } from "./sample-certificates.ts";
-import { sampleNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
+import { sampleReturnNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
 import { flagDecision, medalDecision } from "./sample-papers.ts";
 
-/** One sample of every kind of paper; a new template gets a row here and with it the tests of all papers. */
+/**
+ * Renders one sample of each document template. Add a new template here to include it in the shared
+ * PDF tests.
+ */
 export const templates: Readonly<Record<string, () => Promise<Uint8Array>>> = {
   "decision-flag": () => drawDecision(flagDecision()),
   "decision-draft": () => drawDecision(flagDecision({ mode: "draft", number: null, date: null })),
@@ -17,5 +20,5 @@ export const templates: Readonly<Record<string, () => Promise<Uint8Array>>> = {
   "minutes-cluster": () => drawMinutes(tiedMinutes()),
   submission: () => drawLetter(sampleSubmission()),
   "achievement-report": () => drawLetter(sampleReport()),
-  "return-notice": () => drawLetter(sampleNotice("province-review")),
+  "return-notice": () => drawLetter(sampleReturnNotice("province-review")),
 };

@@ -5,15 +5,15 @@ import { join } from "node:path";
 import { PDFDocument, PDFName } from "pdf-lib";
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { checkSignature } from "../../../../functions/adapters/signature/check-signature.ts";
+import { verifyPdfSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
-import { anAuthority } from "../../../support/an-authority.ts";
-import { signerOver } from "../../../support/signer-over.ts";
+import { aCertificateChain } from "../../../support/an-authority.ts";
+import { keyPairSigner } from "../../../support/signer-over.ts";
 import { flagDecision } from "../pdf/sample-papers.ts";
 
-const { own, middle } = anAuthority();
+const { own, middle } = aCertificateChain();
 const signing = {
-  signer: signerOver(own, [own, middle]),
+  signer: keyPairSigner(own, [own, middle]),
   at: "2023-01-08T03:04:05.000Z",
   reason: "Ban hành Quyết định số 05/QĐ-LMHTXVN",
   name: "Liên minh Hợp tác xã Việt Nam",
@@ -26,15 +26,15 @@ describe("a decision signed with the organisation's own certificate", () => {
     signed = await signPdf({ pdf: await drawDecision(flagDecision()), ...signing });
   });
 
-  it("keeps every letter of the name, and the chain", async () => {
-    const { signer, certificates } = await checkSignature(signed);
+  it("preserves the signer's name exactly and embeds the certificate chain", async () => {
+    const { signer, certificates } = await verifyPdfSignature(signed);
     expect(signer?.name).toBe("LIÊN MINH HỢP TÁC XÃ VIỆT NAM, “Đoàn kết” + Đổi mới");
     expect(certificates.map(({ raw }) => raw.toString("hex"))).toEqual(
       [own, middle].map(({ der }) => Buffer.from(der).toString("hex")),
     );
   });
 
-  it("allows signatures alone to be added", async () => {
+  it("sets DocMDP permissions that allow adding only signatures", async () => {
     const { catalog } = await PDFDocument.load(signed, { updateMetadata: false });
     const text = Buffer.from(signed).toString("latin1");
     expect(text.match(/\/TransformMethod \/DocMDP/gu)).toHaveLength(1);
@@ -45,13 +45,13 @@ describe("a decision signed with the organisation's own certificate", () => {
   it.runIf(hasPdfsig)("is accepted by pdfsig", () => {
     const folder = mkdtempSync(join(tmpdir(), "pdfsig-"));
     writeFileSync(join(folder, "signed.pdf"), signed);
-    const said = spawnSync("pdfsig", ["-nocert", join(folder, "signed.pdf")]).stdout.toString();
+    const stdout = spawnSync("pdfsig", ["-nocert", join(folder, "signed.pdf")]).stdout.toString();
     rmSync(folder, { recursive: true });
-    expect(said).toContain("Signature is Valid.");
-    expect(said).toContain("Total document signed");
+    expect(stdout).toContain("Signature is Valid.");
+    expect(stdout).toContain("Total document signed");
   });
 
-  it("is not whole when an addition shows other text over what was signed", async () => {
+  it("is not fully covered when an incremental update replaces the signed text", async () => {
     const document = await PDFDocument.load(Uint8Array.from(signed), {
       forIncrementalUpdate: true,
       updateMetadata: false,
@@ -62,11 +62,14 @@ describe("a decision signed with the organisation's own certificate", () => {
       useObjectStreams: false,
       updateFieldAppearances: false,
     });
-    expect(await checkSignature(shadowed)).toMatchObject({ valid: true, coversWholeFile: false });
+    expect(await verifyPdfSignature(shadowed)).toMatchObject({
+      valid: true,
+      coversWholeFile: false,
+    });
   });
 
-  it("is not whole when one byte follows the signature", async () => {
+  it("is not fully covered when one byte is appended", async () => {
     const longer = Buffer.concat([signed, Buffer.from("\n")]);
-    expect(await checkSignature(longer)).toMatchObject({ valid: true, coversWholeFile: false });
+    expect(await verifyPdfSignature(longer)).toMatchObject({ valid: true, coversWholeFile: false });
   });
 });

@@ -1,28 +1,31 @@
 import { utils, write, type WorkBook } from "@e965/xlsx";
 import { strToU8, zipSync } from "fflate";
 import { describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 
 const read = async (file: Uint8Array | string) => {
-  const outcome = await readTable(typeof file === "string" ? strToU8(file) : file);
+  const outcome = await readSpreadsheet(typeof file === "string" ? strToU8(file) : file);
   return outcome.outcome === "read" ? outcome.rows : outcome.outcome;
 };
 
-/** A file as another program writes it. */
-const saved = (book: WorkBook, options = {}): Uint8Array =>
+/** Writes a workbook with an independent library. */
+const writeXlsx = (book: WorkBook, options = {}): Uint8Array =>
   new Uint8Array(write(book, { type: "array", compression: true, ...options }) as ArrayBuffer);
 
-const bookOf = (cells: Record<string, unknown>, more: Partial<WorkBook> = {}): WorkBook => ({
+const buildWorkbook = (
+  cells: Record<string, unknown>,
+  overrides: Partial<WorkBook> = {},
+): WorkBook => ({
   SheetNames: ["Danh sách", "Khác"],
   Sheets: { "Danh sách": { "!ref": "A1:H20", ...cells }, Khác: utils.aoa_to_sheet([["khác"]]) },
-  ...more,
+  ...overrides,
 });
 
-describe("a table that somebody sends", () => {
-  it("is read as its reader sees it: formulas by their results, days and numbers as numbers", async () => {
-    const file = saved(
-      bookOf({
+describe("an uploaded spreadsheet", () => {
+  it("is read by value: formulas as their results, dates and numbers as numbers", async () => {
+    const file = writeXlsx(
+      buildWorkbook({
         A1: { t: "s", v: "Tên & “loại”" },
         C1: { t: "n", v: 46387, z: "dd/mm/yyyy" },
         B7: { t: "s", v: "HTX\nPô Kô", f: 'HYPERLINK("https://example.com","HTX")' },
@@ -36,7 +39,7 @@ describe("a table that somebody sends", () => {
     ]);
   });
 
-  it("comes back as it was written here, letters like those of a formula included", async () => {
+  it("round-trips through writeWorkbook, including special characters", async () => {
     const columns = ["Tên", "Số"];
     const rows = [
       ["Ưỡng <b> “&” 'a'", 12],
@@ -51,7 +54,7 @@ describe("a table that somebody sends", () => {
     ]);
   });
 
-  it("is read from text of three kinds", async () => {
+  it("is read from semicolon-separated, tab-separated and UTF-16 text", async () => {
     const rows = [
       { number: 1, cells: ["Tên", "Nơi"] },
       { number: 3, cells: ['HTX "A"; B', "Đắk\nLắk"] },
@@ -74,8 +77,11 @@ describe("a table that somebody sends", () => {
       "xl/s.xml": strToU8(xml),
     });
 
-  it("may have a million empty rows, and names of another kind", async () => {
-    const empty = Array.from({ length: 1_000_000 }, (_, at) => `<x:row r="${at + 2}" s="1"/>`);
+  it("may have a million empty rows and namespace-prefixed tags", async () => {
+    const empty = Array.from(
+      { length: 1_000_000 },
+      (_, index) => `<x:row r="${index + 2}" s="1"/>`,
+    );
     const first = '<x:row r="1"><x:c r="A1" t="str"><x:f>B1</x:f><x:v>a</x:v></x:c></x:row>';
     expect(await read(sheet(first + empty.join("")))).toEqual([{ number: 1, cells: ["a"] }]);
   });
@@ -88,7 +94,7 @@ describe("a table that somebody sends", () => {
     ["too-large", sheet("<row/>".repeat(3_000_000))],
     ["damaged", sheet(`<row ${"a".repeat(4_000_000)}`)],
     ["too-large", sheet("<row><c><v>1</v></c></row>".repeat(70_000))],
-  ] as const)("is refused as %s", async (outcome, file) => {
+  ] as const)("is rejected as %s", async (outcome, file) => {
     expect(await read(file)).toBe(outcome);
   });
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import type { Sheet } from "../../../../schemas/papers/workbook.ts";
 
-const dangerous = [
+const formulaInjections = [
   '=HYPERLINK("https://example.com","Bấm vào đây")',
   "+84 903 000 000",
   "-1+1",
@@ -15,16 +15,16 @@ const dangerous = [
   "＝1+1",
 ];
 
-const written = async (rows: Sheet["rows"]) => {
+const writeAndRead = async (rows: Sheet["rows"]) => {
   const bytes = await writeWorkbook({
     sheets: [{ name: "Luân phiên [1/2]", notes: ["Năm 2022"], columns: ["Tên", "Số"], rows }],
   });
   return { bytes, book: read(bytes, { cellFormula: true, cellNF: true }) };
 };
 
-describe("a workbook, read by another program", () => {
-  it("keeps Vietnamese letters and whole numbers", async () => {
-    const { book } = await written([["HTX nông nghiệp Công bằng Pô Kô, Đắk Lắk, ưỡng", 12]]);
+describe("a workbook read back by an independent library", () => {
+  it("preserves Vietnamese letters and integers", async () => {
+    const { book } = await writeAndRead([["HTX nông nghiệp Công bằng Pô Kô, Đắk Lắk, ưỡng", 12]]);
     const sheet = book.Sheets[book.SheetNames[0] ?? ""]!;
     expect(book.SheetNames).toEqual(["Luân phiên  1 2 "]);
     expect(utils.sheet_to_json(sheet, { header: 1, blankrows: true })).toEqual([
@@ -35,15 +35,15 @@ describe("a workbook, read by another program", () => {
     ]);
   });
 
-  it("has days by which it can be sorted, written as here", async () => {
-    const { book } = await written([[{ day: "2022-10-03" }, { day: "2024-02-29" }]]);
+  it("stores dates as sortable numbers formatted dd/mm/yyyy", async () => {
+    const { book } = await writeAndRead([[{ day: "2022-10-03" }, { day: "2024-02-29" }]]);
     const sheet = book.Sheets[book.SheetNames[0] ?? ""]!;
     expect(sheet["A4"]).toMatchObject({ t: "n", v: 44_837, w: "03/10/2022" });
     expect(sheet["B4"]).toMatchObject({ t: "n", w: "29/02/2024" });
   });
 
-  it.each(dangerous)("has a text and no formula where somebody is called %j", async (name) => {
-    const { bytes, book } = await written([[name, null]]);
+  it.each(formulaInjections)("writes the name %j as text, not as a formula", async (name) => {
+    const { bytes, book } = await writeAndRead([[name, null]]);
     const cell = book.Sheets[book.SheetNames[0] ?? ""]!["A4"] as Record<string, unknown>;
     expect(cell["f"]).toBeUndefined();
     expect(cell["t"]).toBe("s");
@@ -53,8 +53,8 @@ describe("a workbook, read by another program", () => {
     expect(parts.filter(([, part]) => /<f[ >]/.test(strFromU8(part)))).toEqual([]);
   });
 
-  it("leaves out what XML cannot hold, so that the file opens", async () => {
-    const { book } = await written([["một\u0000\u0008hai", 1]]);
+  it("strips characters that are invalid in XML", async () => {
+    const { book } = await writeAndRead([["một\u0000\u0008hai", 1]]);
     const sheet = book.Sheets[book.SheetNames[0] ?? ""]!;
     expect((sheet["A4"] as { v: string }).v).toBe("mộthai");
   });

@@ -1,71 +1,81 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { askAlliances } from "../../../../functions/campaigns/ask-alliances.ts";
+import { buildPledgeInvitations } from "../../../../functions/campaigns/ask-alliances.ts";
 import { admitLate } from "../../../../functions/campaigns/late/admit-late.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
-import { hindrances } from "../../../../functions/nominations/submit-dossier.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import { loadSubmissionBlockers } from "../../../../functions/nominations/submit-dossier.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
-import { aCampaign, registering } from "../a-campaign.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
+import { setUpCampaign, registrationForm } from "../a-campaign.ts";
 
-let world: StoredWorld;
+let deps: StoredFixture;
 beforeEach(async () => {
-  world = await storedWorld();
+  deps = await storedFixture();
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 const start = async (fields: Readonly<Record<string, string>> = {}) => {
   const form = new URLSearchParams(fields);
   const method = form.size > 0 ? "POST" : "GET";
-  return pageOf(await startNomination(world)(visitBy(signedIn("hoa"), { method, form })));
+  return parsePage(
+    await startNomination(deps)(aSignedInRequest(signedInAs("hoa"), { method, form })),
+  );
 };
-const flag = (number: number, more: Readonly<Record<string, string>> = {}) =>
-  start({ id: anId("n", number), season: "nam-2022", award: "FLAG_VCA", who: "unit", ...more });
-const look = async (id: string) =>
-  pageOf(await showNomination(world)(visitBy(signedIn("hoa"), { params: { id } })));
+const nominateForFlag = (number: number, overrides: Readonly<Record<string, string>> = {}) =>
+  start({
+    id: anId("n", number),
+    season: "nam-2022",
+    award: "FLAG_VCA",
+    who: "unit",
+    ...overrides,
+  });
+const showPage = async (id: string) =>
+  parsePage(await showNomination(deps)(aSignedInRequest(signedInAs("hoa"), { params: { id } })));
 
-describe("a season whose campaign could be registered for", () => {
-  it("takes the year's titles only from units that have pledged, and says what to do", async () => {
-    expect((await flag(1)).status).toBe(303);
-    const { year, register } = await aCampaign(world);
-    const there = `/campaigns/${year.id}/units/htx-po-ko`;
+describe("a season whose campaign has a registration", () => {
+  it("accepts nominations for annual titles only from units that have pledged, and explains how to pledge", async () => {
+    expect((await nominateForFlag(1)).status).toBe(303);
+    const { year, register } = await setUpCampaign(deps);
+    const registrationPath = `/campaigns/${year.id}/units/htx-po-ko`;
     const first = await start();
-    expect(first.links.map(({ href }) => href)).toContain(there);
+    expect(first.links.map(({ href }) => href)).toContain(registrationPath);
     expect(first.links.filter(({ href }) => href.includes("nam-2022&award=FLAG"))).toEqual([]);
-    expect((await flag(2)).alerts.join()).toContain("chưa ký giao ước thi đua năm 2022");
-    const draft = await world.nominations.find(anId("n", 1));
-    expect((await hindrances(world, draft!)).obstacles).toMatchObject([{ kind: "not-pledged" }]);
-    const begun = await look(draft!.id);
-    expect(begun.text).toContain("chỉ nộp được khi đơn vị đã ký giao ước");
-    expect(begun.links.map(({ href }) => href)).toContain(there);
-    // What is not given each year, or for something else than the year.
-    expect((await flag(3, { award: "MERIT_CHAIR" })).status).toBe(303);
-    expect((await flag(4, { season: "dot-xuat" })).status).toBe(303);
-    await register("hoa", "htx-po-ko", registering);
-    expect((await flag(2)).status).toBe(303);
-    expect((await hindrances(world, draft!)).obstacles).toEqual([]);
-    expect((await look(draft!.id)).text).not.toContain("chỉ nộp được khi");
+    expect((await nominateForFlag(2)).alerts.join()).toContain("chưa ký giao ước thi đua năm 2022");
+    const draft = await deps.nominations.find(anId("n", 1));
+    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toMatchObject([
+      { kind: "not-pledged" },
+    ]);
+    const draftPage = await showPage(draft!.id);
+    expect(draftPage.text).toContain("chỉ nộp được khi đơn vị đã ký giao ước");
+    expect(draftPage.links.map(({ href }) => href)).toContain(registrationPath);
+    // Awards that are not annual titles, and ad hoc seasons, need no pledge.
+    expect((await nominateForFlag(3, { award: "MERIT_CHAIR" })).status).toBe(303);
+    expect((await nominateForFlag(4, { season: "dot-xuat" })).status).toBe(303);
+    await register("hoa", "htx-po-ko", registrationForm);
+    expect((await nominateForFlag(2)).status).toBe(303);
+    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toEqual([]);
+    expect((await showPage(draft!.id)).text).not.toContain("chỉ nộp được khi");
   });
 
-  it("takes them from one that the desk admits late, for a reason that is shown", async () => {
-    const { year, register, pledgeOf } = await aCampaign(world);
-    world.setNow("2022-10-10T03:00:00.000Z");
-    expect((await flag(1)).alerts.join()).toContain("hết ngày 28/02/2022");
-    expect((await register("hoa", "htx-po-ko", registering)).status).toBe(409);
-    const admit = async (more: Readonly<Record<string, string>>, who = "desk") =>
-      pageOf(
-        await admitLate(world)(
-          visitBy(signedIn(who), {
+  it("accepts nominations from a unit that the desk admits late, and shows the reason", async () => {
+    const { year, register, findPledge } = await setUpCampaign(deps);
+    deps.setNow("2022-10-10T03:00:00.000Z");
+    expect((await nominateForFlag(1)).alerts.join()).toContain("hết ngày 28/02/2022");
+    expect((await register("hoa", "htx-po-ko", registrationForm)).status).toBe(409);
+    const admit = async (overrides: Readonly<Record<string, string>>, who = "desk") =>
+      parsePage(
+        await admitLate(deps)(
+          aSignedInRequest(signedInAs(who), {
             method: "POST",
             params: { campaign: year.id },
             form: new URLSearchParams({
               q: "po ko",
               unit: "htx-po-ko",
               reason: "Bão lụt",
-              ...more,
+              ...overrides,
             }),
           }),
         ),
@@ -74,21 +84,25 @@ describe("a season whose campaign could be registered for", () => {
     await expect(admit({}, "lan")).rejects.toMatchObject({ name: "Forbidden" });
     expect((await admit({})).status).toBe(303);
     expect((await admit({ reason: "Khác" })).status).toBe(303);
-    expect(world.mails.filter(({ kind }) => kind === "pledge-admitted")).toHaveLength(1);
-    expect((await flag(1)).alerts.join()).toContain("được đăng ký thi đua năm 2022 muộn");
+    expect(deps.mails.filter(({ kind }) => kind === "pledge-admitted")).toHaveLength(1);
+    expect((await nominateForFlag(1)).alerts.join()).toContain(
+      "được đăng ký thi đua năm 2022 muộn",
+    );
     expect((await register("hoa", "htx-po-ko")).text).toContain("Bão lụt");
-    await register("hoa", "htx-po-ko", registering);
-    await register("hoa", "htx-po-ko", { ...registering, "figure-0": "1" });
-    expect(await pledgeOf("htx-po-ko")).toMatchObject({
+    await register("hoa", "htx-po-ko", registrationForm);
+    await register("hoa", "htx-po-ko", { ...registrationForm, "figure-0": "1" });
+    expect(await findPledge("htx-po-ko")).toMatchObject({
       late: { reason: "Bão lụt", by: "Nguyễn Thị Sổ" },
       targets: [{ figure: 2500 }],
     });
-    expect((await flag(1)).status).toBe(303);
+    expect((await nominateForFlag(1)).status).toBe(303);
   });
 });
 
-it("alliances that have signed are not asked again", async () => {
-  const { year, byLink } = await aCampaign(world);
-  await byLink("an-kon-tum", registering);
-  expect(await askAlliances(world)(year, { name: "d20220224", again: true })).toHaveLength(4);
+it("does not remind alliances that have already signed", async () => {
+  const { year, byLink } = await setUpCampaign(deps);
+  await byLink("an-kon-tum", registrationForm);
+  expect(await buildPledgeInvitations(deps)(year, { name: "d20220224", again: true })).toHaveLength(
+    4,
+  );
 });

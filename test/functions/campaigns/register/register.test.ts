@@ -1,40 +1,42 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadRegistered } from "../../../../functions/campaigns/registered/download-registered.ts";
 import { showRegistered } from "../../../../functions/campaigns/registered/show-registered.ts";
-import { readRegistration } from "../../../../functions/campaigns/register/register.rules.ts";
+import { parsePledgeForm } from "../../../../functions/campaigns/register/register.rules.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { visitBy } from "../../../support/a-request.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
-import { aCampaign, registering } from "../a-campaign.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
+import { setUpCampaign, registrationForm } from "../a-campaign.ts";
 
-let world: StoredWorld;
-let campaign: Awaited<ReturnType<typeof aCampaign>>;
+let deps: StoredFixture;
+let campaign: Awaited<ReturnType<typeof setUpCampaign>>;
 beforeEach(async () => {
-  world = await storedWorld();
-  campaign = await aCampaign(world);
+  deps = await storedFixture();
+  campaign = await setUpCampaign(deps);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-const look = async (who: string, query = "") =>
-  pageOf(
-    await showRegistered(world)(visitBy(signedIn(who), { query: new URLSearchParams(query) })),
+const showList = async (who: string, query = "") =>
+  parsePage(
+    await showRegistered(deps)(
+      aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) }),
+    ),
   );
 
 describe("registering for a campaign", () => {
-  it("is one form and one button, by a mailed link, and counts once", async () => {
-    const asked = await campaign.byLink("an-kon-tum");
-    expect(asked.buttons).toEqual(["Ký giao ước thi đua"]);
-    expect(asked.text).toContain("Cam kết.");
+  it("registers through an emailed link with a single form, and counts a resubmission once", async () => {
+    const formPage = await campaign.byLink("an-kon-tum");
+    expect(formPage.buttons).toEqual(["Ký giao ước thi đua"]);
+    expect(formPage.text).toContain("Cam kết.");
     for (let time = 0; time < 2; time += 1) {
-      expect((await campaign.byLink("an-kon-tum", registering)).status).toBe(303);
-      world.setNow("2022-01-10T03:00:00.000Z");
+      expect((await campaign.byLink("an-kon-tum", registrationForm)).status).toBe(303);
+      deps.setNow("2022-01-10T03:00:00.000Z");
     }
-    expect(await campaign.pledgeOf("lm-kon-tum")).toMatchObject({
+    expect(await campaign.findPledge("lm-kon-tum")).toMatchObject({
       titles: ["FLAG_VCA"],
       version: 1,
       allianceId: "lm-kon-tum",
@@ -42,55 +44,62 @@ describe("registering for a campaign", () => {
       signed: { name: "An kon-tum", position: "Giám đốc", at: "2022-01-10T02:00:00.000Z" },
     });
     expect((await campaign.byLink("an-kon-tum")).text).toContain("2.500 triệu đồng");
-    expect(await world.registry.pledgeSums(campaign.year)).toEqual([
+    expect(await deps.registry.listPledgeSums(campaign.year)).toEqual([
       { allianceId: "lm-kon-tum", pledged: 1 },
     ]);
   });
 
-  it("leads a cooperative there from its own page, and lets it change until the last day", async () => {
-    const home = async () => pageOf(await listNominations(world)(visitBy(signedIn("hoa"))));
-    const there = `/campaigns/${campaign.year.id}/units/htx-po-ko`;
-    expect((await home()).links).toContainEqual({ text: "Đăng ký thi đua", href: there });
-    await campaign.register("hoa", "htx-po-ko", registering);
+  it("links a cooperative to the form from its home page, and allows changes until the deadline", async () => {
+    const home = async () =>
+      parsePage(await listNominations(deps)(aSignedInRequest(signedInAs("hoa"))));
+    const registrationPath = `/campaigns/${campaign.year.id}/units/htx-po-ko`;
+    expect((await home()).links).toContainEqual({
+      text: "Đăng ký thi đua",
+      href: registrationPath,
+    });
+    await campaign.register("hoa", "htx-po-ko", registrationForm);
     expect((await home()).links).toContainEqual({
       text: "Đã đăng ký thi đua năm 2022: HTX Pô Kô",
-      href: there,
+      href: registrationPath,
     });
     const again = await campaign.register("hoa", "htx-po-ko", undefined, "edit=yes");
     expect(parse(again.html).getElementById("figure-0")?.getAttribute("value")).toBe("2.500");
-    await campaign.register("hoa", "htx-po-ko", { ...registering, "figure-0": "3.000,5" });
-    world.setNow("2022-02-28T17:00:00.000Z");
-    const late = await campaign.register("hoa", "htx-po-ko", { ...registering, "figure-0": "1" });
+    await campaign.register("hoa", "htx-po-ko", { ...registrationForm, "figure-0": "3.000,5" });
+    deps.setNow("2022-02-28T17:00:00.000Z");
+    const late = await campaign.register("hoa", "htx-po-ko", {
+      ...registrationForm,
+      "figure-0": "1",
+    });
     expect(late.text).toContain("3.000,5 triệu đồng");
     expect(late.buttons).toEqual([]);
-    expect((await campaign.pledgeOf("htx-po-ko"))!.targets[0]!.figure).toBe(3000.5);
+    expect((await campaign.findPledge("htx-po-ko"))!.targets[0]!.figure).toBe(3000.5);
   });
 
-  it("queries an ambiguous figure at its field, and signs nothing", async () => {
-    const page = await campaign.byLink("an-kon-tum", { ...registering, "figure-0": "1,500" });
+  it("shows a field error for an ambiguous figure and signs nothing", async () => {
+    const page = await campaign.byLink("an-kon-tum", { ...registrationForm, "figure-0": "1,500" });
     expect(page.status).toBe(422);
     expect(parse(page.html).getElementById("figure-0-error")?.textContent).toContain("“1500”");
-    expect(await campaign.pledgeOf("lm-kon-tum")).toBeUndefined();
+    expect(await campaign.findPledge("lm-kon-tum")).toBeUndefined();
   });
 
-  it("signs a prefilled form only when its box is ticked", async () => {
-    const prefilled = { ...registering, consentAsked: "yes" };
+  it("signs a prefilled form only when the consent box is ticked", async () => {
+    const prefilled = { ...registrationForm, consentAsked: "yes" };
     const page = await campaign.byLink("an-kon-tum", prefilled);
     expect([page.status, page.html]).toEqual([422, expect.stringContaining('value="Giám đốc"')]);
-    expect(await campaign.pledgeOf("lm-kon-tum")).toBeUndefined();
+    expect(await campaign.findPledge("lm-kon-tum")).toBeUndefined();
     expect((await campaign.byLink("an-kon-tum", { ...prefilled, consent: "yes" })).status).toBe(
       303,
     );
   });
 
-  it("is for the unit's own people", async () => {
-    await expect(campaign.register("khac", "htx-po-ko", registering)).rejects.toMatchObject({
+  it("is hidden from users of other units", async () => {
+    await expect(campaign.register("khac", "htx-po-ko", registrationForm)).rejects.toMatchObject({
       name: "NotFound",
     });
   });
 
-  it("says at its field what is missing, and keeps what was typed", async () => {
-    const wrong = { ...registering, titles: "", position: "", "figure-0": "nhiều" };
+  it("shows field errors for missing values and preserves the form input", async () => {
+    const wrong = { ...registrationForm, titles: "", position: "", "figure-0": "nhiều" };
     const page = await campaign.register("hoa", "htx-po-ko", wrong);
     expect(page.status).toBe(422);
     expect(
@@ -108,34 +117,36 @@ describe("registering for a campaign", () => {
     ["12.5", 12.5],
     ["0", 0],
     ["12 tỷ", 12_000],
-  ])("reads %s as people write it", (figure, value) => {
-    const typed = { titles: ["FLAG_VCA"], position: "Giám đốc" };
+  ])("parses the figure %s", (figure, value) => {
+    const formInput = { titles: ["FLAG_VCA"], position: "Giám đốc" };
     const targets = [{ name: "Doanh thu", unit: "triệu đồng", figure }];
-    expect(readRegistration({ ...typed, targets })).toMatchObject({
+    expect(parsePledgeForm({ ...formInput, targets })).toMatchObject({
       registered: { targets: [{ figure: value }] },
     });
   });
 });
 
-describe("who has registered", () => {
-  it("is shown to a reviewer for the own province, and to the desk for all", async () => {
-    await campaign.register("hoa", "htx-po-ko", registering);
-    await campaign.byLink("an-gia-lai", registering);
-    expect((await look("lan")).text).toContain("HTX Pô Kô");
-    expect((await look("binh")).text).not.toContain("HTX Pô Kô");
-    await expect(look("binh", "alliance=lm-kon-tum")).rejects.toMatchObject({ name: "NotFound" });
-    const all = parse((await look("desk")).html).querySelectorAll("tfoot td");
+describe("the list of registered units", () => {
+  it("shows reviewers their own province and the desk all provinces", async () => {
+    await campaign.register("hoa", "htx-po-ko", registrationForm);
+    await campaign.byLink("an-gia-lai", registrationForm);
+    expect((await showList("lan")).text).toContain("HTX Pô Kô");
+    expect((await showList("binh")).text).not.toContain("HTX Pô Kô");
+    await expect(showList("binh", "alliance=lm-kon-tum")).rejects.toMatchObject({
+      name: "NotFound",
+    });
+    const all = parse((await showList("desk")).html).querySelectorAll("tfoot td");
     expect(all.map((cell) => cell.textContent)).toEqual(["1", "2"]);
-    expect((await look("desk", "alliance=lm-kon-tum")).text).toContain("HTX Pô Kô");
-    await expect(look("hoa")).rejects.toMatchObject({ name: "Forbidden" });
+    expect((await showList("desk", "alliance=lm-kon-tum")).text).toContain("HTX Pô Kô");
+    await expect(showList("hoa")).rejects.toMatchObject({ name: "Forbidden" });
   });
 
-  it("comes as a spreadsheet, too", async () => {
-    await campaign.register("hoa", "htx-po-ko", registering);
-    const reply = await downloadRegistered({ ...world, makeWorkbook: writeWorkbook })(
-      visitBy(signedIn("lan")),
+  it("can be downloaded as a spreadsheet", async () => {
+    await campaign.register("hoa", "htx-po-ko", registrationForm);
+    const reply = await downloadRegistered({ ...deps, makeWorkbook: writeWorkbook })(
+      aSignedInRequest(signedInAs("lan")),
     );
-    const table = readTable(reply.body as Uint8Array);
+    const table = readSpreadsheet(reply.body as Uint8Array);
     expect(JSON.stringify(await table)).toContain("HTX Pô Kô");
   });
 });

@@ -1,116 +1,116 @@
-import type { Run } from "../../../../functions/ports/workflows.ts";
+import type { ExecutionRef } from "../../../../functions/ports/workflows.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { gatherDecision } from "../../../../functions/decisions/draft/draft-decision.ts";
+import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
 import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
-import { undecidedFrom } from "../../../../functions/decisions/draft/undecided-from.ts";
-import { endDecision } from "../../../../functions/decisions/end-decision.ts";
+import { loadUndecidedNominations } from "../../../../functions/decisions/draft/undecided-from.ts";
+import { cancelUnsignedDecision } from "../../../../functions/decisions/end-decision.ts";
 import { showDecision } from "../../../../functions/decisions/follow/show-decision.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { approveDecision } from "../../../../functions/decisions/sign/approve-decision.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
-import { healDecisions } from "../../../../functions/desk/sweep/heal.ts";
-import { aViewer, aVisit, visitBy } from "../../../support/a-request.ts";
+import { reconcileDecisions } from "../../../../functions/desk/sweep/heal.ts";
+import { aViewer, aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { anApproval, decisionWorld } from "../decision-fixture.ts";
+import { anApproval, decisionFixture } from "../decision-fixture.ts";
 
 const at = "2022-11-10T03:00:00.000Z";
 const byDesk = { at, why: "by-desk", reason: "Nhầm đợt", by: { kind: "system" } } as const;
 const approval = anApproval(at);
 
 describe("cancelling a decision", () => {
-  let world: Awaited<ReturnType<typeof decisionWorld>>;
+  let deps: Awaited<ReturnType<typeof decisionFixture>>;
   beforeAll(async () => {
-    world = await decisionWorld();
+    deps = await decisionFixture();
   });
-  afterAll(() => world.close());
+  afterAll(() => deps.close());
 
-  const waiting = async () => {
-    const nomination = await world.nominate();
-    const { id } = await world.draft([nomination]);
-    await requestSignature(world)({ decisionId: id, taskToken: `token of ${id}` });
+  const createWaitingDecision = async () => {
+    const nomination = await deps.nominate();
+    const { id } = await deps.draft([nomination]);
+    await requestSignature(deps)({ decisionId: id, taskToken: `token of ${id}` });
     return { id, nomination };
   };
-  const cancel = (id: string) => endDecision(world)(id, byDesk);
+  const cancel = (id: string) => cancelUnsignedDecision(deps)(id, byDesk);
 
-  it("ends its workflow and its link, keeps why, and a repeat changes nothing", async () => {
-    const { id } = await waiting();
-    const token = world.signToken();
+  it("ends the workflow, invalidates the link, stores the reason and is idempotent", async () => {
+    const { id } = await createWaitingDecision();
+    const token = deps.signToken();
     expect([await cancel(id), await cancel(id)]).toEqual(["cancelled", "already"]);
-    expect(await world.found(id)).toMatchObject({ state: "cancelled", cancelled: byDesk });
-    const told = { token: `token of ${id}`, result: { outcome: "cancelled" } };
-    expect(world.resumed).toContainEqual(told);
-    const page = await signDecision(world)({ ...aVisit(), token });
+    expect(await deps.getDecision(id)).toMatchObject({ state: "cancelled", cancelled: byDesk });
+    const resumption = { token: `token of ${id}`, result: { outcome: "cancelled" } };
+    expect(deps.resumed).toContainEqual(resumption);
+    const page = await signDecision(deps)({ ...aPageRequest(), token });
     expect([page.status, String(page.body)]).toEqual([
       410,
       expect.stringContaining("Việc này đã được hủy"),
     ]);
-    await expect(issueDecision(world)({ decisionId: id })).rejects.toThrow("not signed");
+    await expect(issueDecision(deps)({ decisionId: id })).rejects.toThrow("not signed");
     const late = { decisionId: id, taskToken: "later" };
-    expect(await requestSignature(world)(late)).toEqual({ parked: false });
-    expect(world.resumed.at(-1)).toEqual({ token: "later", result: { outcome: "cancelled" } });
+    expect(await requestSignature(deps)(late)).toEqual({ parked: false });
+    expect(deps.resumed.at(-1)).toEqual({ token: "later", result: { outcome: "cancelled" } });
   });
 
-  it("stays in the desk's list of the season, with the reason and a way to it", async () => {
-    const { id, nomination } = await waiting();
+  it("keeps the decision in the desk's season list, with the reason and a link", async () => {
+    const { id, nomination } = await createWaitingDecision();
     const viewer = aViewer("desk");
     const list = async () => {
       const query = new URLSearchParams({ season: nomination.seasonId });
-      const visit = aVisit({ path: "/decisions", query }, viewer);
-      const { body } = await listDecisions(world)({ ...visit, viewer });
+      const request = aPageRequest({ path: "/decisions", query }, viewer);
+      const { body } = await listDecisions(deps)({ ...request, viewer });
       return parse(String(body)).querySelector("#cancelled ~ table")?.innerHTML ?? "";
     };
     expect(await list()).not.toContain(id);
     await cancel(id);
     expect(await list()).toContain(`/decisions/${id}`);
     expect(await list()).toContain("Nhầm đợt");
-    const { body } = await showDecision(world)(visitBy(viewer, { params: { id } }));
+    const { body } = await showDecision(deps)(aSignedInRequest(viewer, { params: { id } }));
     expect(String(body)).toContain(`href="/decisions?season=${nomination.seasonId}"`);
   });
 
-  it("loses against a signature of the same moment, or wins; never both", async () => {
-    const { id } = await waiting();
-    const drafted = await world.found(id);
+  it("lets exactly one of a concurrent cancellation and signature succeed", async () => {
+    const { id } = await createWaitingDecision();
+    const drafted = await deps.getDecision(id);
     const [cancelled, signed] = await Promise.all([
       cancel(id),
-      approveDecision(world)(drafted, approval).then(
+      approveDecision(deps)(drafted, approval).then(
         () => "recorded",
         () => "refused",
       ),
     ]);
-    const { state } = await world.found(id);
+    const { state } = await deps.getDecision(id);
     expect([
       ["cancelled", "refused", "cancelled"],
       ["signed", "recorded", "approved"],
     ]).toContainEqual([cancelled, signed, state]);
   });
 
-  it("comes to the same end, whatever call fails once", async () => {
+  it("reaches the same state when any single call fails", async () => {
     const faults = await withEveryFault(
-      world,
-      waiting,
-      (faulty, { id }) => endDecision(faulty)(id, byDesk),
+      deps,
+      createWaitingDecision,
+      (faulty, { id }) => cancelUnsignedDecision(faulty)(id, byDesk),
       async ({ id }) => {
-        expect((await world.found(id)).state).toBe("cancelled");
-        const open = await world.decisions.unfinished();
+        expect((await deps.getDecision(id)).state).toBe("cancelled");
+        const open = await deps.decisions.listUnfinished();
         expect(open.map((one) => one.id)).not.toContain(id);
       },
     );
     expect(faults).toBeGreaterThan(5);
   });
 
-  it("frees what a council voted on for a new decision, which rests on the same vote", async () => {
+  it("releases council-approved nominations for a new decision based on the same vote", async () => {
     const route = (["council-vote", "decision"] as const).map((name) => ({
       name,
       secondsToAnswer: 1,
     }));
-    const voted = await world.nominate({ route, current: 1, decisionId: anId("d", 900) });
+    const voted = await deps.nominate({ route, current: 1, decisionId: anId("d", 900) });
     const { nominee, province } = voted;
-    await startDecision(world)({
+    await startDecision(deps)({
       id: anId("d", 900),
       seasonId: "dot-xuat",
       award: "FLAG_VCA",
@@ -118,11 +118,13 @@ describe("cancelling a decision", () => {
       tallyDigest: "a".repeat(64),
       awardees: [{ nominationId: voted.id, nominee, organisationName: "HTX", province }],
     });
-    const own = async () =>
-      (await undecidedFrom(world)("dot-xuat")).items.find((one) => one.nomination.id === voted.id);
-    expect(await own()).toBeUndefined();
+    const findUndecided = async () =>
+      (await loadUndecidedNominations(deps)("dot-xuat")).items.find(
+        (one) => one.nomination.id === voted.id,
+      );
+    expect(await findUndecided()).toBeUndefined();
     await cancel(anId("d", 900));
-    expect((await own())?.before?.id).toBe(anId("d", 900));
+    expect((await findUndecided())?.before?.id).toBe(anId("d", 900));
 
     const again = {
       id: anId("d", 901),
@@ -132,66 +134,67 @@ describe("cancelling a decision", () => {
       before: anId("d", 900),
     };
     for (let time = 0; time < 2; time += 1) {
-      expect(await gatherDecision(world)(again)).toBe("drafted");
+      expect(await draftDecisionForGroup(deps)(again)).toBe("drafted");
     }
-    const drawn = await world.found(anId("d", 901));
-    expect(drawn).toMatchObject({ sessionId: anId("s", 9), tallyDigest: "a".repeat(64) });
-    expect(drawn.awardees.map(({ nominationId }) => nominationId)).toEqual([voted.id]);
-    expect(await own()).toBeUndefined();
+    const redrafted = await deps.getDecision(anId("d", 901));
+    expect(redrafted).toMatchObject({ sessionId: anId("s", 9), tallyDigest: "a".repeat(64) });
+    expect(redrafted.awardees.map(({ nominationId }) => nominationId)).toEqual([voted.id]);
+    expect(await findUndecided()).toBeUndefined();
   });
 
-  it("happens by itself when everybody on the list has withdrawn, and nobody is reminded", async () => {
-    const { id, nomination } = await waiting();
-    await world.withdraw(nomination);
-    const mails = world.mails.length;
-    expect(await escalateSignature(world)({ decisionId: id })).toMatchObject({
+  it("happens automatically, without a reminder, when all awardees have withdrawn", async () => {
+    const { id, nomination } = await createWaitingDecision();
+    await deps.withdraw(nomination);
+    const mails = deps.mails.length;
+    expect(await escalateSignature(deps)({ decisionId: id })).toMatchObject({
       outcome: "cancelled",
     });
-    expect(await world.found(id)).toMatchObject({ cancelled: { why: "nobody-left" } });
-    expect(world.mails).toHaveLength(mails);
+    expect(await deps.getDecision(id)).toMatchObject({ cancelled: { why: "nobody-left" } });
+    expect(deps.mails).toHaveLength(mails);
   });
 });
 
-describe("the sweep over decisions", () => {
-  let world: Awaited<ReturnType<typeof decisionWorld>>;
+describe("the decision recovery sweep", () => {
+  let deps: Awaited<ReturnType<typeof decisionFixture>>;
   beforeAll(async () => {
-    world = await decisionWorld();
+    deps = await decisionFixture();
   });
-  afterAll(() => world.close());
+  afterAll(() => deps.close());
 
-  const heal = (look: (run: number) => "running" | "ended" | "absent") => {
+  const setUpSweep = (getRunStatus: (run: number) => "running" | "ended" | "absent") => {
     const started: { id: string; run: number }[] = [];
     const executions = {
-      ...world.executions,
-      look: (_machine: string, { runs = 1 }: Run) => Promise.resolve(look(runs)),
-      startDecision: ({ id, runs = 1 }: Run) => {
+      ...deps.executions,
+      getStatus: (_machine: string, { runs = 1 }: ExecutionRef) =>
+        Promise.resolve(getRunStatus(runs)),
+      startDecision: ({ id, runs = 1 }: ExecutionRef) => {
         started.push({ id, run: runs });
         return Promise.resolve();
       },
     };
-    return { started, run: () => healDecisions({ ...world, executions })() };
+    return { started, run: () => reconcileDecisions({ ...deps, executions })() };
   };
 
-  it("starts anew what gave up before it was published, under a name of its own", async () => {
-    const { id } = await world.approved();
-    await issueDecision(world)({ decisionId: id });
-    const first = heal((run) => (run === 1 ? "ended" : "absent"));
+  it("restarts a workflow that failed before publication, under a new execution name", async () => {
+    const { id } = await deps.createApproved();
+    await issueDecision(deps)({ decisionId: id });
+    const first = setUpSweep((run) => (run === 1 ? "ended" : "absent"));
     expect([await first.run(), await first.run()]).toEqual([1, 1]);
     expect(first.started).toEqual([
       { id, run: 2 },
       { id, run: 2 },
     ]);
-    const second = heal((run) => (run < 3 ? "ended" : "running"));
+    const second = setUpSweep((run) => (run < 3 ? "ended" : "running"));
     expect([await second.run(), await second.run()]).toEqual([1, 0]);
     expect(second.started).toEqual([{ id, run: 3 }]);
   });
 
-  it("ends a decision that nobody is left for, and leaves a waiting one alone", async () => {
-    const [gone, stays] = [await world.nominate(), await world.nominate()];
-    const [empty, full] = [await world.draft([gone]), await world.draft([gone, stays])];
-    await world.withdraw(gone);
-    await heal(() => "running").run();
-    expect((await world.found(empty.id)).state).toBe("cancelled");
-    expect((await world.found(full.id)).state).toBe("waiting");
+  it("cancels a decision with no awardees left and leaves a waiting one unchanged", async () => {
+    const [withdrawn, remaining] = [await deps.nominate(), await deps.nominate()];
+    const [empty, full] = [await deps.draft([withdrawn]), await deps.draft([withdrawn, remaining])];
+    await deps.withdraw(withdrawn);
+    await setUpSweep(() => "running").run();
+    expect((await deps.getDecision(empty.id)).state).toBe("cancelled");
+    expect((await deps.getDecision(full.id)).state).toBe("waiting");
   });
 });

@@ -7,9 +7,9 @@ import { publishDecision } from "../../../../functions/decisions/issue/publish-d
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
-import { aViewer, aVisit } from "../../../support/a-request.ts";
-import { aWorld } from "../../../support/a-fixture.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { aViewer, aPageRequest } from "../../../support/a-request.ts";
+import { stubDeps } from "../../../support/a-fixture.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
 const officer: Viewer = {
   person: { id: "hoa", name: "Hoa", email: "hoa@quyanh.example" },
@@ -22,58 +22,60 @@ const stranger: Viewer = {
 const desk = aViewer("desk");
 
 describe("printing certificates", () => {
-  let world: Awaited<ReturnType<typeof decisionWorld>>;
+  let deps: Awaited<ReturnType<typeof decisionFixture>>;
   let decision: Decision;
   beforeAll(async () => {
-    world = await decisionWorld();
-    const { id } = await world.approved(2);
-    await issueDecision(world)({ decisionId: id });
-    await publishDecision(world)({ decisionId: id });
-    decision = await world.found(id);
+    deps = await decisionFixture();
+    const { id } = await deps.createApproved(2);
+    await issueDecision(deps)({ decisionId: id });
+    await publishDecision(deps)({ decisionId: id });
+    decision = await deps.getDecision(id);
     for (const { nominationId } of decision.awardees) {
-      const before = (await world.nominations.find(nominationId))!;
+      const before = (await deps.nominations.find(nominationId))!;
       const after = { ...before, state: "closed", ending: "decided" } as const;
-      await world.nominations.save({ before, after, events: [] });
+      await deps.nominations.save({ before, after, events: [] });
     }
   });
-  afterAll(() => world.close());
+  afterAll(() => deps.close());
 
-  const ask = (path: string, viewer: Viewer) =>
-    printCertificates({ ...world, drawCertificates })({
-      ...aVisit({ path, params: { id: path.split("/")[2] ?? "" } }, viewer),
+  const requestPdf = (path: string, viewer: Viewer) =>
+    printCertificates({ ...deps, drawCertificates })({
+      ...aPageRequest({ path, params: { id: path.split("/")[2] ?? "" } }, viewer),
       viewer,
     });
-  const pagesOf = ({ body }: Reply) => {
+  const extractPageTexts = ({ body }: Reply) => {
     const document = mupdf.Document.openDocument(Buffer.from(body), "application/pdf");
-    return Array.from({ length: document.countPages() }, (_, at) =>
-      document.loadPage(at).toStructuredText("preserve-whitespace").asText(),
+    return Array.from({ length: document.countPages() }, (_, index) =>
+      document.loadPage(index).toStructuredText("preserve-whitespace").asText(),
     );
   };
-  const own = (at: number) =>
-    `/nominations/${decision.awardees[at]?.nominationId ?? ""}/certificate.pdf`;
+  const certificatePath = (index: number) =>
+    `/nominations/${decision.awardees[index]?.nominationId ?? ""}/certificate.pdf`;
 
-  it("gives the officer the own one, by its place in the decision", async () => {
-    const reply = await ask(own(1), officer);
-    const [page = "", ...more] = pagesOf(reply);
-    expect(more).toEqual([]);
+  it("gives officers their own certificate, numbered by its position in the decision", async () => {
+    const reply = await requestPdf(certificatePath(1), officer);
+    const [page = "", ...otherPages] = extractPageTexts(reply);
+    expect(otherPages).toEqual([]);
     expect(page).toContain("CỜ THI ĐUA");
     expect(page).toContain(decision.awardees[1]?.nominee.name);
     expect(page).toContain("Số vào sổ vàng: 01.02/2022");
     expect(page).toContain("https://suyton.example/verify/1/2022");
     expect(reply.headers?.["content-disposition"]).toContain("co-thi-dua-01-02-2022.pdf");
-    const again = await ask(own(1), officer);
+    const again = await requestPdf(certificatePath(1), officer);
     expect(Buffer.compare(Buffer.from(reply.body), Buffer.from(again.body))).toBe(0);
   });
 
-  it("gives the desk all of them in one file", async () => {
-    const pages = pagesOf(await ask(`/decisions/${decision.id}/certificates.pdf`, desk));
+  it("gives the desk all certificates in one file", async () => {
+    const pages = extractPageTexts(
+      await requestPdf(`/decisions/${decision.id}/certificates.pdf`, desk),
+    );
     expect(pages).toHaveLength(2);
-    for (const [at, { nominee }] of decision.awardees.entries()) {
-      expect(pages[at]).toContain(nominee.name);
+    for (const [index, { nominee }] of decision.awardees.entries()) {
+      expect(pages[index]).toContain(nominee.name);
     }
   });
 
-  it("prints a name as it was mended, and nothing for an award that was taken back", async () => {
+  it("prints the corrected name and omits a revoked award", async () => {
     const [first, second] = decision.awardees;
     const amendment = {
       by: "d-00000000000000zz",
@@ -94,27 +96,29 @@ describe("printing certificates", () => {
     ];
     const decisions = { find: () => Promise.resolve({ ...decision, amendedBy }) };
     const print = (path: string, viewer: Viewer) =>
-      printCertificates(aWorld({ ...world, decisions, drawCertificates }))({
-        ...aVisit({ path, params: { id: path.split("/")[2] ?? "" } }, viewer),
+      printCertificates(stubDeps({ ...deps, decisions, drawCertificates }))({
+        ...aPageRequest({ path, params: { id: path.split("/")[2] ?? "" } }, viewer),
         viewer,
       });
-    const pages = pagesOf(await print(`/decisions/${decision.id}/certificates.pdf`, desk));
+    const pages = extractPageTexts(await print(`/decisions/${decision.id}/certificates.pdf`, desk));
     expect(pages).toHaveLength(1);
     expect(pages[0]).toContain("HTX Tên đã sửa");
     expect(pages[0]).toContain("Số vào sổ vàng: 01.02/2022");
-    await expect(print(own(0), officer)).rejects.toMatchObject({ name: "NotFound" });
+    await expect(print(certificatePath(0), officer)).rejects.toMatchObject({ name: "NotFound" });
   });
 
-  it("gives a stranger none, an officer not those of others, and nobody one that is not issued", async () => {
-    await expect(ask(own(0), stranger)).rejects.toMatchObject({ name: "NotFound" });
+  it("refuses outsiders, officers who request the full set, and unissued decisions", async () => {
+    await expect(requestPdf(certificatePath(0), stranger)).rejects.toMatchObject({
+      name: "NotFound",
+    });
     const all = `/decisions/${decision.id}/certificates.pdf`;
-    await expect(ask(all, officer)).rejects.toMatchObject({ name: "Forbidden" });
-    const waiting = await world.draft([await world.nominate()]);
+    await expect(requestPdf(all, officer)).rejects.toMatchObject({ name: "Forbidden" });
+    const waiting = await deps.draft([await deps.nominate()]);
     for (const id of [waiting.id, "d-0000000000000000", "nonsense"]) {
       const path = `/decisions/${id}/certificates.pdf`;
-      await expect(ask(path, desk)).rejects.toMatchObject({ name: "NotFound" });
+      await expect(requestPdf(path, desk)).rejects.toMatchObject({ name: "NotFound" });
     }
     const open = `/nominations/${waiting.awardees[0]?.nominationId ?? ""}/certificate.pdf`;
-    await expect(ask(open, officer)).rejects.toMatchObject({ name: "NotFound" });
+    await expect(requestPdf(open, officer)).rejects.toMatchObject({ name: "NotFound" });
   });
 });

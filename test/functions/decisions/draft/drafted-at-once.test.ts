@@ -1,20 +1,23 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { gatherDecision } from "../../../../functions/decisions/draft/draft-decision.ts";
+import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { draftDecisions } from "../../../../functions/decisions/draft/draft-decisions.ts";
 import { anId } from "../../../support/a-session.ts";
-import { atOnce } from "../../../support/at-once.ts";
-import { freezeNow } from "../../../support/freezing.ts";
-import type { StoredWorld } from "../../../support/stored-fixture.ts";
-import { agreeTo, voteWorld } from "../../votes/vote-fixture.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { runInterleavings } from "../../../support/at-once.ts";
+import { freezeAsDesk } from "../../../support/freezing.ts";
+import type { StoredFixture } from "../../../support/stored-fixture.ts";
+import { agreeTo, voteFixture } from "../../votes/vote-fixture.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
-const ways = 12;
-const all = (value: unknown) => Array.from({ length: ways }, () => value);
+const interleavings = 12;
+const forEveryRun = (value: unknown) => Array.from({ length: interleavings }, () => value);
 
-/** On whose list each nomination stands, and on whose it says that it does. */
-const listsOf = async (world: StoredWorld, seasonId: string, ids: readonly string[]) => {
-  const { items: decisions } = await world.decisions.ofSeasonFrom(seasonId, 100);
-  const found = await world.nominations.findMany(ids);
+/**
+ * Returns, for each nomination, the decision it points to (`says`) and the decisions that list it
+ * (`on`).
+ */
+const loadMemberships = async (deps: StoredFixture, seasonId: string, ids: readonly string[]) => {
+  const { items: decisions } = await deps.decisions.listPageBySeason(seasonId, 100);
+  const found = await deps.nominations.findMany(ids);
   return ids.map((id) => ({
     says: found.find((one) => one.id === id)?.decisionId,
     on: decisions.flatMap(({ id: list, awardees }) =>
@@ -23,82 +26,92 @@ const listsOf = async (world: StoredWorld, seasonId: string, ids: readonly strin
   }));
 };
 
-describe("decisions drawn up at the desk at once", () => {
-  let world: Awaited<ReturnType<typeof decisionWorld>>;
+describe("decisions drafted concurrently at the desk", () => {
+  let deps: Awaited<ReturnType<typeof decisionFixture>>;
   beforeEach(async () => {
-    world = await decisionWorld();
+    deps = await decisionFixture();
   });
-  afterEach(() => world.close());
+  afterEach(() => deps.close());
 
   const nominate = async () => [
-    (await world.nominate()).id,
-    (await world.nominate()).id,
-    (await world.nominate()).id,
+    (await deps.nominate()).id,
+    (await deps.nominate()).id,
+    (await deps.nominate()).id,
   ];
-  const gathering =
+  const gatherTask =
     (number: number) =>
-    (own: typeof world): Promise<unknown> =>
-      gatherDecision(own)({
+    (own: typeof deps): Promise<unknown> =>
+      draftDecisionForGroup(own)({
         id: anId("d", 900 + number),
         seasonId: "dot-xuat",
         award: "FLAG_VCA",
         actor: { kind: "system" },
       });
 
-  it("are one with everybody on it when the same form was sent twice", async () => {
-    const found = await atOnce(world, ways, nominate, [gathering(1), gathering(1)], (ids) =>
-      listsOf(world, "dot-xuat", ids),
+  it("become one decision with all nominations when the same form is submitted twice", async () => {
+    const found = await runInterleavings(
+      deps,
+      interleavings,
+      nominate,
+      [gatherTask(1), gatherTask(1)],
+      (ids) => loadMemberships(deps, "dot-xuat", ids),
     );
     const list = anId("d", 901);
-    expect(found).toEqual(all([1, 2, 3].map(() => ({ says: list, on: [list] }))));
+    expect(found).toEqual(forEveryRun([1, 2, 3].map(() => ({ says: list, on: [list] }))));
   });
 
-  it("have nobody in common when two people draw them up", async () => {
-    const found = await atOnce(world, ways, nominate, [gathering(1), gathering(2)], async (ids) => {
-      const lists = await listsOf(world, "dot-xuat", ids);
-      return lists.every(({ says, on }) => on.length === 1 && on[0] === says);
-    });
-    expect(found).toEqual(all(true));
+  it("share no nomination when two users draft them", async () => {
+    const found = await runInterleavings(
+      deps,
+      interleavings,
+      nominate,
+      [gatherTask(1), gatherTask(2)],
+      async (ids) => {
+        const lists = await loadMemberships(deps, "dot-xuat", ids);
+        return lists.every(({ says, on }) => on.length === 1 && on[0] === says);
+      },
+    );
+    expect(found).toEqual(forEveryRun(true));
   });
 });
 
-describe("the decisions of a council's vote", () => {
-  let world: Awaited<ReturnType<typeof voteWorld>>;
+describe("decisions drafted from a council's vote", () => {
+  let deps: Awaited<ReturnType<typeof voteFixture>>;
   beforeEach(async () => {
-    world = await voteWorld();
+    deps = await voteFixture();
   });
-  afterEach(() => world.close());
+  afterEach(() => deps.close());
 
   const sessionId = anId("s", 1);
-  const chosen = async () => {
+  const approveByVote = async () => {
     const route = (["council-vote", "decision"] as const).map((name) => ({
       name,
       secondsToAnswer: 1,
     }));
-    for (const [at, province] of ["kon-tum", "gia-lai"].entries())
-      await world.nominate(at + 1, province, { route });
-    await world.open(1, {}, "council");
-    await world.steps.invite({ sessionId, round: 1, taskToken: "parked" });
-    for (const { personId } of (await world.session(1)).electorate)
-      await world.cast(personId, agreeTo(1, 2));
-    world.setNow("2022-10-16T10:00:00.000Z");
-    await world.steps.tally({ sessionId, round: 1 });
-    await world.steps.announce({ sessionId });
+    for (const [index, province] of ["kon-tum", "gia-lai"].entries())
+      await deps.nominate(index + 1, province, { route });
+    await deps.open(1, {}, "council");
+    await deps.steps.invite({ sessionId, round: 1, taskToken: "parked" });
+    for (const { personId } of (await deps.loadSession(1)).electorate)
+      await deps.cast(personId, agreeTo(1, 2));
+    deps.setNow("2022-10-16T10:00:00.000Z");
+    await deps.steps.tally({ sessionId, round: 1 });
+    await deps.steps.announce({ sessionId });
     return [anId("n", 1), anId("n", 2)];
   };
-  const drafting = (own: typeof world) => draftDecisions(own)({ sessionId });
+  const draftTask = (own: typeof deps) => draftDecisions(own)({ sessionId });
 
-  it("put nobody on two lists who is frozen while they are drafted, by one try or two", async () => {
-    const found = await atOnce(
-      world,
-      ways,
-      chosen,
-      [drafting, drafting, (own, [first = ""]) => freezeNow(own, first)],
+  it("list each nomination once when one is frozen during two concurrent drafting attempts", async () => {
+    const found = await runInterleavings(
+      deps,
+      interleavings,
+      approveByVote,
+      [draftTask, draftTask, (deps, [first = ""]) => freezeAsDesk(deps, first)],
       async (ids) => {
-        const lists = await listsOf(world, "nam-2022", ids);
+        const lists = await loadMemberships(deps, "nam-2022", ids);
         return lists.every(({ says, on }) => on.length === 1 && on[0] === says);
       },
     );
-    expect(found).toEqual(all(true));
+    expect(found).toEqual(forEveryRun(true));
   });
 });

@@ -1,30 +1,36 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { remindSigner } from "../../../../functions/decisions/follow/remind-signer.ts";
 import { showDecision } from "../../../../functions/decisions/follow/show-decision.ts";
-import { aViewer, visitBy } from "../../../support/a-request.ts";
-import { pageOf } from "../../../support/page-reader.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { aViewer, aSignedInRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeAll(async () => {
-  world = await decisionWorld();
+  deps = await decisionFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-it("reminds the chairman once a day, and again when the mail came back", async () => {
-  const { id } = await world.draft([await world.nominate()]);
-  const press = async () => {
-    const form = new URLSearchParams({ form: String((await world.found(id)).version) });
-    const visit = visitBy(aViewer("desk"), { method: "POST", params: { id }, form });
-    return (await remindSigner(world)(visit)).headers?.["location"]?.split("=")[1];
+it("reminds the chairman once a day, and again after the email bounces", async () => {
+  const { id } = await deps.draft([await deps.nominate()]);
+  const pressRemind = async () => {
+    const form = new URLSearchParams({ form: String((await deps.getDecision(id)).version) });
+    const request = aSignedInRequest(aViewer("desk"), { method: "POST", params: { id }, form });
+    return (await remindSigner(deps)(request)).headers?.["location"]?.split("=")[1];
   };
-  const mails = () => world.mails.filter(({ kind }) => kind === "sign-asked");
-  expect([await press(), await press(), mails().length]).toEqual(["reminded", "before", 1]);
+  const mails = () => deps.mails.filter(({ kind }) => kind === "sign-asked");
+  expect([await pressRemind(), await pressRemind(), mails().length]).toEqual([
+    "reminded",
+    "before",
+    1,
+  ]);
   const query = new URLSearchParams({ said: "before" });
-  const page = await showDecision(world)(visitBy(aViewer("desk"), { params: { id }, query }));
-  expect(pageOf(page).text).toContain("Hôm nay đã nhắc rồi");
-  await world.mailRecords.bounced(mails()[0]!.id);
-  expect([await press(), mails().length]).toEqual(["reminded", 2]);
-  world.setNow("2022-11-11T03:00:00.000Z");
-  expect([await press(), mails().length]).toEqual(["reminded", 3]);
+  const page = await showDecision(deps)(
+    aSignedInRequest(aViewer("desk"), { params: { id }, query }),
+  );
+  expect(parsePage(page).text).toContain("Hôm nay đã nhắc rồi");
+  await deps.mailRecords.markBounced(mails()[0]!.id);
+  expect([await pressRemind(), mails().length]).toEqual(["reminded", 2]);
+  deps.setNow("2022-11-11T03:00:00.000Z");
+  expect([await pressRemind(), mails().length]).toEqual(["reminded", 3]);
 });

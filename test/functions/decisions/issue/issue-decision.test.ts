@@ -1,112 +1,112 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
-import { digestChains } from "../../../../functions/decisions/listed-nominations.ts";
-import { folderOf } from "../../../../functions/decisions/signed-file.ts";
+import { digestAuditChains } from "../../../../functions/decisions/listed-nominations.ts";
+import { decisionArchiveFolder } from "../../../../functions/decisions/signed-file.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
 describe("issuing a decision", () => {
-  let world: Awaited<ReturnType<typeof decisionWorld>>;
+  let deps: Awaited<ReturnType<typeof decisionFixture>>;
   beforeAll(async () => {
-    world = await decisionWorld();
+    deps = await decisionFixture();
   });
   beforeEach(() => {
-    world.setNow("2022-11-10T03:00:00.000Z");
+    deps.setNow("2022-11-10T03:00:00.000Z");
   });
-  afterAll(() => world.close());
+  afterAll(() => deps.close());
 
-  it("gives numbers without a gap or a duplicate to those issued at the same moment", async () => {
+  it("numbers concurrently issued decisions without gaps or duplicates", async () => {
     const drafts = [];
-    for (let one = 0; one < 8; one += 1) drafts.push(await world.approved());
+    for (let one = 0; one < 8; one += 1) drafts.push(await deps.createApproved());
     const ids = drafts.map(({ id }) => id);
-    // Each of them twice, as when a workflow repeats a step whose answer was lost.
-    const issue = (decisionId: string) => issueDecision(world)({ decisionId });
+    // Issue each one twice, as when a workflow retries a step whose response was lost.
+    const issue = (decisionId: string) => issueDecision(deps)({ decisionId });
     const outcomes = await Promise.allSettled([...ids, ...ids].map(issue));
     for (const outcome of outcomes) {
       if (outcome.status === "rejected")
         expect(outcome.reason).toMatchObject({ name: "StaleWrite" });
     }
     for (const id of ids) await issue(id);
-    const issued = await Promise.all(ids.map(world.found));
+    const issued = await Promise.all(ids.map(deps.getDecision));
     expect(issued.map(({ number }) => number).sort((one, two) => one! - two!)).toEqual([
       1, 2, 3, 4, 5, 6, 7, 8,
     ]);
     expect(issued.map(({ state }) => state)).toEqual(ids.map(() => "issued"));
-    expect(world.kept.size).toBe(8);
+    expect(deps.kept.size).toBe(8);
   });
 
-  it("issues once, whatever call fails once, before or after its work", async () => {
-    const { number: last = 0 } = (await world.decisions.byNumber(8, 2022)) ?? {};
-    const files = world.kept.size;
+  it("issues exactly once when any single call fails, before or after taking effect", async () => {
+    const { number: last = 0 } = (await deps.decisions.findByNumber(8, 2022)) ?? {};
+    const files = deps.kept.size;
     const faults = await withEveryFault(
-      world,
-      () => world.approved(2),
+      deps,
+      () => deps.createApproved(2),
       (faulty, { id }) => issueDecision(faulty)({ decisionId: id }),
       async ({ id }) => {
-        const { number = 0, file, state } = await world.found(id);
+        const { number = 0, file, state } = await deps.getDecision(id);
         expect([state, number]).toEqual(["issued", last + 1]);
-        expect(world.kept.size).toBe(files + 1);
+        expect(deps.kept.size).toBe(files + 1);
         expect(file?.sha256).toBe(
-          world.kept.get(`${folderOf(number, 2022)}/${id}.pdf`)?.file.sha256,
+          deps.kept.get(`${decisionArchiveFolder(number, 2022)}/${id}.pdf`)?.file.sha256,
         );
       },
     );
     expect(faults).toBeGreaterThan(20);
   }, 60_000);
 
-  it("is of the day of the signature in Vietnam, and of that year's series", async () => {
-    world.setNow("2023-01-03T03:00:00.000Z");
-    const late = await world.approved(1, "2022-12-31T17:30:00.000Z");
-    expect(await issueDecision(world)({ decisionId: late.id })).toEqual({
+  it("takes the date and number series from the day of signing in Vietnam time", async () => {
+    deps.setNow("2023-01-03T03:00:00.000Z");
+    const late = await deps.createApproved(1, "2022-12-31T17:30:00.000Z");
+    expect(await issueDecision(deps)({ decisionId: late.id })).toEqual({
       number: "01/QĐ-LMHTXVN",
     });
-    expect(await world.found(late.id)).toMatchObject({ number: 1, date: "2023-01-01" });
-    expect((await world.decisions.byNumber(1, 2023))?.id).toBe(late.id);
+    expect(await deps.getDecision(late.id)).toMatchObject({ number: 1, date: "2023-01-01" });
+    expect((await deps.decisions.findByNumber(1, 2023))?.id).toBe(late.id);
   });
 
-  it("prints a digest of the audit chains that anybody can compute again later", async () => {
-    const decision = await world.approved(2);
+  it("prints a digest of the audit chains that can be recomputed later", async () => {
+    const decision = await deps.createApproved(2);
     const ids = decision.awardees.map(({ nominationId }) => nominationId);
-    await issueDecision(world)({ decisionId: decision.id });
-    const { chainHead, approval } = await world.found(decision.id);
-    world.setNow("2022-11-11T03:00:00.000Z");
-    const before = (await world.nominations.find(ids[0]!))!;
-    const at = world.clock.now();
-    await world.nominations.save({
+    await issueDecision(deps)({ decisionId: decision.id });
+    const { chainHead, approval } = await deps.getDecision(decision.id);
+    deps.setNow("2022-11-11T03:00:00.000Z");
+    const before = (await deps.nominations.find(ids[0]!))!;
+    const at = deps.clock.now();
+    await deps.nominations.save({
       before,
       after: before,
       events: [{ kind: "reminded", at, actor: { kind: "system" }, facts: {} }],
     });
-    expect(await digestChains(world)(ids, approval!.at)).toBe(chainHead);
-    expect(await digestChains(world)(ids, at)).not.toBe(chainHead);
+    expect(await digestAuditChains(deps)(ids, approval!.at)).toBe(chainHead);
+    expect(await digestAuditChains(deps)(ids, at)).not.toBe(chainHead);
   });
 
-  it("keeps the digest that it fixed, though an event of the same moment came after a crash", async () => {
-    const decision = await world.approved(1);
-    const number = () => Promise.reject(new Error("cut off"));
-    const cutOff = { ...world, decisions: { ...world.decisions, number } };
+  it("keeps the stored digest when an event with the same timestamp is added after a crash", async () => {
+    const decision = await deps.createApproved(1);
+    const assignNumber = () => Promise.reject(new Error("cut off"));
+    const cutOff = { ...deps, decisions: { ...deps.decisions, assignNumber } };
     await expect(issueDecision(cutOff)({ decisionId: decision.id })).rejects.toThrow("cut off");
-    const { chainHead, approval } = await world.found(decision.id);
+    const { chainHead, approval } = await deps.getDecision(decision.id);
     const [nominationId] = decision.awardees.map((one) => one.nominationId);
-    const before = (await world.nominations.find(nominationId!))!;
+    const before = (await deps.nominations.find(nominationId!))!;
     const late = {
       kind: "reminded",
       at: approval!.at,
       actor: { kind: "system" },
       facts: {},
     } as const;
-    await world.nominations.save({ before, after: before, events: [late] });
-    expect(await digestChains(world)([nominationId!], approval!.at)).not.toBe(chainHead);
+    await deps.nominations.save({ before, after: before, events: [late] });
+    expect(await digestAuditChains(deps)([nominationId!], approval!.at)).not.toBe(chainHead);
 
-    await issueDecision(world)({ decisionId: decision.id });
-    expect(await world.found(decision.id)).toMatchObject({ state: "issued", chainHead });
+    await issueDecision(deps)({ decisionId: decision.id });
+    expect(await deps.getDecision(decision.id)).toMatchObject({ state: "issued", chainHead });
   });
 
-  it("refuses a decision that nobody signed", async () => {
-    const decision = await world.draft([await world.nominate()]);
-    await expect(issueDecision(world)({ decisionId: decision.id })).rejects.toMatchObject({
+  it("refuses an unsigned decision", async () => {
+    const decision = await deps.draft([await deps.nominate()]);
+    await expect(issueDecision(deps)({ decisionId: decision.id })).rejects.toMatchObject({
       name: "IllegalMove",
     });
-    expect(await world.found(decision.id)).toEqual(decision);
+    expect(await deps.getDecision(decision.id)).toEqual(decision);
   });
 });

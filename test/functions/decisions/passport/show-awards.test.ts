@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { describe, expect, it } from "vitest";
 import { showAwards } from "../../../../functions/decisions/passport/show-awards.ts";
-import { codeOf } from "../../../../functions/adapters/pdf/code-of.ts";
-import { aVisit } from "../../../support/a-request.ts";
+import { buildQrCode } from "../../../../functions/adapters/pdf/code-of.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
 
 const cooperative = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01" } as const;
@@ -41,17 +41,21 @@ const registry = registryInMemory({
   ],
 });
 
-const look = async (unit: string) => {
-  const world = { registry, clock: { now: () => "2023-02-01T02:00:00.000Z" }, drawCode: codeOf };
-  const reply = await showAwards({ ...world, publicUrl: "https://khen.example" })(
-    aVisit({ path: `/units/${unit}/awards`, params: { unit } }),
+const showPage = async (unit: string) => {
+  const deps = {
+    registry,
+    clock: { now: () => "2023-02-01T02:00:00.000Z" },
+    drawCode: buildQrCode,
+  };
+  const reply = await showAwards({ ...deps, publicUrl: "https://khen.example" })(
+    aPageRequest({ path: `/units/${unit}/awards`, params: { unit } }),
   );
   return parse(String(reply.body));
 };
 
-describe("the awards of a unit, for anybody", () => {
-  it("are those under all its names, newest first, and none of its people", async () => {
-    const page = await look("htx-moi");
+describe("the public awards page of a unit", () => {
+  it("lists awards under all of the unit's names, newest first, without those of individuals", async () => {
+    const page = await showPage("htx-moi");
     const rows = page.querySelectorAll("tbody tr").map((row) => row.textContent);
     expect(rows.map((row) => /20\d\d/u.exec(row.replace(/.*Bằng khen|.*Cờ/u, ""))?.[0])).toEqual([
       "2022",
@@ -63,8 +67,8 @@ describe("the awards of a unit, for anybody", () => {
     expect(page.textContent).toContain("Gồm cả khen thưởng khi còn là HTX Cũ.");
   });
 
-  it("lead to the decisions that can be checked here, and do not count what was taken back", async () => {
-    const page = await look("htx-moi");
+  it("links to decisions that can be verified here and does not count revoked awards", async () => {
+    const page = await showPage("htx-moi");
     expect(page.querySelectorAll("tbody a").map((link) => link.getAttribute("href"))).toEqual([
       "/verify/5/2022",
     ]);
@@ -72,15 +76,15 @@ describe("the awards of a unit, for anybody", () => {
     expect(page.textContent).toContain("Đã bị thu hồi theo Quyết định số 80/QĐ-LMHTXVN");
   });
 
-  it("say which unit is meant, for others have its name", async () => {
-    const { textContent } = await look("htx-moi");
+  it("shows the address and registration number, since units can share a name", async () => {
+    const { textContent } = await showPage("htx-moi");
     expect(textContent).toContain("xã Đắk Hà, tỉnh Kon Tum");
     expect(textContent).toContain("6100 123 456");
-    expect((await look("htx-cu")).textContent).toContain("Địa chỉKon Tum");
+    expect((await showPage("htx-cu")).textContent).toContain("Địa chỉKon Tum");
   });
 
-  it("are nobody's where there is no such unit", async () => {
-    await expect(look("htx-khac")).rejects.toMatchObject({ name: "NotFound" });
-    await expect(look("../x")).rejects.toMatchObject({ name: "NotFound" });
+  it("is not found for an unknown unit", async () => {
+    await expect(showPage("htx-khac")).rejects.toMatchObject({ name: "NotFound" });
+    await expect(showPage("../x")).rejects.toMatchObject({ name: "NotFound" });
   });
 });

@@ -4,62 +4,65 @@ import { requestSignature } from "../../../../functions/decisions/sign/request-s
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { withdrawNomination } from "../../../../functions/desk/withdraw/withdraw-nomination.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
-import { aVisit, visitBy } from "../../../support/a-request.ts";
-import { freezeNow } from "../../../support/freezing.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
+import { freezeAsDesk } from "../../../support/freezing.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeAll(async () => {
-  world = await decisionWorld();
+  deps = await decisionFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const officer = signedIn("hoa");
+const officer = signedInAs("hoa");
 const ownedByHoa = { ownerId: "htx-po-ko" };
 
-/** A decision over two nominations that waits for the chairman, as both people see it. */
-const waiting = async () => {
-  const listed = [await world.nominate(ownedByHoa), await world.nominate()];
-  const { id } = await world.draft(listed);
+/**
+ * Creates a decision with two nominations that awaits the chairman, and returns its signing page
+ * and form.
+ */
+const createWaitingDecision = async () => {
+  const listed = [await deps.nominate(ownedByHoa), await deps.nominate()];
+  const { id } = await deps.draft(listed);
   for (const before of listed) {
-    await world.nominations.save({ before, after: { ...before, decisionId: id }, events: [] });
+    await deps.nominations.save({ before, after: { ...before, decisionId: id }, events: [] });
   }
-  await requestSignature(world)({ decisionId: id, taskToken: `parked for ${id}` });
-  const token = world.signToken();
+  await requestSignature(deps)({ decisionId: id, taskToken: `parked for ${id}` });
+  const token = deps.signToken();
   const page = async (form?: URLSearchParams) => {
-    const visit = { path: `/sign/${token}`, method: form ? "POST" : "GET" } as const;
-    return signDecision(world)({ ...aVisit({ ...visit, ...(form && { form }) }), token });
+    const request = { path: `/sign/${token}`, method: form ? "POST" : "GET" } as const;
+    return signDecision(deps)({ ...aPageRequest({ ...request, ...(form && { form }) }), token });
   };
   const shown = /name="shown" value="([^"]+)"/.exec(String((await page()).body))?.[1] ?? "";
   return { id, first: listed[0]!, page, form: new URLSearchParams({ action: "sign", shown }) };
 };
 const withdraw = ({ id }: Nomination, method: "GET" | "POST" = "POST") =>
-  withdrawNomination(world)(
-    visitBy(officer, { method, params: { id }, path: `/nominations/${id}/withdraw` }),
+  withdrawNomination(deps)(
+    aSignedInRequest(officer, { method, params: { id }, path: `/nominations/${id}/withdraw` }),
   );
 
-describe("a withdrawal and the signature", () => {
-  it("never both stand, whoever is first", async () => {
+describe("a withdrawal racing with the signature", () => {
+  it("lets exactly one succeed, in either order", async () => {
     for (const delay of [0, 0, 2, 4, 6, 8, 12, 16, 24, 32]) {
-      const { id, first, page, form } = await waiting();
+      const { id, first, page, form } = await createWaitingDecision();
       const [signed, withdrawn] = await Promise.all([
         page(form),
-        new Promise((later) => setTimeout(later, delay)).then(() => withdraw(first)),
+        new Promise((resolve) => setTimeout(resolve, delay)).then(() => withdraw(first)),
       ]);
-      const decision = await world.found(id);
+      const decision = await deps.getDecision(id);
       const honoured =
         decision.state === "approved" &&
         decision.awardees.some(({ nominationId }) => nominationId === first.id);
-      const { ending } = (await world.nominations.find(first.id))!;
+      const { ending } = (await deps.nominations.find(first.id))!;
       expect([honoured, ending, withdrawn.status, signed.status]).toEqual(
         honoured ? [true, undefined, 409, 303] : [false, "withdrawn", 303, 409],
       );
     }
   });
 
-  it("leave the officer without a way back once it is signed, and say so", async () => {
-    const { first, page, form } = await waiting();
+  it("refuses the withdrawal once the decision is signed, and explains why", async () => {
+    const { first, page, form } = await createWaitingDecision();
     expect((await page(form)).status).toBe(303);
     for (const method of ["GET", "POST"] as const) {
       const reply = await withdraw(first, method);
@@ -68,11 +71,11 @@ describe("a withdrawal and the signature", () => {
         true,
       ]);
     }
-    expect((await world.nominations.find(first.id))?.state).toBe("in-stage");
+    expect((await deps.nominations.find(first.id))?.state).toBe("in-stage");
   });
 
-  it("show the chairman the list without whoever was faster", async () => {
-    const { first, page, form } = await waiting();
+  it("shows the chairman the updated list when the withdrawal comes first", async () => {
+    const { first, page, form } = await createWaitingDecision();
     expect((await withdraw(first)).status).toBe(303);
     const reply = await page(form);
     expect(reply.status).toBe(409);
@@ -80,16 +83,18 @@ describe("a withdrawal and the signature", () => {
   });
 });
 
-describe("a freeze and the number of a signed decision", () => {
-  it("never both stand, whoever is first", async () => {
+describe("a freeze racing with the numbering of a signed decision", () => {
+  it("lets exactly one succeed, in either order", async () => {
     for (const delay of [0, 2, 5, 10, 15, 20, 30, 60]) {
-      const { id, first, page, form } = await waiting();
+      const { id, first, page, form } = await createWaitingDecision();
       await page(form);
       const [, frozen] = await Promise.all([
-        issueDecision(world)({ decisionId: id }),
-        new Promise((later) => setTimeout(later, delay)).then(() => freezeNow(world, first.id)),
+        issueDecision(deps)({ decisionId: id }),
+        new Promise((resolve) => setTimeout(resolve, delay)).then(() =>
+          freezeAsDesk(deps, first.id),
+        ),
       ]);
-      const { number, cancelled } = await world.found(id);
+      const { number, cancelled } = await deps.getDecision(id);
       expect([frozen.outcome, number === undefined, cancelled?.why]).toEqual(
         frozen.outcome === "done" ? ["done", true, "frozen"] : ["not-under-way", false, undefined],
       );

@@ -5,89 +5,94 @@ import { signDecision } from "../../../../functions/decisions/sign/sign-decision
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { aVisit, visitBy } from "../../../support/a-request.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 
-const asked = () => world.mails.map(({ kind, to }) => [kind, to.personId]);
-const drafted = async (more: Partial<Nomination> = {}) => {
-  const { id } = await world.draft([await world.nominate(), await world.nominate(more)]);
-  await requestSignature(world)({ decisionId: id, taskToken: "parked" });
+const sentMails = () => deps.mails.map(({ kind, to }) => [kind, to.personId]);
+const draftAndRequestSignature = async (overrides: Partial<Nomination> = {}) => {
+  const { id } = await deps.draft([await deps.nominate(), await deps.nominate(overrides)]);
+  await requestSignature(deps)({ decisionId: id, taskToken: "parked" });
   return id;
 };
-const becomesOfficer = (organisationId: string) =>
-  world.registry.load(
+const makeChairmanOfficerOf = (organisationId: string) =>
+  deps.registry.importFile(
     RegistryFile.parse({
       roles: [{ role: "officer", organisationId, personId: "chu-tich", from: "2020-01-01" }],
     }),
   );
 
 beforeEach(async () => {
-  world = await decisionWorld();
+  deps = await decisionFixture();
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-describe("a decision that honours the chairman's own", () => {
-  it("is brought to the desk, which has somebody else sign", async () => {
-    await becomesOfficer("htx-quy-anh");
-    const id = await drafted();
-    expect(asked()).toEqual([["sign-recused", "desk"]]);
-    const page = await showDecision(world)({ ...visitBy(signedIn("desk")), params: { id } });
+describe("a decision in which the chairman has a conflict of interest", () => {
+  it("is referred to the desk to find another signer", async () => {
+    await makeChairmanOfficerOf("htx-quy-anh");
+    const id = await draftAndRequestSignature();
+    expect(sentMails()).toEqual([["sign-recused", "desk"]]);
+    const page = await showDecision(deps)({
+      ...aSignedInRequest(signedInAs("desk")),
+      params: { id },
+    });
     expect(String(page.body)).toContain("Cần người khác ký");
-    expect(world.mails[0]?.text.replaceAll("\n", " ")).toContain("tự mình thẩm định: HTX số 1;");
+    expect(deps.mails[0]?.text.replaceAll("\n", " ")).toContain("tự mình thẩm định: HTX số 1;");
   });
 
-  it("cannot be signed by a link that was mailed before", async () => {
-    const id = await drafted();
-    const token = world.signToken();
+  it("cannot be signed with a link emailed before the conflict arose", async () => {
+    const id = await draftAndRequestSignature();
+    const token = deps.signToken();
     const visit = { path: `/sign/${token}` };
-    const page = String((await signDecision(world)({ ...aVisit(visit), token })).body);
+    const page = String((await signDecision(deps)({ ...aPageRequest(visit), token })).body);
     const shown = /name="shown" value="([^"]+)"/.exec(page)?.[1] ?? "";
-    await becomesOfficer("htx-quy-anh");
+    await makeChairmanOfficerOf("htx-quy-anh");
     const form = new URLSearchParams({ action: "sign", shown });
-    const reply = await signDecision(world)({
-      ...aVisit({ ...visit, method: "POST", form }),
+    const reply = await signDecision(deps)({
+      ...aPageRequest({ ...visit, method: "POST", form }),
       token,
     });
     expect(reply.status).toBe(409);
     expect(String(reply.body)).toContain("Người khác phải ký quyết định này");
-    expect((await world.found(id)).state).toBe("waiting");
+    expect((await deps.getDecision(id)).state).toBe("waiting");
   });
 
-  it("is one that he passed on himself, at the desk", async () => {
-    const before = await world.nominate();
+  it("includes one whose nomination he approved while holding the desk seat", async () => {
+    const before = await deps.nominate();
     const desk = { role: "desk", organisationId: nationalAllianceId } as const;
     const actor = { kind: "person", personId: "chu-tich", ...desk } as const;
     const facts = { stage: "appraisal" };
-    await world.nominations.save({
+    await deps.nominations.save({
       before,
       after: before,
-      events: [{ kind: "stage-approved", at: world.clock.now(), actor, facts }],
+      events: [{ kind: "stage-approved", at: deps.clock.now(), actor, facts }],
     });
-    const { id } = await world.draft([before, await world.nominate()]);
-    await requestSignature(world)({ decisionId: id, taskToken: "parked" });
-    expect(asked()).not.toContainEqual(["sign-recused", "desk"]);
+    const { id } = await deps.draft([before, await deps.nominate()]);
+    await requestSignature(deps)({ decisionId: id, taskToken: "parked" });
+    expect(sentMails()).not.toContainEqual(["sign-recused", "desk"]);
 
-    await world.registry.load(
+    await deps.registry.importFile(
       RegistryFile.parse({ roles: [{ ...desk, personId: "chu-tich", from: "2020-01-01" }] }),
     );
-    await requestSignature(world)({ decisionId: id, taskToken: "parked" });
-    expect(asked()).toContainEqual(["sign-recused", "desk"]);
+    await requestSignature(deps)({ decisionId: id, taskToken: "parked" });
+    expect(sentMails()).toContainEqual(["sign-recused", "desk"]);
   });
 
-  it("is one that names himself, also at the national alliance", async () => {
+  it("includes one that names him, even at the national alliance", async () => {
     const kind = "individual" as const;
-    await drafted({
+    await draftAndRequestSignature({
       nominee: { kind, name: "NGUYỄN VĂN KÝ", organisationId: nationalAllianceId },
     });
-    expect(asked()).toEqual([["sign-recused", "desk"]]);
+    expect(sentMails()).toEqual([["sign-recused", "desk"]]);
   });
 
-  it("is none that honours others of the national alliance", async () => {
+  it("does not include one that honours other staff of the national alliance", async () => {
     const kind = "individual" as const;
-    await drafted({ nominee: { kind, name: "Lê Văn Sổ", organisationId: nationalAllianceId } });
-    expect(asked()).toEqual([["sign-asked", "chu-tich"]]);
+    await draftAndRequestSignature({
+      nominee: { kind, name: "Lê Văn Sổ", organisationId: nationalAllianceId },
+    });
+    expect(sentMails()).toEqual([["sign-asked", "chu-tich"]]);
   });
 });

@@ -2,25 +2,25 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
-import { aVisit } from "../../../support/a-request.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeAll(async () => {
-  world = await decisionWorld();
+  deps = await decisionFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** A decision that waits, and what its page asks for now. */
-const waiting = async () => {
-  const { id } = await world.draft([await world.nominate()]);
-  await requestSignature(world)({ decisionId: id, taskToken: `parked for ${id}` });
-  const token = world.signToken();
+/** Creates a decision that awaits signature, and returns its form fields and passkey challenge. */
+const createWaitingDecision = async () => {
+  const { id } = await deps.draft([await deps.nominate()]);
+  await requestSignature(deps)({ decisionId: id, taskToken: `parked for ${id}` });
+  const token = deps.signToken();
   const page = async (fields?: Record<string, string>) => {
     const form = fields && { form: new URLSearchParams(fields), method: "POST" as const };
-    const reply = await signDecision(world)({
-      ...aVisit({ path: `/sign/${token}`, ...form }),
+    const reply = await signDecision(deps)({
+      ...aPageRequest({ path: `/sign/${token}`, ...form }),
       token,
     });
     return { status: reply.status, page: parse(String(reply.body)) };
@@ -35,19 +35,19 @@ const waiting = async () => {
   };
 };
 
-it("is asked for where the chairman has a passkey, and is good for one draft only", async () => {
-  const without = await waiting();
-  expect(without.challenge).toBe("");
+it("requires the chairman's passkey when he has one, and binds the assertion to one draft", async () => {
+  const beforePasskey = await createWaitingDecision();
+  expect(beforePasskey.challenge).toBe("");
   const phone = anAuthenticator();
   const owner = { personId: "chu-tich", name: "Điện thoại" };
-  expect(await world.passkeys.add(owner, phone.makes("now"), "now")).toBe(true);
+  expect(await deps.passkeys.register(owner, phone.register("now"), "now")).toBe(true);
 
-  const [first, second] = [await waiting(), await waiting()];
+  const [first, second] = [await createWaitingDecision(), await createWaitingDecision()];
   for (const proof of [
     "",
-    phone.answers(second.challenge),
-    anAuthenticator().answers(first.challenge),
-    phone.answers(first.challenge, "https://elsewhere.example"),
+    phone.authenticate(second.challenge),
+    anAuthenticator().authenticate(first.challenge),
+    phone.authenticate(first.challenge, "https://elsewhere.example"),
   ]) {
     const refused = await first.page({ ...first.form, proof });
     expect([refused.status, refused.page.textContent.includes("Cần khóa truy cập")]).toEqual([
@@ -55,11 +55,11 @@ it("is asked for where the chairman has a passkey, and is good for one draft onl
       true,
     ]);
   }
-  // Shown before there was a passkey, and no way around it now.
-  expect((await without.page(without.form)).status).toBe(409);
-  expect((await world.found(first.id)).state).toBe("waiting");
+  // A form rendered before the passkey was added cannot bypass it.
+  expect((await beforePasskey.page(beforePasskey.form)).status).toBe(409);
+  expect((await deps.getDecision(first.id)).state).toBe("waiting");
 
-  const proof = phone.answers(first.challenge);
+  const proof = phone.authenticate(first.challenge);
   expect((await first.page({ ...first.form, proof })).status).toBe(303);
-  expect((await world.found(first.id)).approval?.by).toBe("passkey");
+  expect((await deps.getDecision(first.id)).approval?.by).toBe("passkey");
 });

@@ -2,33 +2,33 @@ import { parse } from "node-html-parser";
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
-import { compareFile } from "../../../../functions/decisions/verify/compare-file.ts";
+import { compareUploadedFile } from "../../../../functions/decisions/verify/compare-file.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
-import { largestUpload, uploadedFile } from "../../../../functions/platform/request.ts";
+import { maxFormUploadBytes, parseUploadedFile } from "../../../../functions/platform/request.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
-import { aVisit } from "../../../support/a-request.ts";
-import { decisionWorld } from "../decision-fixture.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
-let world: Awaited<ReturnType<typeof decisionWorld>>;
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
 let first: Decision;
 let second: Decision;
 let bytes: Buffer;
-const issued = async () => {
-  const { id } = await world.approved(1);
-  await issueDecision(world)({ decisionId: id });
-  return world.found(id);
+const createIssuedDecision = async () => {
+  const { id } = await deps.createApproved(1);
+  await issueDecision(deps)({ decisionId: id });
+  return deps.getDecision(id);
 };
 beforeAll(async () => {
-  world = await decisionWorld();
-  first = await issued();
-  second = await issued();
-  bytes = Buffer.from(world.kept.get(first.file!.key)!.bytes);
+  deps = await decisionFixture();
+  first = await createIssuedDecision();
+  second = await createIssuedDecision();
+  bytes = Buffer.from(deps.kept.get(first.file!.key)!.bytes);
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** A multipart body as an HTTP API hands it on. */
-const sentForm = async (file: Uint8Array | undefined) => {
+/** Builds a multipart request event as API Gateway's HTTP API delivers it. */
+const buildMultipartEvent = async (file: Uint8Array | undefined) => {
   const form = new FormData();
   if (file) form.set("file", new File([new Uint8Array(file)], "quyết định.pdf"));
   const response = new Response(form);
@@ -38,69 +38,81 @@ const sentForm = async (file: Uint8Array | undefined) => {
     isBase64Encoded: true,
   };
 };
-const ours = { "sec-fetch-site": "same-origin" };
-const send = async (
+const sameOriginHeaders = { "sec-fetch-site": "same-origin" };
+const upload = async (
   file: Uint8Array | undefined,
   params: Record<string, string>,
-  headers: Readonly<Record<string, string>> = ours,
+  headers: Readonly<Record<string, string>> = sameOriginHeaders,
 ) => {
-  const event = await sentForm(file);
-  const visit = aVisit({ params, headers, path: "/verify", method: "POST" });
-  return compareFile(world)({ ...visit, uploaded: () => uploadedFile(event) });
+  const event = await buildMultipartEvent(file);
+  const request = aPageRequest({ params, headers, path: "/verify", method: "POST" });
+  return compareUploadedFile(deps)({ ...request, readUpload: () => parseUploadedFile(event) });
 };
-const replyTo = (address: string, headers: Readonly<Record<string, string>>) => {
-  const [path = "", query = ""] = address.split("?");
+const get = (url: string, headers: Readonly<Record<string, string>>) => {
+  const [path = "", query = ""] = url.split("?");
   const [, , number, year] = path.split("/");
   const params: Record<string, string> = number === undefined ? {} : { number, year: year ?? "" };
-  return verifyDecision(world)(
-    aVisit({ path: address, params, query: new URLSearchParams(query), headers }),
+  return verifyDecision(deps)(
+    aPageRequest({ path: url, params, query: new URLSearchParams(query), headers }),
   );
 };
-const pageOf = async (address: string, headers: Readonly<Record<string, string>>) =>
-  String((await replyTo(address, headers)).body);
-const noticeOf = ({ body }: Pick<Reply, "body">) => {
+const getHtml = async (url: string, headers: Readonly<Record<string, string>>) =>
+  String((await get(url, headers)).body);
+const extractNotice = ({ body }: Pick<Reply, "body">) => {
   const notice = parse(String(body)).querySelector("main .notice");
   return `${notice?.getAttribute("role") ?? ""}: ${notice?.querySelector("h2")?.textContent ?? ""}`;
 };
-const shown = async (
-  address: string,
-  headers: Readonly<Record<string, string>> = ours,
+const getNotice = async (
+  url: string,
+  headers: Readonly<Record<string, string>> = sameOriginHeaders,
 ): Promise<string> => {
-  const reply = await replyTo(address, headers);
-  return reply.status === 303 ? shown(reply.headers!["location"]!, headers) : noticeOf(reply);
+  const reply = await get(url, headers);
+  return reply.status === 303
+    ? getNotice(reply.headers!["location"]!, headers)
+    : extractNotice(reply);
 };
-/** What the page of the first decision, or of none, says of a file, without a script. */
-const said = async (file: Uint8Array, params: Record<string, string> = here()) => {
-  const reply = await send(file, params);
+/**
+ * Uploads a file without JavaScript and returns the resulting notice. `params` defaults to the
+ * first decision; pass `{}` to search all decisions.
+ */
+const uploadAndGetNotice = async (
+  file: Uint8Array,
+  params: Record<string, string> = firstDecisionParams(),
+) => {
+  const reply = await upload(file, params);
   expect(reply.status).toBe(303);
-  return shown(reply.headers!["location"]!);
+  return getNotice(reply.headers!["location"]!);
 };
-const here = () => ({ number: String(first.number), year: "2022" });
+const firstDecisionParams = () => ({ number: String(first.number), year: "2022" });
 
-describe("a file that a visitor brings", () => {
-  it("is the issued one, byte for byte", async () => {
-    expect(await said(bytes)).toBe("status: Đúng là tệp đã ban hành");
-    expect(await said(bytes, {})).toBe("status: Đúng là tệp đã ban hành");
+describe("comparing a visitor's file with the issued decision", () => {
+  it("matches the issued file byte for byte", async () => {
+    expect(await uploadAndGetNotice(bytes)).toBe("status: Đúng là tệp đã ban hành");
+    expect(await uploadAndGetNotice(bytes, {})).toBe("status: Đúng là tệp đã ban hành");
   });
 
-  it("is not, when one byte was changed, or it borrows the QR code, or it is cut short", async () => {
+  it("rejects a file with a changed byte, a copied QR code or a truncated end", async () => {
     const changed = Buffer.from(bytes);
     changed[changed.length >> 1]! ^= 1;
     const forged = Buffer.from("%PDF-1.7 giấy khác mang cùng mã QR");
     for (const file of [changed, forged, bytes.subarray(0, -1)]) {
-      expect(await said(file)).toBe("alert: Không phải tệp đã ban hành");
-      expect(await said(file, {})).toBe("alert: Tệp này không phải quyết định nào đã ban hành");
+      expect(await uploadAndGetNotice(file)).toBe("alert: Không phải tệp đã ban hành");
+      expect(await uploadAndGetNotice(file, {})).toBe(
+        "alert: Tệp này không phải quyết định nào đã ban hành",
+      );
     }
   });
 
-  it("is not, when an update follows the signature, and that is said", async () => {
+  it("rejects a file with content appended after the signature, and reports that", async () => {
     const shadow = Buffer.concat([bytes, Buffer.from("\n5 0 obj <<>> endobj\n%%EOF\n")]);
-    expect(await said(shadow)).toContain("alert: Không phải tệp đã ban hành: có nội dung thêm vào");
+    expect(await uploadAndGetNotice(shadow)).toContain(
+      "alert: Không phải tệp đã ban hành: có nội dung thêm vào",
+    );
   });
 
-  it("is another decision, and the page says which", async () => {
-    const other = world.kept.get(second.file!.key)!.bytes;
-    expect(await said(other)).toBe("status: Tệp này là một quyết định khác");
+  it("recognises the file of another decision", async () => {
+    const other = deps.kept.get(second.file!.key)!.bytes;
+    expect(await uploadAndGetNotice(other)).toBe("status: Tệp này là một quyết định khác");
   });
 
   it.each([
@@ -111,58 +123,58 @@ describe("a file that a visitor brings", () => {
       () => Buffer.concat([bytes, Buffer.from("\n%%EOF\n")]),
       "alert: Không phải tệp đã ban hành: có nội dung thêm vào sau chữ ký",
     ],
-  ])("is %s to a browser that does not say where it comes from, too", async (_, file, notice) => {
-    const reply = await send(file(), here(), {});
-    expect([reply.status, noticeOf(reply)]).toEqual([200, notice]);
+  ])("reports on %s to a browser without Sec-Fetch-Site too", async (_, file, notice) => {
+    const reply = await upload(file(), firstDecisionParams(), {});
+    expect([reply.status, extractNotice(reply)]).toEqual([200, notice]);
   });
 
-  it("is found without its number by such a browser, with links to its own page", async () => {
-    const reply = await send(bytes, {}, {});
-    expect(noticeOf(reply)).toBe("status: Đúng là tệp đã ban hành");
+  it("finds the decision without a number for a browser without Sec-Fetch-Site, and links to it", async () => {
+    const reply = await upload(bytes, {}, {});
+    expect(extractNotice(reply)).toBe("status: Đúng là tệp đã ban hành");
     expect(String(reply.body)).toContain(`/verify/${first.number}/2022/decision.pdf`);
-    const unknown = await send(Buffer.from("%PDF-1.7 khác"), {}, {});
-    expect(noticeOf(unknown)).toBe("alert: Tệp này không phải quyết định nào đã ban hành");
-    await expect(send(bytes, { number: "99", year: "2022" }, {})).rejects.toThrow("decision");
+    const unknown = await upload(Buffer.from("%PDF-1.7 khác"), {}, {});
+    expect(extractNotice(unknown)).toBe("alert: Tệp này không phải quyết định nào đã ban hành");
+    await expect(upload(bytes, { number: "99", year: "2022" }, {})).rejects.toThrow("decision");
   });
 
-  it("may be sent by the form itself where the script led nowhere", async () => {
+  it("falls back to a plain form upload when the script's digest is not trusted", async () => {
     const sha256 = createHash("sha256").update(bytes).digest("hex");
     const scripts = async (headers: Record<string, string>) =>
-      (await pageOf(`/verify/${first.number}/2022?file=${sha256}`, headers)).includes("<script");
-    expect([await scripts(ours), await scripts({})]).toEqual([true, false]);
+      (await getHtml(`/verify/${first.number}/2022?file=${sha256}`, headers)).includes("<script");
+    expect([await scripts(sameOriginHeaders), await scripts({})]).toEqual([true, false]);
   });
 
-  it("is asked for again when none came or it is too large, and never a failure of ours", async () => {
-    expect((await send(undefined, here())).status).toBe(422);
-    const large = await send(Buffer.alloc(largestUpload + 1), here());
+  it("returns a client error for a missing, oversized or malformed upload", async () => {
+    expect((await upload(undefined, firstDecisionParams())).status).toBe(422);
+    const large = await upload(Buffer.alloc(maxFormUploadBytes + 1), firstDecisionParams());
     expect([large.status, String(large.body)]).toEqual([
       413,
       expect.stringContaining("lớn hơn 4 MB"),
     ]);
-    const spoilt = { ...(await sentForm(bytes)), body: "AAAA" };
-    await expect(uploadedFile(spoilt)).rejects.toMatchObject({ name: "InvalidInput" });
+    const malformed = { ...(await buildMultipartEvent(bytes)), body: "AAAA" };
+    await expect(parseUploadedFile(malformed)).rejects.toMatchObject({ name: "InvalidInput" });
   });
 
   it.each([
     ["a QR code or a mail", { "sec-fetch-site": "none" }],
     ["another site", { "sec-fetch-site": "cross-site" }],
     ["a neighbouring site", { "sec-fetch-site": "same-site" }],
-    ["a browser that does not say where one came from", {}],
+    ["a browser without Sec-Fetch-Site", {}],
   ])(
-    "is none that %s speaks of, though it names the digest of the issued one",
+    "ignores a digest in a URL opened from %s, even that of the issued file",
     async (_by, from) => {
       const sha256 = createHash("sha256").update(bytes).digest("hex");
-      for (const address of [`/verify/${first.number}/2022`, "/verify"]) {
+      for (const url of [`/verify/${first.number}/2022`, "/verify"]) {
         for (const query of [`file=${sha256}`, `file=${"a".repeat(64)}&start=${sha256}`])
-          expect(await shown(`${address}?${query}`, from)).toBe("status: Chưa so tệp nào");
+          expect(await getNotice(`${url}?${query}`, from)).toBe("status: Chưa so tệp nào");
       }
     },
   );
 
-  it("is nothing at all when the address brings no digest", async () => {
-    const page = await shown(`/verify/${first.number}/2022?file=<script>`);
+  it("compares nothing when the URL has no valid digest", async () => {
+    const page = await getNotice(`/verify/${first.number}/2022?file=<script>`);
     expect(page).not.toContain("tệp");
     const sha256 = createHash("sha256").update(bytes).digest("hex");
-    expect(await shown(`/verify?file=${sha256}`)).toBe("status: Đúng là tệp đã ban hành");
+    expect(await getNotice(`/verify?file=${sha256}`)).toBe("status: Đúng là tệp đã ban hành");
   });
 });

@@ -3,35 +3,38 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { asOneVisit } from "../../../../functions/platform/once.ts";
-import { product } from "../../../../infra/local/product.ts";
+import { withRequestCache } from "../../../../functions/platform/once.ts";
+import { localConfig } from "../../../../infra/local/product.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { storeMany } from "../../../support/many-records.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { cloneRecords } from "../../../support/many-records.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
-const many = 600;
-const called = (name: string) => ({
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+const bulkCount = 600;
+const withNominee = (name: string) => ({
   nominee: { kind: "collective" as const, name, organisationId: "htx-po-ko" },
 });
 
 beforeAll(async () => {
-  world = await deskWorld();
-  await world.nominate(1, called("HTX Nông nghiệp Măng Đen"));
-  storeMany(world.databaseFile, many);
-  // What came last is due last.
-  world.setNow("2022-10-20T03:00:00.000Z");
-  await world.nominate(2, called("Hợp tác xã Nông nghiệp Nam Yang"));
+  deps = await deskFixture();
+  await deps.nominate(1, withNominee("HTX Nông nghiệp Măng Đen"));
+  cloneRecords(deps.databaseFile, bulkCount);
+  // The newest nomination is due last.
+  deps.setNow("2022-10-20T03:00:00.000Z");
+  await deps.nominate(2, withNominee("Hợp tác xã Nông nghiệp Nam Yang"));
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** The nominees on a page of the desk, and where it goes on. */
-const look = async (query: string) => {
-  const visit = visitBy(signedIn("desk"), { path: "/desk", query: new URLSearchParams(query) });
-  const page = parse(String((await asOneVisit(() => showDesk(world)(visit))).body));
+/** Returns the nominees on one page of the desk's board, and the query of the next page. */
+const searchBoard = async (query: string) => {
+  const request = aSignedInRequest(signedInAs("desk"), {
+    path: "/desk",
+    query: new URLSearchParams(query),
+  });
+  const page = parse(String((await withRequestCache(() => showDesk(deps)(request))).body));
   const links = page.querySelectorAll("tbody th a");
   const next = page.querySelectorAll("main a").find((link) => link.textContent === "Xem tiếp");
   return {
@@ -41,36 +44,36 @@ const look = async (query: string) => {
   };
 };
 
-it("whoever is due after hundreds of others is found at once by the end of the name", async () => {
+it("finds a nominee by the end of its name on the first page, although hundreds are due earlier", async () => {
   for (const name of ["nam yang", "HTX Nông nghiệp Nam Yang"])
-    expect((await look(`name=${encodeURIComponent(name)}`)).names).toEqual([
+    expect((await searchBoard(`name=${encodeURIComponent(name)}`)).names).toEqual([
       "Hợp tác xã Nông nghiệp Nam Yang",
     ]);
 });
 
-it("all of a common name are found once, page by page", async () => {
+it("lists every match of a common name exactly once across pages", async () => {
   const seen: (string | undefined)[] = [];
   for (let query: string | undefined = "name=mang+den"; query !== undefined;) {
-    const { addresses, next } = await look(query);
+    const { addresses, next } = await searchBoard(query);
     seen.push(...addresses);
     query = next;
   }
-  expect([seen.length, new Set(seen).size]).toEqual([many + 1, many + 1]);
+  expect([seen.length, new Set(seen).size]).toEqual([bulkCount + 1, bulkCount + 1]);
 });
 
-it("a nomination of before names had a list is found after the next loading, and a closed one is not", async () => {
-  const table = dynamoWorkTable(product.tables.work);
-  const row = keys.nominated((await world.nomination(2)).seasonId, anId("n", 2));
+it("finds a nomination that predates the name index after the next registry load, but not a closed one", async () => {
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const row = keys.nominated((await deps.nomination(2)).seasonId, anId("n", 2));
   await table.write([
     { remove: keys.registryLayout() },
     { at: row, set: { queuePK: "BEFORE", queueSK: "BEFORE" } },
   ]);
-  expect((await look("name=nam+yang")).names).toEqual([]);
-  await world.registry.load(RegistryFile.parse({}));
-  expect((await look("name=nam+yang")).names).toHaveLength(1);
-  const before = await world.nomination(2);
+  expect((await searchBoard("name=nam+yang")).names).toEqual([]);
+  await deps.registry.importFile(RegistryFile.parse({}));
+  expect((await searchBoard("name=nam+yang")).names).toHaveLength(1);
+  const before = await deps.nomination(2);
   const { holder: _nobody, ...open } = before;
   const after = { ...open, state: "closed", ending: "withdrawn" } as const;
-  await world.nominations.save({ before, after, events: [] });
-  expect((await look("name=nam+yang")).names).toEqual([]);
+  await deps.nominations.save({ before, after, events: [] });
+  expect((await searchBoard("name=nam+yang")).names).toEqual([]);
 });

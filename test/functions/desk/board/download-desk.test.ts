@@ -1,37 +1,39 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadDesk } from "../../../../functions/desk/board/download-desk.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { aViewer, visitBy } from "../../../support/a-request.ts";
-import { decisionWorld } from "../../decisions/decision-fixture.ts";
+import { aViewer, aSignedInRequest } from "../../../support/a-request.ts";
+import { decisionFixture } from "../../decisions/decision-fixture.ts";
 
 describe("the desk’s list as a spreadsheet", () => {
-  let world: Awaited<ReturnType<typeof decisionWorld>>;
+  let deps: Awaited<ReturnType<typeof decisionFixture>>;
   beforeAll(async () => {
-    world = await decisionWorld();
+    deps = await decisionFixture();
     for (const name of ["HTX Đăk La", "HTX Quý Anh", "HTX Diên Hồng"]) {
-      await world.nominate({
+      await deps.nominate({
         nominee: { kind: "collective", name, organisationId: "htx-quy-anh" },
       });
     }
   });
-  afterAll(() => world.close());
+  afterAll(() => deps.close());
 
   const viewer = async () => ({
     ...aViewer(),
-    seats: await world.registry.seatsOf("desk", "2022-11-10"),
+    seats: await deps.registry.listSeatsByPerson("desk", "2022-11-10"),
   });
-  const rowsOf = async (query: string, most?: number) => {
-    const asked = visitBy(await viewer(), { query: new URLSearchParams(query) });
-    const reply = await downloadDesk({ ...world, makeWorkbook: writeWorkbook }, most)(asked);
-    const read = await readTable(reply.body as Uint8Array);
+  const downloadRows = async (query: string, maxRows?: number) => {
+    const request = aSignedInRequest(await viewer(), { query: new URLSearchParams(query) });
+    const reply = await downloadDesk({ ...deps, makeWorkbook: writeWorkbook }, maxRows)(request);
+    const read = await readSpreadsheet(reply.body as Uint8Array);
     return read.outcome === "read" ? read.rows.map(({ cells }) => cells) : [];
   };
 
   it("has a row for each nomination, in the order of the board", async () => {
-    const names = (await rowsOf("")).map(([name]) => name);
-    const page = String((await showDesk(world)(visitBy(await viewer(), { path: "/desk" }))).body);
+    const names = (await downloadRows("")).map(([name]) => name);
+    const page = String(
+      (await showDesk(deps)(aSignedInRequest(await viewer(), { path: "/desk" }))).body,
+    );
     const shown = ["HTX Đăk La", "HTX Quý Anh", "HTX Diên Hồng"].toSorted(
       (one, other) => page.indexOf(`>${one}<`) - page.indexOf(`>${other}<`),
     );
@@ -39,37 +41,37 @@ describe("the desk’s list as a spreadsheet", () => {
     expect(page).toContain('href="/desk/sheet.xlsx"');
   });
 
-  it("is narrowed as the board is, by a name without its marks too", async () => {
-    const found = await rowsOf("name=dak la");
+  it("applies the board's filters, including a name without diacritics", async () => {
+    const found = await downloadRows("name=dak la");
     expect(found.at(-1)?.[0]).toBe("HTX Đăk La");
     expect(JSON.stringify(found)).not.toContain("Quý Anh");
   });
 
-  it("says where it was cut", async () => {
-    expect(JSON.stringify(await rowsOf("", 2))).toContain("Bảng chỉ có 2 hồ sơ đầu tiên");
-    expect(JSON.stringify(await rowsOf("", 3))).not.toContain("Bảng chỉ có");
+  it("says when it was truncated", async () => {
+    expect(JSON.stringify(await downloadRows("", 2))).toContain("Bảng chỉ có 2 hồ sơ đầu tiên");
+    expect(JSON.stringify(await downloadRows("", 3))).not.toContain("Bảng chỉ có");
   });
 
-  it("is the same as CSV, whatever a name holds", async () => {
-    await world.nominate({
+  it("has the same rows as CSV, with special characters escaped", async () => {
+    await deps.nominate({
       nominee: { kind: "collective", name: '=1+1, "Măng", HTX', organisationId: "htx-quy-anh" },
     });
     const query = new URLSearchParams("as=csv");
-    const asked = visitBy(await viewer(), { query });
-    const reply = await downloadDesk({ ...world, makeWorkbook: writeWorkbook })(asked);
+    const request = aSignedInRequest(await viewer(), { query });
+    const reply = await downloadDesk({ ...deps, makeWorkbook: writeWorkbook })(request);
     expect(reply.headers).toMatchObject({ "content-type": "text/csv; charset=utf-8" });
     const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(reply.body as Uint8Array);
     expect(text.startsWith("\uFEFF")).toBe(true);
     expect(text).toContain(`\r\n"'=1+1, ""Măng"", HTX",`);
-    const read = await readTable(reply.body as Uint8Array);
+    const read = await readSpreadsheet(reply.body as Uint8Array);
     const rows = read.outcome === "read" ? read.rows.map(({ cells }) => cells) : [];
-    const sheet = await rowsOf("");
+    const sheet = await downloadRows("");
     expect(rows.map(([name]) => name)).toEqual(sheet.slice(-rows.length).map(([name]) => name));
   });
 
-  it("is for the desk alone", async () => {
+  it("is for the desk only", async () => {
     await expect(
-      downloadDesk({ ...world, makeWorkbook: writeWorkbook })(visitBy(aViewer("officer"))),
+      downloadDesk({ ...deps, makeWorkbook: writeWorkbook })(aSignedInRequest(aViewer("officer"))),
     ).rejects.toMatchObject({ name: "Forbidden" });
   });
 });

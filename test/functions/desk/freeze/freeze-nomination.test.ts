@@ -5,26 +5,26 @@ import { freezeNomination } from "../../../../functions/desk/freeze/freeze-nomin
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { escalateStage } from "../../../../functions/nominations/stages/escalate-stage.ts";
-import { aViewer, reviewVisit, visitBy } from "../../../support/a-request.ts";
+import { aViewer, aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { signedIn } from "../../../support/invented.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { signedInAs } from "../../../support/invented.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
-const desk = signedIn("desk");
+const desk = signedInAs("desk");
 const secret = "Người tố cáo: bà H.";
-const mark = {
+const freezeForm = {
   act: "freeze",
   kind: "complaint",
   note: secret,
   paper: "Công văn số 21 /BC - LM ngày 5/8/2022 của Liên minh",
 };
-const lifting = { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." };
+const liftForm = { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." };
 
-const ask = async (fields?: Record<string, string>, viewer = desk) => {
-  const reply = await freezeNomination(world)(
-    visitBy(viewer, {
+const request = async (fields?: Record<string, string>, viewer = desk) => {
+  const reply = await freezeNomination(deps)(
+    aSignedInRequest(viewer, {
       path: "/desk/nominations/x/freeze",
       params: { id: anId("n", number) },
       ...(fields && { method: "POST" as const, form: new URLSearchParams(fields) }),
@@ -33,151 +33,152 @@ const ask = async (fields?: Record<string, string>, viewer = desk) => {
   const page = parse(String(reply.body));
   return { ...reply, page, text: page.textContent, to: reply.headers?.["location"] };
 };
-/** The fields of the form as it is shown now. */
-const shown = async (fields: Record<string, string>) => {
-  const { page } = await ask();
+/** Adds the hidden `shown` value of the currently rendered form to `fields`. */
+const withShownField = async (fields: Record<string, string>) => {
+  const { page } = await request();
   const eventCount = page.querySelector("[name=shown]")?.getAttribute("value") ?? "";
   return { ...fields, shown: eventCount };
 };
-const kinds = () => world.kinds(number);
-const freezing = async () => {
-  expect((await ask(await shown(mark))).status).toBe(303);
+const eventKinds = () => deps.kinds(number);
+const freeze = async () => {
+  expect((await request(await withShownField(freezeForm))).status).toBe(303);
 };
-const mailsOf = (kind: string) =>
-  world.mails.filter((mail) => mail.kind === kind && mail.about.includes(anId("n", number)));
+const mailsOfKind = (kind: string) =>
+  deps.mails.filter((mail) => mail.kind === kind && mail.about.includes(anId("n", number)));
 
 beforeAll(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 beforeEach(async () => {
   number += 1;
-  world.setNow("2022-10-10T03:00:00.000Z");
-  await world.nominate(number);
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  await deps.nominate(number);
 });
 
 describe("freezing a nomination", () => {
-  it("marks it, leaves it where it is, and tells officers and holder nothing of why", async () => {
-    const before = await world.nomination(number);
-    const fields = await shown(mark);
-    expect((await ask(fields)).to).toBe(`/nominations/${anId("n", number)}?said=frozen`);
-    expect((await ask(fields)).to).toBe(`/nominations/${anId("n", number)}?said=frozen`);
+  it("marks it, keeps its stage, and notifies officers and holder without the reason", async () => {
+    const before = await deps.nomination(number);
+    const fields = await withShownField(freezeForm);
+    expect((await request(fields)).to).toBe(`/nominations/${anId("n", number)}?said=frozen`);
+    expect((await request(fields)).to).toBe(`/nominations/${anId("n", number)}?said=frozen`);
     const { holder, visit, state } = before;
-    expect(await world.nomination(number)).toMatchObject({
+    expect(await deps.nomination(number)).toMatchObject({
       holder,
       visit,
       state,
       frozen: { kind: "complaint", number: "21/BC-LM", date: "2022-08-05", by: "desk" },
     });
-    expect(await kinds()).toEqual(["stage-opened", "frozen"]);
-    const told = mailsOf("frozen");
-    expect(told.map(({ to }) => to.personId)).toEqual(["hoa", "lan"]);
-    for (const { subject, text, html } of told) {
+    expect(await eventKinds()).toEqual(["stage-opened", "frozen"]);
+    const notices = mailsOfKind("frozen");
+    expect(notices.map(({ to }) => to.personId)).toEqual(["hoa", "lan"]);
+    for (const { subject, text, html } of notices) {
       expect(`${subject} ${text} ${html}`).not.toMatch(/tố cáo|bà H\.|21/);
     }
-    const { text } = await ask();
-    for (const said of [secret, "Số 21/BC-LM, ngày 05/08/2022"]) expect(text).toContain(said);
+    const { text } = await request();
+    for (const expected of [secret, "Số 21/BC-LM, ngày 05/08/2022"])
+      expect(text).toContain(expected);
   });
 
-  it("acts once though pressed twice at the same moment", async () => {
-    const fields = await shown(mark);
-    const replies = await Promise.all([ask(fields), ask(fields)]);
+  it("freezes once when the form is submitted twice concurrently", async () => {
+    const fields = await withShownField(freezeForm);
+    const replies = await Promise.all([request(fields), request(fields)]);
     expect(replies.map(({ status }) => status)).toEqual([303, 303]);
-    expect(await kinds()).toEqual(["stage-opened", "frozen"]);
-    expect(mailsOf("frozen")).toHaveLength(2);
+    expect(await eventKinds()).toEqual(["stage-opened", "frozen"]);
+    expect(mailsOfKind("frozen")).toHaveLength(2);
   });
 
-  it("says in a second tab what stands now, and shows what was typed there", async () => {
-    const other = { ...(await shown(mark)), note: "Ghi chú của trang kia." };
-    await freezing();
-    const stale = await ask(other);
+  it("shows a stale tab the current status and preserves its input", async () => {
+    const other = { ...(await withShownField(freezeForm)), note: "Ghi chú của trang kia." };
+    await freeze();
+    const stale = await request(other);
     expect(stale.status).toBe(409);
-    for (const said of ["đang tạm dừng xét", other.note, secret])
-      expect(stale.text).toContain(said);
-    expect(await kinds()).toEqual(["stage-opened", "frozen"]);
+    for (const expected of ["đang tạm dừng xét", other.note, secret])
+      expect(stale.text).toContain(expected);
+    expect(await eventKinds()).toEqual(["stage-opened", "frozen"]);
   });
 
-  it("does nothing for a form that comes again when it was lifted meanwhile", async () => {
-    const fields = await shown(mark);
-    await ask(fields);
-    expect((await ask(await shown(lifting))).status).toBe(303);
-    const replayed = await ask(fields);
+  it("ignores a replayed form after the freeze was lifted", async () => {
+    const fields = await withShownField(freezeForm);
+    await request(fields);
+    expect((await request(await withShownField(liftForm))).status).toBe(303);
+    const replayed = await request(fields);
     expect(replayed.status).toBe(409);
     expect(replayed.text).toContain("việc tạm dừng đã được bỏ");
-    expect((await world.nomination(number)).frozen).toBeUndefined();
+    expect((await deps.nomination(number)).frozen).toBeUndefined();
   });
 
-  it("keeps what was typed when a field is wrong", async () => {
-    const reply = await ask({ ...(await shown(mark)), kind: "rumour" });
+  it("preserves the form input when a field is invalid", async () => {
+    const reply = await request({ ...(await withShownField(freezeForm)), kind: "rumour" });
     expect(reply.status).toBe(422);
     expect(reply.page.querySelector("[name=note]")?.textContent).toContain(secret);
-    expect(reply.page.querySelector("[name=paper]")?.getAttribute("value")).toBe(mark.paper);
-    expect(await kinds()).toEqual(["stage-opened"]);
+    expect(reply.page.querySelector("[name=paper]")?.getAttribute("value")).toBe(freezeForm.paper);
+    expect(await eventKinds()).toEqual(["stage-opened"]);
   });
 
   it.each([[{}], [{ act: "thaw" }], [{ act: "freeze" }], [{ act: "freeze", shown: "-1" }]])(
     "refuses %o",
     async (fields: Record<string, string>) => {
-      await expect(ask(fields)).rejects.toMatchObject({ name: "InvalidInput" });
+      await expect(request(fields)).rejects.toMatchObject({ name: "InvalidInput" });
     },
   );
 
-  it.each(["officer", "reviewer", "chairman"] as const)("is not for a %s", async (role) => {
-    const fields = await shown(mark);
-    await expect(ask(fields, aViewer(role))).rejects.toMatchObject({ name: "Forbidden" });
-    expect(await kinds()).toEqual(["stage-opened"]);
+  it.each(["officer", "reviewer", "chairman"] as const)("is forbidden to a %s", async (role) => {
+    const fields = await withShownField(freezeForm);
+    await expect(request(fields, aViewer(role))).rejects.toMatchObject({ name: "Forbidden" });
+    expect(await eventKinds()).toEqual(["stage-opened"]);
   });
 
-  it("is for an administrator, and not for what has ended or was not sent in", async () => {
-    expect((await ask(await shown(mark), signedIn("admin"))).status).toBe(303);
-    const before = await world.nomination(number);
-    const { frozen: _frozen, ...free } = before;
-    await world.nominations.save({ before, after: { ...free, state: "draft" }, events: [] });
-    expect((await ask({ ...mark, shown: "9" })).status).toBe(409);
-    expect((await ask()).text).toContain("chưa nộp");
+  it("is allowed for an administrator, but not for a nomination that is not in progress", async () => {
+    expect((await request(await withShownField(freezeForm), signedInAs("admin"))).status).toBe(303);
+    const before = await deps.nomination(number);
+    const { frozen: _frozen, ...unfrozen } = before;
+    await deps.nominations.save({ before, after: { ...unfrozen, state: "draft" }, events: [] });
+    expect((await request({ ...freezeForm, shown: "9" })).status).toBe(409);
+    expect((await request()).text).toContain("chưa nộp");
   });
 });
 
-describe("letting a nomination go on", () => {
-  it("clears the mark, gives the holder time, tells both, and brings it by the mail of the day", async () => {
-    await freezing();
-    world.setNow("2022-11-07T03:00:00.000Z");
-    const fields = await shown(lifting);
-    const [first, again] = [await ask(fields), await ask(fields)];
+describe("lifting a freeze", () => {
+  it("clears the mark, extends the deadline, notifies officer and holder, and sends a link in the daily digest", async () => {
+    await freeze();
+    deps.setNow("2022-11-07T03:00:00.000Z");
+    const fields = await withShownField(liftForm);
+    const [first, again] = [await request(fields), await request(fields)];
     expect([first.to, again.to]).toEqual(
       Array(2).fill(`/nominations/${anId("n", number)}?said=unfrozen`),
     );
-    const { frozen, due } = await world.nomination(number);
+    const { frozen, due } = await deps.nomination(number);
     expect([frozen, due]).toEqual([undefined, "2022-11-14T16:59:59.999Z"]);
-    expect((await world.stage(number)).due).toBe(due);
-    expect(await kinds()).toEqual(["stage-opened", "frozen", "unfrozen"]);
-    expect(mailsOf("unfrozen").map(({ to }) => to.personId)).toEqual(["hoa", "lan"]);
-    const newest = world.tokens("lan", number).at(-1) ?? "";
-    const approved = await reviewDossier(world)(reviewVisit(newest, { answer: "approve" }));
+    expect((await deps.stage(number)).due).toBe(due);
+    expect(await eventKinds()).toEqual(["stage-opened", "frozen", "unfrozen"]);
+    expect(mailsOfKind("unfrozen").map(({ to }) => to.personId)).toEqual(["hoa", "lan"]);
+    const newest = deps.tokens("lan", number).at(-1) ?? "";
+    const approved = await reviewDossier(deps)(aReviewRequest(newest, { answer: "approve" }));
     expect(approved.status).toBe(303);
   });
 
-  it("is refused where nothing is frozen", async () => {
-    const fields = { ...lifting, shown: (await shown(lifting)).shown };
-    expect((await ask(fields)).status).toBe(409);
-    expect(await kinds()).toEqual(["stage-opened"]);
+  it("is refused when the nomination is not frozen", async () => {
+    const fields = { ...liftForm, shown: (await withShownField(liftForm)).shown };
+    expect((await request(fields)).status).toBe(409);
+    expect(await eventKinds()).toEqual(["stage-opened"]);
   });
 });
 
 describe("while a nomination is frozen", () => {
-  it("nobody is reminded, nothing escalates or lapses, and the board says so", async () => {
-    await freezing();
-    world.setNow("2022-12-05T03:00:00.000Z");
-    const before = world.mails.length;
-    await sweepDeadlines(world)();
+  it("nothing is reminded, escalated or lapsed, and the board shows the freeze", async () => {
+    await freeze();
+    deps.setNow("2022-12-05T03:00:00.000Z");
+    const before = deps.mails.length;
+    await sweepDeadlines(deps)();
     const id = anId("n", number);
-    expect(world.mails.slice(before).filter(({ about }) => about.includes(id))).toEqual([]);
-    const waited = await escalateStage(world)({ nominationId: id, visit: 1 });
+    expect(deps.mails.slice(before).filter(({ about }) => about.includes(id))).toEqual([]);
+    const waited = await escalateStage(deps)({ nominationId: id, visit: 1 });
     expect(waited).toMatchObject({ outcome: "waiting" });
-    expect(await kinds()).toEqual(["stage-opened", "frozen"]);
-    expect((await world.stage(number)).escalations).toBe(0);
+    expect(await eventKinds()).toEqual(["stage-opened", "frozen"]);
+    expect((await deps.stage(number)).escalations).toBe(0);
     const query = new URLSearchParams("frozen=yes");
-    const board = await showDesk(world)(visitBy(desk, { path: "/desk", query }));
+    const board = await showDesk(deps)(aSignedInRequest(desk, { path: "/desk", query }));
     const row = parse(String(board.body))
       .querySelectorAll("tbody tr")
       .find((one) => one.outerHTML.includes(id));

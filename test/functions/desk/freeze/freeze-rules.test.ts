@@ -1,12 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { readFreeze, typedFreeze } from "../../../../functions/desk/freeze/freeze.rules.ts";
+import {
+  validateFreezeForm,
+  readFreezeFormInput,
+} from "../../../../functions/desk/freeze/freeze.rules.ts";
 
 const today = "2022-10-10";
 const note = "Chờ kết luận của Thanh tra tỉnh.";
-const read = (act: "freeze" | "lift", fields: Record<string, string> | [string, string][]) =>
-  readFreeze(act, typedFreeze(new URLSearchParams(fields)), today);
+const parseForm = (act: "freeze" | "lift", fields: Record<string, string> | [string, string][]) =>
+  validateFreezeForm(act, readFreezeFormInput(new URLSearchParams(fields)), today);
 
-describe("the form of a freeze", () => {
+describe("the freeze form", () => {
   it.each<[string, object]>([
     ["Công văn số 21 /BC - LM ngày 5/8/2022", { number: "21/BC-LM", date: "2022-08-05" }],
     ["424/QĐ–UBND, ngày 01 tháng 4 năm 2019", { number: "424/QĐ-UBND", date: "2019-04-01" }],
@@ -14,45 +17,51 @@ describe("the form of a freeze", () => {
     ["Đơn của công dân đề ngày 12/9/2022", {}],
     ["Số 21/BC-LM và số 22/BC-LM ngày 5/8/2022", {}],
     ["Kết luận số 12/KL-TTr ngày 05/8/2022", {}],
-  ])("reads the paper “%s”", (paper, cited) => {
-    expect(read("freeze", { kind: "inspection", paper, note })).toEqual({
+  ])("parses the document reference “%s”", (paper, cited) => {
+    expect(parseForm("freeze", { kind: "inspection", paper, note })).toEqual({
       outcome: "complete",
-      wanted: { act: "freeze", mark: { kind: "inspection", paper, ...cited, note } },
+      action: { act: "freeze", mark: { kind: "inspection", paper, ...cited, note } },
     });
   });
 
-  const whole = { kind: "complaint", paper: "Đơn đề ngày 12/9/2022", note };
+  const validForm = { kind: "complaint", paper: "Đơn đề ngày 12/9/2022", note };
   it.each<[string, object, { field: string; problem: string }]>([
     ["no kind", { kind: "" }, { field: "kind", problem: "missing" }],
     ["a kind that is not offered", { kind: "rumour" }, { field: "kind", problem: "missing" }],
-    ["no paper", { paper: " \t" }, { field: "paper", problem: "missing" }],
-    ["a long paper", { paper: "x".repeat(201) }, { field: "paper", problem: "long" }],
+    ["no document reference", { paper: " \t" }, { field: "paper", problem: "missing" }],
     [
-      "a paper of tomorrow",
+      "an overlong document reference",
+      { paper: "x".repeat(201) },
+      { field: "paper", problem: "long" },
+    ],
+    [
+      "a document dated tomorrow",
       { paper: "1/BC-LM ngày 11/10/2022" },
       { field: "paper", problem: "future" },
     ],
     ["no note", { note: "\n" }, { field: "note", problem: "missing" }],
     ["a long note", { note: "x".repeat(2001) }, { field: "note", problem: "long" }],
-  ])("refuses %s", (_what, wrong, error) => {
-    expect(read("freeze", { ...whole, ...wrong })).toEqual({
+  ])("refuses %s", (_what, overrides, error) => {
+    expect(parseForm("freeze", { ...validForm, ...overrides })).toEqual({
       outcome: "incomplete",
       errors: [error],
     });
   });
 
-  it("takes a choice that comes twice for none, and a paper of today", () => {
-    const twice: [string, string][] = [...Object.entries(whole), ["kind", "complaint"]];
-    expect(read("freeze", twice)).toMatchObject({ errors: [{ field: "kind" }] });
-    expect(read("freeze", { ...whole, paper: "1/BC-LM ngày 10/10/2022" }).outcome).toBe("complete");
+  it("treats a repeated choice as missing, and accepts a document dated today", () => {
+    const twice: [string, string][] = [...Object.entries(validForm), ["kind", "complaint"]];
+    expect(parseForm("freeze", twice)).toMatchObject({ errors: [{ field: "kind" }] });
+    expect(parseForm("freeze", { ...validForm, paper: "1/BC-LM ngày 10/10/2022" }).outcome).toBe(
+      "complete",
+    );
   });
 
-  it("lets go on with an outcome and a reason, and asks for nothing else", () => {
-    expect(read("lift", { outcome: "nothing-found", note })).toEqual({
+  it("requires only an outcome and a reason to lift a freeze", () => {
+    expect(parseForm("lift", { outcome: "nothing-found", note })).toEqual({
       outcome: "complete",
-      wanted: { act: "lift", outcome: "nothing-found", note },
+      action: { act: "lift", outcome: "nothing-found", note },
     });
-    expect(read("lift", { outcome: "guilty", note: "" })).toEqual({
+    expect(parseForm("lift", { outcome: "guilty", note: "" })).toEqual({
       outcome: "incomplete",
       errors: [
         { field: "outcome", problem: "missing" },

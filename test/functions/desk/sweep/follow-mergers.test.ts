@@ -3,10 +3,10 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { invented } from "../../../support/invented.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { sampleRegistry } from "../../../support/invented.ts";
 
 const shipped = RegistryFile.parse(
   JSON.parse(
@@ -14,9 +14,9 @@ const shipped = RegistryFile.parse(
   ),
 );
 const alliances = shipped.organisations.filter(({ kind }) => kind === "provincial-alliance");
-const before = alliances.filter(({ from }) => from < "2025-07-01");
-const after = alliances.filter(({ until }) => until === undefined);
-const short = (id: string) => id.replace("lien-minh-htx-", "");
+const alliancesBefore = alliances.filter(({ from }) => from < "2025-07-01");
+const alliancesAfter = alliances.filter(({ until }) => until === undefined);
+const shortId = (id: string) => id.replace("lien-minh-htx-", "");
 const highlands = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const cluster = (id: string, members: readonly { id: string }[]) => ({
   id,
@@ -25,15 +25,18 @@ const cluster = (id: string, members: readonly { id: string }[]) => ({
   members: members.map((one) => one.id),
   leader: members[0]!.id,
 });
-const isHighland = ({ id }: { id: string }) => highlands.includes(short(id));
+const isHighland = ({ id }: { id: string }) => highlands.includes(shortId(id));
 
-/** The country on 30/6/2025: each alliance with a reviewer, a voter and a cooperative; two clusters. */
+/**
+ * The registry on 30/6/2025: two clusters, and a reviewer, a voter and a cooperative for each
+ * alliance.
+ */
 const country = RegistryFile.parse({
-  ...invented,
+  ...sampleRegistry,
   organisations: [
     ...shipped.organisations,
-    ...before.map(({ id, province }) => ({
-      id: `htx-${short(id)}`,
+    ...alliancesBefore.map(({ id, province }) => ({
+      id: `htx-${shortId(id)}`,
       kind: "cooperative",
       name: `HTX ${province}`,
       province,
@@ -41,38 +44,45 @@ const country = RegistryFile.parse({
     })),
   ],
   people: [
-    ...invented.people,
-    ...before.flatMap(({ id, province }) =>
-      ["duyet", "phieu", "nop"].map((what) => ({
-        id: `${what}-${short(id)}`,
-        name: `${what} ${province}`,
-        email: `${what}@${short(id)}.example`,
+    ...sampleRegistry.people,
+    ...alliancesBefore.flatMap(({ id, province }) =>
+      ["duyet", "phieu", "nop"].map((prefix) => ({
+        id: `${prefix}-${shortId(id)}`,
+        name: `${prefix} ${province}`,
+        email: `${prefix}@${shortId(id)}.example`,
       })),
     ),
   ],
   roles: [
-    ...invented.roles.filter(({ organisationId }) => organisationId === "lien-minh-htx-viet-nam"),
-    ...before.flatMap(({ id }) => [
-      { role: "reviewer", organisationId: id, personId: `duyet-${short(id)}`, from: "2020-01-01" },
+    ...sampleRegistry.roles.filter(
+      ({ organisationId }) => organisationId === "lien-minh-htx-viet-nam",
+    ),
+    ...alliancesBefore.flatMap(({ id }) => [
+      {
+        role: "reviewer",
+        organisationId: id,
+        personId: `duyet-${shortId(id)}`,
+        from: "2020-01-01",
+      },
       {
         role: "cluster-voter",
         organisationId: id,
-        personId: `phieu-${short(id)}`,
+        personId: `phieu-${shortId(id)}`,
         from: "2020-01-01",
       },
       {
         role: "officer",
-        organisationId: `htx-${short(id)}`,
-        personId: `nop-${short(id)}`,
+        organisationId: `htx-${shortId(id)}`,
+        personId: `nop-${shortId(id)}`,
         from: "2020-01-01",
       },
     ]),
   ],
   clusters: [
-    cluster("tay-nguyen", before.filter(isHighland)),
+    cluster("tay-nguyen", alliancesBefore.filter(isHighland)),
     cluster(
       "ca-nuoc",
-      before.filter((one) => !isHighland(one)),
+      alliancesBefore.filter((one) => !isHighland(one)),
     ),
   ],
   seasons: [
@@ -89,16 +99,18 @@ const country = RegistryFile.parse({
   ],
 });
 
-/** Every ninth of them, and the highlands, have a dossier before their reviewers. */
-const nominating = before.filter((one, at) => isHighland(one) || at % 9 === 0);
+/** Alliances with a dossier under review: the Central Highlands and every ninth alliance. */
+const nominatingAlliances = alliancesBefore.filter(
+  (one, index) => isHighland(one) || index % 9 === 0,
+);
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
-  world = await deskWorld(country);
-  world.setNow("2025-06-27T03:00:00.000Z");
-  for (const [at, { id, province }] of nominating.entries()) {
-    const owner = `htx-${short(id)}`;
-    await world.nominate(at + 1, {
+  deps = await deskFixture(country);
+  deps.setNow("2025-06-27T03:00:00.000Z");
+  for (const [index, { id, province }] of nominatingAlliances.entries()) {
+    const owner = `htx-${shortId(id)}`;
+    await deps.nominate(index + 1, {
       seasonId: "nam-2025",
       ownerId: owner,
       allianceId: id,
@@ -107,103 +119,111 @@ beforeEach(async () => {
       clusterId: isHighland({ id }) ? "tay-nguyen" : "ca-nuoc",
     });
   }
-  await world.sessions.save(
+  await deps.sessions.save(
     aSession(undefined, {
       seasonId: "nam-2025",
       opensAt: "2025-06-27T03:00:00.000Z",
       closesAt: "2025-07-04T10:00:00.000Z",
-      electorate: before.filter(isHighland).map(({ id }, at) => ({
-        ...aVoter(at + 1),
-        personId: `phieu-${short(id)}`,
+      electorate: alliancesBefore.filter(isHighland).map(({ id }, index) => ({
+        ...aVoter(index + 1),
+        personId: `phieu-${shortId(id)}`,
         organisationId: id,
       })),
     }),
   );
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 const sweepAt = (moment: string) => {
-  world.setNow(moment);
-  return sweepDeadlines(world)();
+  deps.setNow(moment);
+  return sweepDeadlines(deps)();
 };
-const numberOf = (name: string) => nominating.findIndex(({ id }) => short(id) === name) + 1;
-const holders = async (role: "cluster-voter" | "reviewer", name: string, day = "2025-07-01") => {
+const numberOf = (name: string) =>
+  nominatingAlliances.findIndex(({ id }) => shortId(id) === name) + 1;
+const loadHolderIds = async (
+  role: "cluster-voter" | "reviewer",
+  name: string,
+  day = "2025-07-01",
+) => {
   const seat = { role, organisationId: `lien-minh-htx-${name}` };
-  return (await world.registry.holdersOf(seat, day)).map(({ person }) => person.id).toSorted();
+  return (await deps.registry.listSeatHolders(seat, day)).map(({ person }) => person.id).toSorted();
 };
 
-it("63 provinces become 34 with a season in flight: all that they had follows, once", async () => {
+it("moves everything to the successors exactly once when 63 provinces merge into 34 mid-season", async () => {
   const early = await sweepAt("2025-06-30T16:30:00.000Z");
-  expect(early).toMatchObject({ looked: nominating.length, failed: 0 });
-  expect(await holders("reviewer", "kon-tum", "2025-06-30")).toEqual(["duyet-kon-tum"]);
-  const oldLink = world.tokens("duyet-kon-tum", numberOf("kon-tum")).at(-1)!;
+  expect(early).toMatchObject({ looked: nominatingAlliances.length, failed: 0 });
+  expect(await loadHolderIds("reviewer", "kon-tum", "2025-06-30")).toEqual(["duyet-kon-tum"]);
+  const oldLink = deps.tokens("duyet-kon-tum", numberOf("kon-tum")).at(-1)!;
 
-  // Half an hour after midnight. The first try breaks off among the cooperatives.
-  const { follow } = world.registry;
+  // Half an hour after midnight. The first attempt fails while moving the cooperatives.
+  const { saveMergerEffects } = deps.registry;
   let calls = 0;
   const registry = {
-    ...world.registry,
-    follow: (...rows: Parameters<typeof follow>) =>
-      (calls += 1) === 7 ? Promise.reject(new Error("throttled")) : follow(...rows),
+    ...deps.registry,
+    saveMergerEffects: (...rows: Parameters<typeof saveMergerEffects>) =>
+      (calls += 1) === 7 ? Promise.reject(new Error("throttled")) : saveMergerEffects(...rows),
   };
-  world.setNow("2025-06-30T17:30:00.000Z");
-  expect(await sweepDeadlines({ ...world, registry })()).toMatchObject({
-    looked: nominating.length,
+  deps.setNow("2025-06-30T17:30:00.000Z");
+  expect(await sweepDeadlines({ ...deps, registry })()).toMatchObject({
+    looked: nominatingAlliances.length,
     failed: 1,
   });
   expect(await sweepAt("2025-06-30T18:30:00.000Z")).toMatchObject({
-    looked: nominating.length,
+    looked: nominatingAlliances.length,
     failed: 0,
   });
 
-  expect(after).toHaveLength(34);
+  expect(alliancesAfter).toHaveLength(34);
   const homes = await Promise.all(
-    after.map(({ province }) => world.registry.organisationsOf(province, "2025-07-01")),
+    alliancesAfter.map(({ province }) => deps.registry.listOrganisations(province, "2025-07-01")),
   );
   expect(homes.flat().filter(({ kind }) => kind === "cooperative")).toHaveLength(63);
   expect(homes.find((all) => all.some(({ id }) => id === "htx-binh-dinh"))).toContainEqual(
     expect.objectContaining({ id: "lien-minh-htx-gia-lai-2025" }),
   );
-  for (const [at, { id }] of nominating.entries()) {
-    const { holder, allianceId, nominee } = await world.nomination(at + 1);
-    expect(after.map((one) => one.id)).toContain(allianceId);
+  for (const [index, { id }] of nominatingAlliances.entries()) {
+    const { holder, allianceId, nominee } = await deps.nomination(index + 1);
+    expect(alliancesAfter.map((one) => one.id)).toContain(allianceId);
     expect(holder).toEqual({ role: "reviewer", organisationId: allianceId });
-    expect(await holders("reviewer", short(allianceId))).toContain(`duyet-${short(id)}`);
-    expect(nominee.organisationId).toBe(`htx-${short(id)}`);
+    expect(await loadHolderIds("reviewer", shortId(allianceId))).toContain(`duyet-${shortId(id)}`);
+    expect(nominee.organisationId).toBe(`htx-${shortId(id)}`);
   }
 
-  // One voice in the cluster, that of the alliance named first; both review, by the mails of that morning.
-  expect(await holders("cluster-voter", "bac-ninh-2025")).toEqual(["phieu-bac-ninh"]);
-  expect(await holders("reviewer", "quang-ngai-2025")).toEqual([
+  // Only the first-named predecessor's voter keeps a cluster vote. Both reviewers stay, and get new
+  // links that morning.
+  expect(await loadHolderIds("cluster-voter", "bac-ninh-2025")).toEqual(["phieu-bac-ninh"]);
+  expect(await loadHolderIds("reviewer", "quang-ngai-2025")).toEqual([
     "duyet-kon-tum",
     "duyet-quang-ngai",
   ]);
-  expect((await reviewDossier(world)(reviewVisit(oldLink))).status).toBe(410);
+  expect((await reviewDossier(deps)(aReviewRequest(oldLink))).status).toBe(410);
   await sweepAt("2025-07-01T01:00:00.000Z");
-  const fresh = world.tokens("duyet-quang-ngai", numberOf("kon-tum")).at(-1)!;
-  const answered = await reviewDossier(world)(reviewVisit(fresh, { answer: "approve" }));
+  const fresh = deps.tokens("duyet-quang-ngai", numberOf("kon-tum")).at(-1)!;
+  const answered = await reviewDossier(deps)(aReviewRequest(fresh, { answer: "approve" }));
   expect(answered.status).toBe(303);
 
-  // The highlands are voting: their members, leader and voters stay until that is over.
-  expect(await holders("cluster-voter", "gia-lai")).toEqual(["phieu-gia-lai"]);
-  expect((await world.registry.cluster("tay-nguyen", 2025))?.members).toContain(
+  // The highlands cluster is voting, so its members, leader and voters stay until the session ends.
+  expect(await loadHolderIds("cluster-voter", "gia-lai")).toEqual(["phieu-gia-lai"]);
+  expect((await deps.registry.findCluster("tay-nguyen", 2025))?.members).toContain(
     "lien-minh-htx-kon-tum",
   );
-  const everywhere = await world.registry.cluster("ca-nuoc", 2025);
-  expect(everywhere?.members.every((id) => after.some((one) => one.id === id))).toBe(true);
+  const nationwide = await deps.registry.findCluster("ca-nuoc", 2025);
+  expect(nationwide?.members.every((id) => alliancesAfter.some((one) => one.id === id))).toBe(true);
 
-  const [mails, log] = [world.mails.length, (await world.seatChanges.log()).length];
+  const [mails, log] = [deps.mails.length, (await deps.seatChanges.listEvents()).length];
   await sweepAt("2025-06-30T19:30:00.000Z");
-  expect(world.mails).toHaveLength(mails);
-  expect(await world.seatChanges.log()).toHaveLength(log);
+  expect(deps.mails).toHaveLength(mails);
+  expect(await deps.seatChanges.listEvents()).toHaveLength(log);
 
-  const session = (await world.sessions.find(anId("s", 1)))!;
-  await world.sessions.save({ ...session, state: "announced", done: true });
+  const session = (await deps.sessions.find(anId("s", 1)))!;
+  await deps.sessions.save({ ...session, state: "announced", done: true });
   await sweepAt("2025-07-07T03:00:00.000Z");
-  expect(await holders("cluster-voter", "gia-lai", "2025-07-07")).toEqual([]);
-  expect(await holders("cluster-voter", "lam-dong-2025", "2025-07-07")).toEqual(["phieu-lam-dong"]);
-  expect((await world.registry.cluster("tay-nguyen", 2025))?.members).toHaveLength(4);
-  const left = (await world.registry.alliances()).filter(
+  expect(await loadHolderIds("cluster-voter", "gia-lai", "2025-07-07")).toEqual([]);
+  expect(await loadHolderIds("cluster-voter", "lam-dong-2025", "2025-07-07")).toEqual([
+    "phieu-lam-dong",
+  ]);
+  expect((await deps.registry.findCluster("tay-nguyen", 2025))?.members).toHaveLength(4);
+  const left = (await deps.registry.listAlliances()).filter(
     ({ until, followed }) => until !== undefined && followed !== true,
   );
   expect(left).toEqual([]);

@@ -2,60 +2,63 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
-import { waitingNominations } from "../../../../functions/votes/session-nominations.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import { loadWaitingListWithHistory } from "../../../../functions/votes/session-nominations.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { invented, signedIn } from "../../../support/invented.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeAll(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const [cluster] = invented.clusters;
-const setUp = (members: readonly string[]) =>
-  world.registry.keep(
+const [cluster] = sampleRegistry.clusters;
+const setClusterMembers = (members: readonly string[]) =>
+  deps.registry.saveEdit(
     { clusters: [{ ...cluster!, members: [...members] }] },
     { kind: "corrected", actor: { kind: "system" }, facts: { name: "Tây Nguyên" } },
   );
-const asked = () =>
-  world.mails
+const dailyDigests = () =>
+  deps.mails
     .filter(({ kind }) => kind === "daily")
     .map(({ to, subject }) => [to.personId, subject.split(":")[0]]);
 
-it("a nomination that comes before its cluster waits with the desk, and then goes on by itself", async () => {
-  const [season] = invented.seasons;
-  await setUp(cluster!.members.filter((id) => id !== "lm-kon-tum"));
-  await world.nominate(1, {
+it("holds a nomination without a cluster at the desk, and forwards it once the cluster includes its alliance", async () => {
+  const [season] = sampleRegistry.seasons;
+  await setClusterMembers(cluster!.members.filter((id) => id !== "lm-kon-tum"));
+  await deps.nominate(1, {
     seasonId: season!.id,
     award: "FLAG_VCA",
     clusterId: undefined,
     route: [{ name: "cluster-vote", secondsToAnswer: 1000 }],
   });
-  expect(asked()).toEqual([["desk", "Xếp cụm thi đua năm 2022"]]);
+  expect(dailyDigests()).toEqual([["desk", "Xếp cụm thi đua năm 2022"]]);
   const pages = async () => [
-    String((await showDesk(world)(visitBy(signedIn("desk"), { path: "/desk" }))).body),
+    String((await showDesk(deps)(aSignedInRequest(signedInAs("desk"), { path: "/desk" }))).body),
     String(
-      (await showNomination(world)(visitBy(signedIn("desk"), { params: { id: anId("n", 1) } })))
-        .body,
+      (
+        await showNomination(deps)(
+          aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 1) } }),
+        )
+      ).body,
     ),
   ];
   const [board, page] = await pages();
   expect(board).toContain("Chưa có cụm thi đua");
   expect(page).toContain("/registry?year=2022#clusters");
-  await sweepDeadlines(world)();
-  expect(asked()).toHaveLength(1);
+  await sweepDeadlines(deps)();
+  expect(dailyDigests()).toHaveLength(1);
 
-  await setUp(cluster!.members);
+  await setClusterMembers(cluster!.members);
   const body = { kind: "cluster", cluster: cluster! } as const;
-  expect((await waitingNominations(world)(season!, body)).nominations).toHaveLength(1);
-  await sweepDeadlines(world)();
-  await sweepDeadlines(world)();
-  expect(asked().slice(1)).toEqual([["an-lam-dong", "Mở phiên bỏ phiếu"]]);
+  expect((await loadWaitingListWithHistory(deps)(season!, body)).nominations).toHaveLength(1);
+  await sweepDeadlines(deps)();
+  await sweepDeadlines(deps)();
+  expect(dailyDigests().slice(1)).toEqual([["an-lam-dong", "Mở phiên bỏ phiếu"]]);
   const holder = { role: "cluster-voter", organisationId: "lm-lam-dong" };
-  expect(await world.nomination(1)).toMatchObject({ holder, clusterId: "tay-nguyen" });
-  expect(await world.stage(1)).toMatchObject({ holder });
+  expect(await deps.nomination(1)).toMatchObject({ holder, clusterId: "tay-nguyen" });
+  expect(await deps.stage(1)).toMatchObject({ holder });
   for (const one of await pages()) expect(one).not.toContain("hưa có cụm thi đua");
 });

@@ -1,55 +1,58 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { stillWanted } from "../../../../functions/desk/sweep/still-wanted.ts";
+import { refreshQueuedEmail } from "../../../../functions/desk/sweep/still-wanted.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import type { Mail } from "../../../../schemas/mail.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { invented } from "../../../support/invented.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { sampleRegistry } from "../../../support/invented.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
-let asked: Mail;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+let queuedMail: Mail;
 
 beforeEach(async () => {
-  world = await deskWorld();
-  await world.nominate(1);
-  asked = world.mails.find(({ kind }) => kind === "daily")!;
+  deps = await deskFixture();
+  await deps.nominate(1);
+  queuedMail = deps.mails.find(({ kind }) => kind === "daily")!;
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-describe("a mail that was held up", () => {
-  it("leaves as it was written while somebody waits for its reader", async () => {
-    expect(await stillWanted(world)(asked)).toEqual(asked);
+describe("a delayed email", () => {
+  it("is sent unchanged while the recipient's action is still pending", async () => {
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toEqual(queuedMail);
   });
 
-  it("does not leave once somebody has answered", async () => {
-    await reviewDossier(world)(reviewVisit(world.tokens("lan")[0]!, { answer: "approve" }));
-    expect(await stillWanted(world)(asked)).toBeUndefined();
+  it("is dropped once the stage has been answered", async () => {
+    await reviewDossier(deps)(aReviewRequest(deps.tokens("lan")[0]!, { answer: "approve" }));
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toBeUndefined();
   });
 
-  it("does not leave once the nomination is with somebody else, or over", async () => {
-    const before = await world.nomination(1);
+  it("is dropped once the nomination has another holder or is closed", async () => {
+    const before = await deps.nomination(1);
     const holder = { role: "desk", organisationId: "vca" } as const;
-    const passed = await world.nominations.save({
+    const passed = await deps.nominations.save({
       before,
       after: { ...before, holder },
       events: [],
     });
-    expect(await stillWanted(world)(asked)).toBeUndefined();
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toBeUndefined();
     const after = { ...before, state: "closed" as const, version: passed.version };
-    await world.nominations.save({ before: passed, after, events: [] });
-    expect(await stillWanted(world)(asked)).toBeUndefined();
+    await deps.nominations.save({ before: passed, after, events: [] });
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toBeUndefined();
   });
 
-  it("goes to the address that its reader has by now", async () => {
-    const people = invented.people.filter(({ id }) => id === "lan");
+  it("goes to the recipient's current address", async () => {
+    const people = sampleRegistry.people.filter(({ id }) => id === "lan");
     const email = "lan.moi@kon-tum.example";
-    await world.registry.load({ ...invented, people: people.map((one) => ({ ...one, email })) });
-    const wanted = await stillWanted(world)(asked);
-    expect([wanted?.to.email, wanted?.link?.email]).toEqual([email, email]);
+    await deps.registry.importFile({
+      ...sampleRegistry,
+      people: people.map((one) => ({ ...one, email })),
+    });
+    const refreshed = await refreshQueuedEmail(deps)(queuedMail);
+    expect([refreshed?.to.email, refreshed?.link?.email]).toEqual([email, email]);
   });
 
-  it("reminds nobody of a dossier that was sent in again", async () => {
-    const { link: _none, ...reminder } = { ...asked, kind: "reminder" as const };
-    expect(await stillWanted(world)(reminder)).toBeUndefined();
+  it("is dropped if it is a reminder about a dossier that has been resubmitted", async () => {
+    const { link: _none, ...reminder } = { ...queuedMail, kind: "reminder" as const };
+    expect(await refreshQueuedEmail(deps)(reminder)).toBeUndefined();
   });
 });

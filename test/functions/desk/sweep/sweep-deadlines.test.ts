@@ -1,27 +1,27 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { after } from "../../../../schemas/values/dates.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
-import type { Run } from "../../../../functions/ports/workflows.ts";
+import type { ExecutionRef } from "../../../../functions/ports/workflows.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { storedWorld } from "../../../support/stored-fixture.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 
 const sweepAt = (now: string) => {
-  world.setNow(now);
-  return sweepDeadlines(world)();
+  deps.setNow(now);
+  return sweepDeadlines(deps)();
 };
 
 beforeEach(async () => {
-  world = await deskWorld();
-  await world.nominate(1); // Opened on Monday 10/10/2022, due on Monday 17/10.
+  deps = await deskFixture();
+  await deps.nominate(1); // Opened on Monday 10/10/2022, due on Monday 17/10.
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-describe("the sweep reminds", () => {
+describe("deadline reminders of the sweep", () => {
   it.each([
     ["on the Thursday before", "2022-10-13T03:00:00.000Z", 0],
     ["on the Friday before, one working day ahead", "2022-10-14T03:00:00.000Z", 1],
@@ -32,136 +32,146 @@ describe("the sweep reminds", () => {
     ["when it is overdue", "2022-10-18T03:00:00.000Z", 1],
   ])("%s: %s", async (_when, now, reminded) => {
     expect(await sweepAt(now)).toMatchObject({ looked: 1, failed: 0 });
-    expect(world.tokens("lan")).toHaveLength(1 + reminded);
+    expect(deps.tokens("lan")).toHaveLength(1 + reminded);
   });
 
-  it("once a day, with a link that works, and again on the next working day", async () => {
+  it("sends one a day, with a working link, and another on the next working day", async () => {
     await sweepAt("2022-10-17T01:00:00.000Z");
     await sweepAt("2022-10-17T01:15:00.000Z");
     await sweepAt("2022-10-17T10:00:00.000Z");
-    expect(world.tokens("lan")).toHaveLength(2);
+    expect(deps.tokens("lan")).toHaveLength(2);
     await sweepAt("2022-10-18T01:00:00.000Z");
-    const tokens = world.tokens("lan");
+    const tokens = deps.tokens("lan");
     expect(tokens).toHaveLength(3);
-    const reply = await reviewDossier(world)(reviewVisit(tokens[2]!, { answer: "approve" }));
+    const reply = await reviewDossier(deps)(aReviewRequest(tokens[2]!, { answer: "approve" }));
     expect(reply.status).toBe(303);
   });
 
-  it("nobody about a stage that is answered", async () => {
-    await reviewDossier(world)(reviewVisit(world.tokens("lan")[0]!, { answer: "approve" }));
+  it("sends none for an answered stage", async () => {
+    await reviewDossier(deps)(aReviewRequest(deps.tokens("lan")[0]!, { answer: "approve" }));
     await sweepAt("2022-10-18T03:00:00.000Z");
-    expect(world.tokens("lan")).toHaveLength(1);
+    expect(deps.tokens("lan")).toHaveLength(1);
   });
 });
 
-describe("the sweep brings records and workflows together", () => {
-  it("passes on an answer that was saved while the workflow could not be reached, once", async () => {
-    world.engine.hears = false;
-    await reviewDossier(world)(reviewVisit(world.tokens("lan")[0]!, { answer: "approve" }));
-    world.engine.hears = true;
+describe("the sweep reconciles records and workflows", () => {
+  it("delivers, once, an answer saved while the workflow was unreachable", async () => {
+    deps.engine.acceptsResume = false;
+    await reviewDossier(deps)(aReviewRequest(deps.tokens("lan")[0]!, { answer: "approve" }));
+    deps.engine.acceptsResume = true;
     expect(await sweepAt("2022-10-10T04:00:00.000Z")).toMatchObject({ resumed: 1 });
     expect(await sweepAt("2022-10-10T04:15:00.000Z")).toMatchObject({ resumed: 0 });
-    expect(world.resumed).toEqual([
+    expect(deps.resumed).toEqual([
       { token: `token of ${anId("n", 1)}`, result: { outcome: "advanced" } },
     ]);
   });
 
   it("starts a workflow for a nomination that has none, and only then", async () => {
     expect(await sweepAt("2022-10-10T04:00:00.000Z")).toMatchObject({ started: 0 });
-    const stands = await world.nomination(1);
-    const after = { ...stands, id: anId("n", 2), visit: 0, eventCount: 0 };
-    await world.nominations.save({ after, events: [] });
-    world.engine.states.set(anId("n", 2), "absent");
+    const current = await deps.nomination(1);
+    const after = { ...current, id: anId("n", 2), visit: 0, eventCount: 0 };
+    await deps.nominations.save({ after, events: [] });
+    deps.engine.states.set(anId("n", 2), "absent");
     expect(await sweepAt("2022-10-10T04:15:00.000Z")).toMatchObject({ looked: 2, started: 1 });
-    expect(world.started).toMatchObject([{ id: anId("n", 2) }]);
+    expect(deps.started).toMatchObject([{ id: anId("n", 2) }]);
   });
 
-  it("starts another one where a workflow gave up, from where the nomination stands", async () => {
-    const started: Parameters<typeof world.executions.startNomination>[0][] = [];
+  it("restarts a failed workflow from the nomination's current stage", async () => {
+    const started: Parameters<typeof deps.executions.startNomination>[0][] = [];
     const executions = {
-      ...world.executions,
-      gaveUp: () => Promise.resolve(({ runs = 1 }: Run) => runs < 3),
-      look: (_machine: string, { runs = 1 }: Run) =>
+      ...deps.executions,
+      loadFailureCheck: () => Promise.resolve(({ runs = 1 }: ExecutionRef) => runs < 3),
+      getStatus: (_machine: string, { runs = 1 }: ExecutionRef) =>
         Promise.resolve(runs < 3 ? ("ended" as const) : ("running" as const)),
       startNomination: (nomination: (typeof started)[number]) => {
         started.push(nomination);
         return Promise.resolve();
       },
     };
-    world.setNow("2022-10-11T03:00:00.000Z");
-    const sweep = sweepDeadlines({ ...world, executions });
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    const sweep = sweepDeadlines({ ...deps, executions });
     expect([await sweep(), await sweep(), await sweep()]).toMatchObject([
       { restarted: 1 },
       { restarted: 1 },
       { restarted: 0 },
     ]);
-    const stands = { id: anId("n", 1), current: 0, visit: 1, state: "in-stage" };
+    const current = { id: anId("n", 1), current: 0, visit: 1, state: "in-stage" };
     expect(started).toMatchObject([
-      { ...stands, runs: 2 },
-      { ...stands, runs: 3 },
+      { ...current, runs: 2 },
+      { ...current, runs: 3 },
     ]);
-    expect((await world.stage(1)).answer).toBeUndefined();
+    expect((await deps.stage(1)).answer).toBeUndefined();
   });
 
-  it("goes on with the others when one fails", async () => {
-    await world.nominate(2);
-    const { look } = world.executions;
-    const altered = {
-      ...world,
+  it("continues with the other nominations when one fails", async () => {
+    await deps.nominate(2);
+    const { getStatus } = deps.executions;
+    const failingDeps = {
+      ...deps,
       executions: {
-        ...world.executions,
-        gaveUp: () => Promise.resolve(() => true),
-        look: (...asked: Parameters<typeof look>) =>
-          asked[1].id === anId("n", 1) ? Promise.reject(new Error("throttled")) : look(...asked),
+        ...deps.executions,
+        loadFailureCheck: () => Promise.resolve(() => true),
+        getStatus: (...asked: Parameters<typeof getStatus>) =>
+          asked[1].id === anId("n", 1)
+            ? Promise.reject(new Error("throttled"))
+            : getStatus(...asked),
       },
     };
-    world.setNow("2022-10-17T03:00:00.000Z");
-    expect(await sweepDeadlines(altered)()).toMatchObject({ looked: 2, failed: 1, reminded: 1 });
-    expect(world.tokens("lan", 2)).toHaveLength(2);
+    deps.setNow("2022-10-17T03:00:00.000Z");
+    expect(await sweepDeadlines(failingDeps)()).toMatchObject({
+      looked: 2,
+      failed: 1,
+      reminded: 1,
+    });
+    expect(deps.tokens("lan", 2)).toHaveLength(2);
   });
 
-  it("asks for the workflows of those alone that gave up or left something undone", async () => {
-    for (const number of [2, 3, 4]) await world.nominate(number);
-    world.engine.states.set(anId("n", 2), "ended");
+  it("queries only workflows that failed or left work undone", async () => {
+    for (const number of [2, 3, 4]) await deps.nominate(number);
+    deps.engine.states.set(anId("n", 2), "ended");
     const asked: string[] = [];
-    const { look } = world.executions;
+    const { getStatus } = deps.executions;
     const executions = {
-      ...world.executions,
-      look: (machine: "nomination" | "session" | "decision", record: Run) => {
+      ...deps.executions,
+      getStatus: (machine: "nomination" | "session" | "decision", record: ExecutionRef) => {
         asked.push(record.id);
-        return look(machine, record);
+        return getStatus(machine, record);
       },
     };
-    world.setNow("2022-10-10T04:00:00.000Z");
-    const sweep = sweepDeadlines({ ...world, executions });
+    deps.setNow("2022-10-10T04:00:00.000Z");
+    const sweep = sweepDeadlines({ ...deps, executions });
     expect(await sweep()).toMatchObject({ looked: 4, restarted: 1 });
     expect(asked).toEqual([anId("n", 2)]);
-    // Overdue, and its workflow did not prolong it.
-    world.setNow("2022-10-17T18:00:00.000Z");
-    const unheard = { ...executions, gaveUp: () => Promise.reject(new Error("throttled")) };
-    expect(await sweepDeadlines({ ...world, executions: unheard })()).toMatchObject({
+    // Overdue, and its workflow did not extend the deadline.
+    deps.setNow("2022-10-17T18:00:00.000Z");
+    const failingExecutions = {
+      ...executions,
+      loadFailureCheck: () => Promise.reject(new Error("throttled")),
+    };
+    expect(await sweepDeadlines({ ...deps, executions: failingExecutions })()).toMatchObject({
       looked: 4,
       restarted: 1,
       failed: 1,
     });
   });
 
-  it("goes on where the one before had no time left, until it has looked at everybody", async () => {
-    const stands = await world.nomination(1);
-    const many = 450;
-    for (let number = 2; number <= many; number += 1) {
-      const after = { ...stands, id: anId("n", number), eventCount: 0 };
-      await world.nominations.save({ after, events: [] });
+  it("continues where the previous run timed out, until all nominations are checked", async () => {
+    const current = await deps.nomination(1);
+    const total = 450;
+    for (let number = 2; number <= total; number += 1) {
+      const after = { ...current, id: anId("n", number), eventCount: 0 };
+      await deps.nominations.save({ after, events: [] });
     }
     let seconds = 0;
-    const hurried = {
-      ...world,
-      clock: { now: () => after("2022-10-10T04:00:00.000Z", (seconds += 1)) },
+    const withFastClock = {
+      ...deps,
+      clock: { now: () => addSeconds("2022-10-10T04:00:00.000Z", (seconds += 1)) },
     };
     const looked: number[] = [];
-    for (let run = 1; run <= 4; run += 1) looked.push((await sweepDeadlines(hurried)()).looked);
-    expect(looked[0]).toBeLessThan(many);
-    expect(looked.slice(0, 3).reduce((sum, one) => sum + one)).toBe(many);
+    for (let run = 1; run <= 4; run += 1)
+      looked.push((await sweepDeadlines(withFastClock)()).looked);
+    expect(looked[0]).toBeLessThan(total);
+    expect(looked.slice(0, 3).reduce((sum, one) => sum + one)).toBe(total);
     expect(looked[3]).toBe(looked[0]);
   });
 });
@@ -173,10 +183,10 @@ describe("the sweep reminds alliances of a campaign's registration", () => {
     ["when it is over", "2022-03-01T03:00:00.000Z", 0],
   ])("%s: %s", async (_when, now, reminded) => {
     const year = { campaignId: "phong-trao", name: "Phong trào", year: 2022, pledge: "Cam kết." };
-    const stored = await storedWorld();
-    const word = { actor: { kind: "system" }, facts: {} } as const;
+    const stored = await storedFixture();
+    const auditEntry = { actor: { kind: "system" }, facts: {} } as const;
     const opened = { ...year, id: anId("c", 1), until: "2022-02-28", openedAt: now };
-    await stored.registry.launch(opened, undefined, word);
+    await stored.registry.launchCampaignYear(opened, undefined, auditEntry);
     stored.setNow(now);
     expect(await sweepDeadlines(stored)()).toMatchObject({ reminded, failed: 0 });
     await sweepDeadlines(stored)();

@@ -2,28 +2,28 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import { StaleWrite, Unavailable } from "../../../../functions/platform/pure/errors.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { captureLog, type LogLine } from "../../../support/captured-log.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 let lines: readonly LogLine[];
 
 beforeEach(async () => {
-  world = await deskWorld();
-  await world.nominate(1);
-  world.setNow("2022-10-10T04:00:00.000Z");
+  deps = await deskFixture();
+  await deps.nominate(1);
+  deps.setNow("2022-10-10T04:00:00.000Z");
   lines = captureLog();
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 const errors = () => lines.filter(({ level }) => level === "ERROR");
-const counted = (metric: string) => lines.filter((line) => line[metric] === 1).length;
-const sweepWithFailing = (port: keyof typeof world, method: string, error: Error) =>
+const countMetric = (metric: string) => lines.filter((line) => line[metric] === 1).length;
+const sweepWithFailing = (port: keyof typeof deps, method: string, error: Error) =>
   sweepDeadlines({
-    ...world,
-    [port]: { ...(world[port] as object), [method]: () => Promise.reject(error) },
+    ...deps,
+    [port]: { ...(deps[port] as object), [method]: () => Promise.reject(error) },
   })();
 
 describe("a failed step of the sweep", () => {
@@ -43,36 +43,36 @@ describe("a failed step of the sweep", () => {
     expect(errors()).toMatchObject([
       { message: `${step} failed`, error: { name: "Unavailable", message: "table" } },
     ]);
-    expect(counted("SweepFailures")).toBe(1);
+    expect(countMetric("SweepFailures")).toBe(1);
   });
 
-  it("names the record", async () => {
+  it("logs the record id", async () => {
     const id = anId("n", 2);
-    const after = { ...(await world.nomination(1)), id, visit: 0, eventCount: 0 };
-    await world.nominations.save({ after, events: [] });
-    world.engine.states.set(id, "absent");
+    const after = { ...(await deps.nomination(1)), id, visit: 0, eventCount: 0 };
+    await deps.nominations.save({ after, events: [] });
+    deps.engine.states.set(id, "absent");
     await sweepWithFailing("executions", "startNomination", new Unavailable("workflows"));
     expect(errors()).toMatchObject([{ message: "Reconcile nomination failed", recordId: id }]);
   });
 
-  it("raises no alarm when it only lost to a concurrent write", async () => {
+  it("raises no alarm for a write conflict", async () => {
     await sweepWithFailing("stalls", "note", new StaleWrite("condition"));
     expect(lines[0]).toMatchObject({ level: "WARN", error: { name: "StaleWrite" } });
-    expect(counted("SweepFailures")).toBe(0);
+    expect(countMetric("SweepFailures")).toBe(0);
   });
 });
 
 it("logs only the totals of a sweep in which nothing fails", async () => {
-  await sweepDeadlines(world)();
+  await sweepDeadlines(deps)();
   expect(lines).toMatchObject([{ level: "INFO", looked: 1, failures: 0 }]);
 });
 
 it("reports a resume that fails after a review, and again in the sweep", async () => {
-  world.engine.hears = false;
-  const review = reviewVisit(world.tokens("lan")[0]!, { answer: "approve" });
-  expect((await reviewDossier(world)(review)).status).toBe(303);
-  await sweepDeadlines(world)();
+  deps.engine.acceptsResume = false;
+  const review = aReviewRequest(deps.tokens("lan")[0]!, { answer: "approve" });
+  expect((await reviewDossier(deps)(review)).status).toBe(303);
+  await sweepDeadlines(deps)();
   const entry = { message: "Resume workflow failed", recordId: anId("n", 1) };
   expect(errors()).toMatchObject([entry, entry, { metric: "SweepFailures" }]);
-  expect(counted("ResumeFailures")).toBe(2);
+  expect(countMetric("ResumeFailures")).toBe(2);
 });

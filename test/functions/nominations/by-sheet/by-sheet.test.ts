@@ -1,56 +1,58 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { describeNomination } from "../../../../functions/nominations/describe/describe-nomination.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { pageOf } from "../../../support/page-reader.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
-import { aPerson, peopleListsOf } from "./a-people-sheet.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
+import { aPerson, peopleListDriver } from "./a-people-sheet.ts";
 
-let world: StoredWorld;
-let lists: ReturnType<typeof peopleListsOf>;
+let deps: StoredFixture;
+let lists: ReturnType<typeof peopleListDriver>;
 beforeEach(async () => {
-  world = await storedWorld();
-  lists = peopleListsOf(world);
+  deps = await storedFixture();
+  lists = peopleListDriver(deps);
   const medal = { organisationId: "htx-po-ko", award: "MEDAL_COOP", year: 2019 };
-  await world.registry.rememberAwards([{ ...medal, nominee: "Y Bạc" }]);
+  await deps.registry.recordAwards([{ ...medal, nominee: "Y Bạc" }]);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-const nominated = async (owner = "htx-po-ko") => {
+const loadNominations = async (owner = "htx-po-ko") => {
   const all = [];
   let cursor: string | undefined;
   do {
-    const page = await world.nominations.ofOwner(owner, cursor);
+    const page = await deps.nominations.listByOwner(owner, cursor);
     all.push(...page.items);
     cursor = page.next;
   } while (cursor !== undefined);
   return all;
 };
-/** The cells of the page that need a correction, with what stands there. */
-const wrongIn = (page: { readonly html: string }) =>
+/**
+ * Returns the rows of the page's error table: cell address, cell content and the correction needed.
+ */
+const errorRows = (page: { readonly html: string }) =>
   parse(page.html)
     .querySelectorAll("tbody tr")
     .map((row) => row.querySelectorAll("th, td").map((cell) => cell.textContent));
 
-describe("people who are nominated by one spreadsheet", () => {
-  it("get a draft each, once, that looks like any other", async () => {
-    const sent = await lists.send("hoa", [
+describe("nominating people from a spreadsheet", () => {
+  it("creates exactly one ordinary draft for each person", async () => {
+    const sent = await lists.upload("hoa", [
       aPerson(1),
       { ...aPerson(2), nomineeName: "  Y  Hoa ".normalize("NFD"), earlierAwards: "'=Bằng khen" },
     ]);
     expect(sent.status).toBe(303);
-    expect((await lists.look("hoa", sent.location)).headings[0]).toBe("Danh sách có 2 người");
-    expect(await nominated()).toEqual([]);
+    expect((await lists.request("hoa", sent.location)).headings[0]).toBe("Danh sách có 2 người");
+    expect(await loadNominations()).toEqual([]);
 
-    await Promise.all([1, 2].map(() => lists.look("hoa", sent.location, {})));
-    const pages = await Promise.all([1, 2].map(() => lists.look("hoa", sent.location)));
+    await Promise.all([1, 2].map(() => lists.request("hoa", sent.location, {})));
+    const pages = await Promise.all([1, 2].map(() => lists.request("hoa", sent.location)));
     expect(pages.map(({ headings }) => headings[0])).toEqual(["Đã lập 2 hồ sơ", "Đã lập 2 hồ sơ"]);
-    const drafts = await nominated();
+    const drafts = await loadNominations();
     expect(drafts).toHaveLength(2);
     expect(drafts.find(({ nominee }) => nominee.name === "Y Hoa")).toMatchObject({
       state: "draft",
@@ -63,22 +65,22 @@ describe("people who are nominated by one spreadsheet", () => {
       nominee: { kind: "individual", position: "Giám đốc HTX nông nghiệp Pô Kô" },
     });
 
-    // What somebody changed meanwhile stays.
+    // Edits made in the meantime are preserved.
     const [draft] = drafts;
     const form = new URLSearchParams({ achievements: "Sửa lại" });
-    await describeNomination(world)(
-      visitBy(signedIn("hoa"), { method: "POST", params: { id: draft!.id }, form }),
+    await describeNomination(deps)(
+      aSignedInRequest(signedInAs("hoa"), { method: "POST", params: { id: draft!.id }, form }),
     );
-    await lists.look("hoa", sent.location, {});
-    await lists.look("hoa", sent.location);
-    expect(await world.nominations.find(draft!.id)).toMatchObject({ achievements: "Sửa lại" });
+    await lists.request("hoa", sent.location, {});
+    await lists.request("hoa", sent.location);
+    expect(await deps.nominations.find(draft!.id)).toMatchObject({ achievements: "Sửa lại" });
   });
 
-  it("are refused together, each wrong cell by its address", async () => {
-    const first = (await lists.send("hoa", [aPerson(1)])).location;
-    await lists.look("hoa", first, {});
-    await lists.look("hoa", first);
-    const page = await lists.send("hoa", [
+  it("rejects the whole sheet and names each invalid cell by its address", async () => {
+    const first = (await lists.upload("hoa", [aPerson(1)])).location;
+    await lists.request("hoa", first, {});
+    await lists.request("hoa", first);
+    const page = await lists.upload("hoa", [
       aPerson(2),
       { ...aPerson(3), position: "" },
       { ...aPerson(4), nomineeName: "", achievements: "a".repeat(8001) },
@@ -88,7 +90,7 @@ describe("people who are nominated by one spreadsheet", () => {
       { ...aPerson(6), achievements: 0 },
     ]);
     expect(page.status).toBe(422);
-    expect(wrongIn(page).map(([cell, found]) => [cell, found?.slice(0, 20)])).toEqual([
+    expect(errorRows(page).map(([cell, found]) => [cell, found?.slice(0, 20)])).toEqual([
       ["B3", "(trống)"],
       ["A4", "(trống)"],
       ["C4", "a".repeat(20)],
@@ -96,7 +98,7 @@ describe("people who are nominated by one spreadsheet", () => {
       ["A6", "NGUYỄN thị Lụa 2"],
       ["A7", "Nguyễn Thị Lụa 1"],
     ]);
-    expect(wrongIn(page).map(([, , right]) => right)).toEqual([
+    expect(errorRows(page).map(([, , right]) => right)).toEqual([
       expect.stringContaining("Điền chức vụ"),
       expect.stringContaining("Điền tên"),
       expect.stringContaining("tối đa 8000"),
@@ -104,49 +106,49 @@ describe("people who are nominated by one spreadsheet", () => {
       expect.stringContaining("hàng 2"),
       expect.stringContaining("đã đề nghị"),
     ]);
-    expect(await nominated()).toHaveLength(1);
+    expect(await loadNominations()).toHaveLength(1);
   });
 
-  it("are held against what is true when they are to be nominated", async () => {
+  it("revalidates the list when the drafts are created", async () => {
     const [one, other] = [
-      await lists.send("hoa", [aPerson(1)]),
-      await lists.send("hoa", [aPerson(1)]),
+      await lists.upload("hoa", [aPerson(1)]),
+      await lists.upload("hoa", [aPerson(1)]),
     ];
-    await lists.look("hoa", one.location, {});
-    await lists.look("hoa", one.location);
-    const late = await lists.look("hoa", other.location, {});
+    await lists.request("hoa", one.location, {});
+    await lists.request("hoa", one.location);
+    const late = await lists.request("hoa", other.location, {});
     expect([late.status, late.statuses.join()]).toEqual([409, expect.stringContaining("Chưa có")]);
-    const third = await lists.send("hoa", [aPerson(2)]);
-    world.setNow("2023-01-10T02:00:00.000Z");
-    expect((await lists.look("hoa", third.location, {})).status).toBe(409);
-    expect((await lists.send("hoa", [aPerson(3)])).text).toContain("31/12/2022");
-    expect(await nominated()).toHaveLength(1);
+    const third = await lists.upload("hoa", [aPerson(2)]);
+    deps.setNow("2023-01-10T02:00:00.000Z");
+    expect((await lists.request("hoa", third.location, {})).status).toBe(409);
+    expect((await lists.upload("hoa", [aPerson(3)])).text).toContain("31/12/2022");
+    expect(await loadNominations()).toHaveLength(1);
   });
 
-  it("may share a name, of which their officer is told", async () => {
+  it("accepts people with the same name and warns the officer", async () => {
     const row = { ...aPerson(1), position: "Kế toán HTX Pô Kô" };
-    const { location } = await lists.send("hoa", [aPerson(1), row]);
-    expect((await lists.look("hoa", location)).statuses.join()).toContain("Nguyễn Thị Lụa 1");
+    const { location } = await lists.upload("hoa", [aPerson(1), row]);
+    expect((await lists.request("hoa", location)).statuses.join()).toContain("Nguyễn Thị Lụa 1");
   });
 
-  it("hide nothing else from their officer, however many they are", async () => {
+  it("does not push other work off the officer's list, however long the lists are", async () => {
     const createdAt = "2022-10-01T03:00:00.000Z";
     const older = aDraft({ id: anId("n", 7), createdAt });
-    await world.nominations.save({ after: older, events: [] });
+    await deps.nominations.save({ after: older, events: [] });
     const locations = [];
-    for (const [at, from] of [0, 100].entries()) {
-      world.setNow(`2022-10-1${at}T03:00:00.000Z`);
+    for (const [index, from] of [0, 100].entries()) {
+      deps.setNow(`2022-10-1${index}T03:00:00.000Z`);
       const people = Array.from({ length: 60 }, (_, number) => aPerson(from + number));
-      const { location } = await lists.send("hoa", people);
-      await lists.look("hoa", location, {});
-      await lists.look("hoa", location);
+      const { location } = await lists.upload("hoa", people);
+      await lists.request("hoa", location, {});
+      await lists.request("hoa", location);
       locations.push(location);
     }
-    const last = (await nominated()).filter(({ listId }) => listId !== undefined).at(-1)!;
+    const last = (await loadNominations()).filter(({ listId }) => listId !== undefined).at(-1)!;
     const holder = { role: "officer", organisationId: "htx-po-ko" } as const;
     const returned = { ...last, holder, state: "returned" as const, dossierVersion: 1 };
-    await world.nominations.save({ before: last, after: returned, events: [] });
-    const page = pageOf(await listNominations(world)(visitBy(signedIn("hoa"))));
+    await deps.nominations.save({ before: last, after: returned, events: [] });
+    const page = parsePage(await listNominations(deps)(aSignedInRequest(signedInAs("hoa"))));
     expect(page.text).toContain("Có 4 việc cần ông/bà làm tiếp");
     const rows = page.links.filter(({ href }) => /^\/nominations\/(?:lists|n-)/u.test(href));
     expect(rows.map(({ href }) => href)).toEqual([
@@ -156,56 +158,57 @@ describe("people who are nominated by one spreadsheet", () => {
     ]);
   });
 
-  it("are 500 within 20 s, and none when one row of them is wrong", async () => {
-    const many = Array.from({ length: 500 }, (_, at) => aPerson(at));
-    const wrong = await lists.send("hoa", many.with(498, { ...aPerson(498), position: "" }));
-    expect(wrongIn(wrong).map(([cell]) => cell)).toEqual(["B500"]);
-    expect(await nominated()).toEqual([]);
-    const begun = performance.now();
-    const { location } = await lists.send("hoa", many);
-    await lists.look("hoa", location, {});
-    const page = await lists.look("hoa", location);
-    expect(performance.now() - begun).toBeLessThan(20_000);
+  it("creates 500 drafts within 20 s, and none if one row is invalid", async () => {
+    const many = Array.from({ length: 500 }, (_, index) => aPerson(index));
+    const wrong = await lists.upload("hoa", many.with(498, { ...aPerson(498), position: "" }));
+    expect(errorRows(wrong).map(([cell]) => cell)).toEqual(["B500"]);
+    expect(await loadNominations()).toEqual([]);
+    const startedAt = performance.now();
+    const { location } = await lists.upload("hoa", many);
+    await lists.request("hoa", location, {});
+    const page = await lists.request("hoa", location);
+    expect(performance.now() - startedAt).toBeLessThan(20_000);
     expect(page.headings[0]).toBe("Đã lập 500 hồ sơ");
-    expect(await nominated()).toHaveLength(500);
+    expect(await loadNominations()).toHaveLength(500);
   });
 
-  it("go on where they were cut off", async () => {
-    const { location } = await lists.send(
+  it("resumes after an interruption", async () => {
+    const { location } = await lists.upload(
       "hoa",
-      Array.from({ length: 60 }, (_, at) => aPerson(at)),
+      Array.from({ length: 60 }, (_, index) => aPerson(index)),
     );
-    await lists.look("hoa", location, {});
-    const { save } = world.nominations;
-    let left = 50;
-    const failing = peopleListsOf({
-      ...world,
+    await lists.request("hoa", location, {});
+    const { save } = deps.nominations;
+    let remainingSaves = 50;
+    const failing = peopleListDriver({
+      ...deps,
       nominations: {
-        ...world.nominations,
-        save: (change) => ((left -= 1) < 0 ? Promise.reject(new Error("away")) : save(change)),
+        ...deps.nominations,
+        save: (change) =>
+          (remainingSaves -= 1) < 0 ? Promise.reject(new Error("away")) : save(change),
       },
     });
-    await expect(failing.look("hoa", location)).rejects.toThrow("away");
-    expect((await nominated()).length).toBe(50);
-    expect((await lists.look("hoa", location)).headings[0]).toBe("Đã lập 60 hồ sơ");
-    expect(new Set((await nominated()).map(({ nominee }) => nominee.name)).size).toBe(60);
+    await expect(failing.request("hoa", location)).rejects.toThrow("away");
+    expect((await loadNominations()).length).toBe(50);
+    expect((await lists.request("hoa", location)).headings[0]).toBe("Đã lập 60 hồ sơ");
+    expect(new Set((await loadNominations()).map(({ nominee }) => nominee.name)).size).toBe(60);
   });
 
-  it("are for officers, and for awards that people get", async () => {
+  it("is limited to officers and to individual awards", async () => {
     await expect(lists.open("lan")).rejects.toMatchObject({ name: "Forbidden" });
     const flag = new URLSearchParams({ season: "nam-2022", award: "FLAG_VCA" });
     await expect(lists.open("hoa", undefined, flag)).rejects.toMatchObject({ name: "NotFound" });
-    const { location } = await lists.send("hoa", [aPerson(1)]);
-    await expect(lists.look("khac", location)).rejects.toMatchObject({ name: "NotFound" });
-    await expect(lists.look("hoa", "/nominations/lists/x")).rejects.toMatchObject({
+    const { location } = await lists.upload("hoa", [aPerson(1)]);
+    await expect(lists.request("khac", location)).rejects.toMatchObject({ name: "NotFound" });
+    await expect(lists.request("hoa", "/nominations/lists/x")).rejects.toMatchObject({
       name: "NotFound",
     });
   });
 
-  it("come in the sheet that the page gives", async () => {
+  it("accepts the format of the downloadable template", async () => {
     const { body } = await lists.open("hoa", "/nominations/lists/sheet.xlsx");
     const empty = Buffer.from(body);
-    expect(await readTable(empty)).toMatchObject({ rows: [{ cells: { length: 4 } }] });
-    expect((await lists.send("hoa", empty)).alerts.join()).toContain("không có ai");
+    expect(await readSpreadsheet(empty)).toMatchObject({ rows: [{ cells: { length: 4 } }] });
+    expect((await lists.upload("hoa", empty)).alerts.join()).toContain("không có ai");
   });
 });

@@ -1,37 +1,40 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { asOneVisit } from "../../../../functions/platform/once.ts";
-import { awardOf } from "../../../../schemas/catalogue/awards.ts";
+import { withRequestCache } from "../../../../functions/platform/once.ts";
+import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
-import { nearMeter } from "../../../support/read-meter.ts";
-import { storedWorld, type StoredWorld } from "../../../support/stored-fixture.ts";
-import { aPerson, peopleListsOf } from "./a-people-sheet.ts";
+import { inProcessReadMeter } from "../../../support/read-meter.ts";
+import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
+import { aPerson, peopleListDriver } from "./a-people-sheet.ts";
 
-const meter = nearMeter();
-let world: StoredWorld;
+const meter = inProcessReadMeter();
+let deps: StoredFixture;
 beforeAll(async () => {
-  world = await storedWorld(undefined, meter.through);
+  deps = await storedFixture(undefined, meter.through);
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-/** What the database is asked for while a list of people is sent in for a certificate of merit. */
-const sendingIn = async (season: string, people: number) => {
-  const lists = peopleListsOf(world);
-  const rows = Array.from({ length: people }, (_, at) => aPerson(at));
+/** Measures the database usage of submitting a list of people for a certificate of merit. */
+const measureSubmission = async (season: string, people: number) => {
+  const lists = peopleListDriver(deps);
+  const rows = Array.from({ length: people }, (_, index) => aPerson(index));
   const merit = new URLSearchParams({ season, award: "MERIT_CHAIR" });
-  const path = (await lists.send("hoa", rows, merit)).location ?? "";
+  const path = (await lists.upload("hoa", rows, merit)).location ?? "";
   const id = path.split("/").at(-1) ?? "";
-  await lists.look("hoa", path, {});
-  await lists.look("hoa", path);
-  const papers = awardOf("MERIT_CHAIR").required.map((slot) => anAcceptedFile(id, slot));
-  await world.peopleLists.save((await world.peopleLists.find(id))!, papers);
-  await lists.look("hoa", path, {});
-  const reads = await meter.measure(() => asOneVisit(() => lists.look("hoa", path)));
-  expect(await world.peopleLists.find(id)).toMatchObject({ state: "submitted", done: people });
+  await lists.request("hoa", path, {});
+  await lists.request("hoa", path);
+  const documents = getAward("MERIT_CHAIR").required.map((slot) => anAcceptedFile(id, slot));
+  await deps.peopleLists.save((await deps.peopleLists.find(id))!, documents);
+  await lists.request("hoa", path, {});
+  const reads = await meter.measure(() => withRequestCache(() => lists.request("hoa", path)));
+  expect(await deps.peopleLists.find(id)).toMatchObject({ state: "submitted", done: people });
   return reads;
 };
 
-it("each person of a long list costs no more than one of a short list", async () => {
-  const [few, many] = [await sendingIn("dot-xuat", 12), await sendingIn("nam-2022", 72)];
-  for (const what of ["requests", "items"] as const)
-    expect(many[what] / 72).toBeLessThan((1.2 * few[what]) / 12);
+it("a long list costs no more database work per person than a short one", async () => {
+  const [few, many] = [
+    await measureSubmission("dot-xuat", 12),
+    await measureSubmission("nam-2022", 72),
+  ];
+  for (const metric of ["requests", "items"] as const)
+    expect(many[metric] / 72).toBeLessThan((1.2 * few[metric]) / 12);
 });

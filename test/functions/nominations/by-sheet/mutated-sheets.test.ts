@@ -2,39 +2,44 @@ import fc from "fast-check";
 import { strToU8, unzipSync, zipSync } from "fflate";
 import { parse } from "node-html-parser";
 import { beforeAll, expect, it } from "vitest";
-import { peopleSheet } from "../../../../functions/nominations/by-sheet/by-sheet.messages.ts";
+import { peopleSheetText } from "../../../../functions/nominations/by-sheet/by-sheet.messages.ts";
 import { peopleColumns } from "../../../../functions/nominations/by-sheet/people-sheet.rules.ts";
-import { aWorld } from "../../../support/a-fixture.ts";
-import { officerWorld } from "../../../support/officer-fixture.ts";
-import { aPerson, peopleListsOf, type PersonRow, writtenSheet } from "./a-people-sheet.ts";
+import { stubDeps } from "../../../support/a-fixture.ts";
+import { officerFixture } from "../../../support/officer-fixture.ts";
+import {
+  aPerson,
+  peopleListDriver,
+  type PersonRow,
+  buildPeopleWorkbook,
+} from "./a-people-sheet.ts";
 
-/** More by hand: `SHEETS=10000`. */
+/** Set `SHEETS=10000` for a longer manual run. */
 const numRuns = Number(process.env["SHEETS"] ?? 300);
 const people = Array.from({ length: 12 }, (_, at) => aPerson(at));
 
-const kept: unknown[] = [];
-const { clock, nominations, random, registry } = officerWorld();
-const lists = peopleListsOf(
-  aWorld({
+const storedLists: unknown[] = [];
+const { clock, nominations, random, registry } = officerFixture();
+const lists = peopleListDriver(
+  stubDeps({
     clock,
     nominations,
     random,
     registry,
     peopleLists: {
-      keep: (_list, listed) => {
-        kept.push(listed);
+      create: (_list, listed) => {
+        storedLists.push(listed);
         return Promise.resolve();
       },
     },
   }),
 );
 
-/** Sends a sheet: it is kept whole, or the page says what is wrong. */
-const send = async (file: Uint8Array | readonly PersonRow[]) => {
-  const [before, begun] = [kept.length, performance.now()];
-  const page = await lists.send("hoa", file);
-  expect(performance.now() - begun).toBeLessThan(5_000);
-  expect(kept.length - before).toBe(page.status === 303 ? 1 : 0);
+/** Uploads a sheet and asserts that it is either stored whole or rejected with an error message. */
+const uploadAndCheck = async (file: Uint8Array | readonly PersonRow[]) => {
+  const [before, startedAt] = [storedLists.length, performance.now()];
+  const page = await lists.upload("hoa", file);
+  expect(performance.now() - startedAt).toBeLessThan(5_000);
+  expect(storedLists.length - before).toBe(page.status === 303 ? 1 : 0);
   if (page.status !== 303) {
     expect(page.status).toBe(422);
     expect(page.alerts.join()).not.toBe("");
@@ -42,8 +47,8 @@ const send = async (file: Uint8Array | readonly PersonRow[]) => {
   return page;
 };
 
-// What reads spreadsheets is loaded with the first.
-beforeAll(() => lists.send("hoa", people));
+// Warm-up: the spreadsheet reader is loaded on first use.
+beforeAll(() => lists.upload("hoa", people));
 
 const text = fc.oneof(
   fc.string({ unit: "binary", maxLength: 300 }),
@@ -52,69 +57,71 @@ const text = fc.oneof(
   fc.integer({ min: 1, max: 9_000 }).map((length) => "Ư".repeat(length)),
 );
 
-it("a sheet with one odd cell is taken, or that cell is named", async () => {
+it("accepts a sheet with one arbitrary cell, or names that cell in the error", async () => {
   const column = fc.constantFrom(...peopleColumns);
   await fc.assert(
-    fc.asyncProperty(fc.nat(people.length - 1), column, text, async (at, odd, cell) => {
-      const page = await send(people.with(at, { ...people[at], [odd]: cell }));
+    fc.asyncProperty(fc.nat(people.length - 1), column, text, async (at, fuzzedColumn, cell) => {
+      const page = await uploadAndCheck(people.with(at, { ...people[at], [fuzzedColumn]: cell }));
       const rows = parse(page.html).querySelectorAll("tbody tr");
-      const address = `${"ABCD"[peopleColumns.indexOf(odd)]}${at + 2}`;
+      const address = `${"ABCD"[peopleColumns.indexOf(fuzzedColumn)]}${at + 2}`;
       const named = rows.map((row) => row.querySelector("th")?.textContent);
-      // Of two who are one, the later is named.
-      const twin = odd === "nomineeName" && cell === people[3]?.nomineeName ? ["A5"] : [];
-      if (page.status !== 303) expect([address, ...twin]).toEqual(expect.arrayContaining(named));
+      // Of two duplicate rows, the later one is reported.
+      const duplicate =
+        fuzzedColumn === "nomineeName" && cell === people[3]?.nomineeName ? ["A5"] : [];
+      if (page.status !== 303)
+        expect([address, ...duplicate]).toEqual(expect.arrayContaining(named));
       if (page.status !== 303) expect(named).not.toEqual([]);
     }),
     { numRuns, seed: 419 },
   );
 });
 
-/** What goes wrong with a file on its way: bytes are changed, lost or repeated. */
-type Damage = {
+/** A corruption of a file in transit: bytes are changed, lost or repeated. */
+type Corruption = {
   readonly at: number;
   readonly lost: number;
   readonly instead: Uint8Array;
   readonly times: number;
 };
 
-const somewhere = fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true });
-const marks = ["<", "&", '"', "\n"].map((mark) => strToU8(mark));
-const damages: fc.Arbitrary<Damage[]> = fc.array(
+const relativeOffset = fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true });
+const specialCharacters = ["<", "&", '"', "\n"].map((mark) => strToU8(mark));
+const corruptions: fc.Arbitrary<Corruption[]> = fc.array(
   fc.record({
-    at: somewhere,
+    at: relativeOffset,
     lost: fc.nat(40),
-    instead: fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.constantFrom(...marks)),
+    instead: fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.constantFrom(...specialCharacters)),
     times: fc.constantFrom(1, 1, 1, 1_000),
   }),
   { minLength: 1, maxLength: 4 },
 );
 
-const damaged = (bytes: Uint8Array, all: readonly Damage[]) =>
-  all.reduce((now, { at, lost, instead, times }) => {
-    const from = Math.floor(at * now.length);
-    const more = Array.from({ length: times }, () => instead);
-    return Buffer.concat([now.subarray(0, from), ...more, now.subarray(from + lost)]);
+const corrupt = (bytes: Uint8Array, all: readonly Corruption[]) =>
+  all.reduce((current, { at, lost, instead, times }) => {
+    const from = Math.floor(at * current.length);
+    const inserted = Array.from({ length: times }, () => instead);
+    return Buffer.concat([current.subarray(0, from), ...inserted, current.subarray(from + lost)]);
   }, bytes);
 
-it("a damaged file is taken as far as it can be read, or refused", async () => {
-  const file = await writtenSheet(people);
+it("accepts a corrupted file as far as it is readable, or rejects it", async () => {
+  const file = await buildPeopleWorkbook(people);
   const parts = unzipSync(file);
-  const heads = peopleColumns.map((column) => peopleSheet.heads[column]).join(";");
+  const headerRow = peopleColumns.map((column) => peopleSheetText.heads[column]).join(";");
   const rows = people.map((one) => peopleColumns.map((column) => one[column] ?? "").join(";"));
-  const csv = [heads, ...rows].join("\n").replaceAll("%; ", "%, ");
-  const wide = Buffer.from(`\uFEFF${csv}`, "utf16le");
-  const whole = [file, strToU8(csv), wide];
-  for (const one of whole) expect((await send(one)).status).toBe(303);
+  const csv = [headerRow, ...rows].join("\n").replaceAll("%; ", "%, ");
+  const utf16 = Buffer.from(`\uFEFF${csv}`, "utf16le");
+  const intactFiles = [file, strToU8(csv), utf16];
+  for (const one of intactFiles) expect((await uploadAndCheck(one)).status).toBe(303);
   const part = fc.constantFrom(...Object.keys(parts));
   const sent = fc.oneof(
-    fc.tuple(fc.constantFrom(...whole), damages).map(([one, all]) => damaged(one, all)),
-    // Packed again, so that what reads the archive finds nothing wrong with it.
+    fc.tuple(fc.constantFrom(...intactFiles), corruptions).map(([one, all]) => corrupt(one, all)),
+    // Re-zipped, so that the archive itself is valid and only its content is corrupt.
     fc
-      .tuple(part, damages)
-      .map(([name, all]) => zipSync({ ...parts, [name]: damaged(parts[name]!, all) })),
+      .tuple(part, corruptions)
+      .map(([name, all]) => zipSync({ ...parts, [name]: corrupt(parts[name]!, all) })),
   );
   const property = fc.asyncProperty(sent, async (file) => {
-    await send(file);
+    await uploadAndCheck(file);
   });
   await fc.assert(property, { numRuns, seed: 419 });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
-  citationsIn,
-  citedNumber,
-  doubtfulCitations,
+  extractCitations,
+  formatCitationNumber,
+  findDoubtfulCitations,
 } from "../../../../functions/nominations/describe/citations.rules.ts";
 
 const quyetDinh = (number: string, issuer: string, date?: string) => ({
@@ -30,40 +30,47 @@ describe("a citation", () => {
     ["Quyết định 05/QĐ-LMHTXVN", quyetDinh("5", "LMHTXVN")],
     ["178/QĐ-LMHTXVN ngày 31/02/2019", quyetDinh("178", "LMHTXVN")],
     ["178/QĐ-LMHTXVN ngày 08/5/2019".normalize("NFD"), quyetDinh("178", "LMHTXVN", "2019-05-08")],
-  ])("is read from “%s”", (text, expected) => {
-    expect(citationsIn(text)).toEqual([expected]);
+  ])("is parsed from “%s”", (text, expected) => {
+    expect(extractCitations(text)).toEqual([expected]);
   });
 
   it.each(["doanh thu 12/2019 tăng 20 %", "ngày 08/5/2019", "tỷ lệ 3/4 thành viên", ""])(
-    "is not seen in “%s”",
+    "is not found in “%s”",
     (text) => {
-      expect(citationsIn(text)).toEqual([]);
+      expect(extractCitations(text)).toEqual([]);
     },
   );
 
-  it("keeps its own date when several stand in a row", () => {
+  it("keeps its own date when several are listed in a row", () => {
     const text = "466/QĐ-LMHTXVN, 429/QĐ-LMHTXVN ngày 18/11/2019; 178/QĐ-LMHTXVN ngày 08/5/2019";
-    expect(citationsIn(text).map((cited) => [citedNumber(cited), cited.date])).toEqual([
+    expect(
+      extractCitations(text).map((cited) => [formatCitationNumber(cited), cited.date]),
+    ).toEqual([
       ["466/QĐ-LMHTXVN", undefined],
       ["429/QĐ-LMHTXVN", "2019-11-18"],
       ["178/QĐ-LMHTXVN", "2019-05-08"],
     ]);
   });
 
-  it("is read in time that grows with the text, whatever the text", () => {
-    const began = process.cpuUsage();
-    citationsIn("1/".repeat(4000));
-    citationsIn("1".repeat(8000));
-    citationsIn(`1/QĐ-X ${" ".repeat(8000)}`);
-    // The processor's time: on a busy machine the clock's says nothing.
-    expect(process.cpuUsage(began).user / 1000).toBeLessThan(1000);
+  it("is parsed in linear time for pathological input", () => {
+    const cpuAtStart = process.cpuUsage();
+    extractCitations("1/".repeat(4000));
+    extractCitations("1".repeat(8000));
+    extractCitations(`1/QĐ-X ${" ".repeat(8000)}`);
+    // CPU time, because wall-clock time is unreliable on a busy machine.
+    expect(process.cpuUsage(cpuAtStart).user / 1000).toBeLessThan(1000);
   });
 });
 
 describe("a doubtful citation", () => {
   it.each([
-    ["is none when the regulation is in force", "429/QĐ-LMHTXVN ngày 18/11/2019", "2022-10-01", []],
-    ["is none when the register does not know it", "999/QĐ-UBND", "2022-10-01", []],
+    [
+      "is not reported when the regulation is in force",
+      "429/QĐ-LMHTXVN ngày 18/11/2019",
+      "2022-10-01",
+      [],
+    ],
+    ["is not reported when the regulation is unknown", "999/QĐ-UBND", "2022-10-01", []],
     [
       "names what replaced an expired one",
       "Thực hiện Quyết định 466/QĐ-LMHTXVN",
@@ -75,18 +82,25 @@ describe("a doubtful citation", () => {
         },
       ],
     ],
-    ["is none on a day on which the old one was in force", "466/QĐ-LMHTXVN", "2019-01-01", []],
     [
-      "says the right date of a wrongly dated one",
+      "is not reported for a day when the old regulation was in force",
+      "466/QĐ-LMHTXVN",
+      "2019-01-01",
+      [],
+    ],
+    [
+      "gives the correct date of a misdated regulation",
       "429/QĐ-LMHTXVN ngày 18/5/2019",
       "2022-10-01",
       [{ cited: "429/QĐ-LMHTXVN", problem: { kind: "other-date", date: "2019-11-18" } }],
     ],
   ])("%s", (_when, text, day, expected) => {
-    expect(doubtfulCitations(text, day)).toEqual(expected);
+    expect(findDoubtfulCitations(text, day)).toEqual(expected);
   });
 
-  it("is said once, however often it is cited", () => {
-    expect(doubtfulCitations("466/QĐ-LMHTXVN và 466/QĐ – LMHTXVN", "2022-10-01")).toHaveLength(1);
+  it("is reported once, even if cited repeatedly", () => {
+    expect(findDoubtfulCitations("466/QĐ-LMHTXVN và 466/QĐ – LMHTXVN", "2022-10-01")).toHaveLength(
+      1,
+    );
   });
 });

@@ -6,7 +6,7 @@ import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts
 const hostile = `<script>alert(1)</script>"'=HYPERLINK("x")`;
 
 describe("the text of a nomination", () => {
-  it("is kept although it is incomplete, and shown as it was typed", async () => {
+  it("is saved even if incomplete, and shown escaped", async () => {
     const { ask, read } = await officerRoutes();
     const form = {
       nomineeName: "HTX Pô Kô",
@@ -23,7 +23,7 @@ describe("the text of a nomination", () => {
     }
   });
 
-  it("keeps the rest when one field is too long, and says how long", async () => {
+  it("saves the other fields when one is too long, and reports its length", async () => {
     const { ask, read } = await officerRoutes();
     const form = { achievements: "a".repeat(8001), earlierAwards: "Bằng khen 2019" };
     const page = await ask("details", { form });
@@ -35,7 +35,7 @@ describe("the text of a nomination", () => {
     expect(await read()).toMatchObject({ achievements: "", earlierAwards: "Bằng khen 2019" });
   });
 
-  it("warns of a citation that is not in force, and lets it stand", async () => {
+  it("warns about a citation that is no longer in force, without blocking", async () => {
     const { ask } = await officerRoutes({ achievements: "Theo 466/QĐ-LMHTXVN" });
     const page = await ask("details");
     expect(page.statuses.join()).toContain("466/QĐ-LMHTXVN đã hết hiệu lực sau ngày 17/11/2019");
@@ -43,8 +43,8 @@ describe("the text of a nomination", () => {
   });
 });
 
-describe("the report of a cooperative, a part a page", () => {
-  it("becomes the text that others read, and keeps what each page has sent", async () => {
+describe("the report of a cooperative, one part per page", () => {
+  it("saves each page and assembles the text that reviewers read", async () => {
     const { ask, read } = await officerRoutes();
     const text = { part: "text", about: "Trồng cà phê từ 2015.", achievements: "Xuất 18 tấn." };
     const figures = { part: "figures", members: "35", "members-before": "30", revenue: "3,2 tỷ" };
@@ -53,9 +53,9 @@ describe("the report of a cooperative, a part a page", () => {
       award: "Kỷ niệm chương, 2019",
       earlierAwards: "Giấy khen, 2021",
     };
-    const place = `/nominations/${id}/details?part=`;
-    expect((await ask("details", { form: text })).location).toBe(`${place}figures`);
-    expect((await ask("details", { form: figures })).location).toBe(`${place}awards`);
+    const partUrl = `/nominations/${id}/details?part=`;
+    expect((await ask("details", { form: text })).location).toBe(`${partUrl}figures`);
+    expect((await ask("details", { form: figures })).location).toBe(`${partUrl}awards`);
     expect((await ask("details", { form: awards })).location).toBe(`/nominations/${id}/report`);
     const { achievements, earlierAwards } = await read();
     expect(achievements.split("\n")).toEqual([
@@ -72,26 +72,26 @@ describe("the report of a cooperative, a part a page", () => {
     expect(earlierAwards).toBe("Kỷ niệm chương, 2019\nGiấy khen, 2021");
   });
 
-  it("does not write over what somebody else has kept meanwhile, before both have been seen", async () => {
+  it("does not overwrite a concurrent edit until the officer has seen both versions", async () => {
     const { ask, read } = await officerRoutes();
     const seen = (await ask("details")).hidden("seen");
-    const typed = (about: string, seenBy = seen) => ({ part: "text", about, seen: seenBy });
-    expect((await ask("details", { form: typed("Của người này") })).status).toBe(303);
-    // The same button pressed twice.
-    expect((await ask("details", { form: typed("Của người này") })).status).toBe(303);
-    const held = await ask("details", { form: typed("Của người kia") });
-    expect([held.status, held.statuses.join()]).toEqual([
+    const textForm = (about: string, seenBy = seen) => ({ part: "text", about, seen: seenBy });
+    expect((await ask("details", { form: textForm("Của người này") })).status).toBe(303);
+    // A double click resubmits the same form.
+    expect((await ask("details", { form: textForm("Của người này") })).status).toBe(303);
+    const conflict = await ask("details", { form: textForm("Của người kia") });
+    expect([conflict.status, conflict.statuses.join()]).toEqual([
       422,
       expect.stringContaining("vừa được sửa ở nơi khác"),
     ]);
-    expect(held.html).toContain("Của người kia");
+    expect(conflict.html).toContain("Của người kia");
     expect((await read()).achievements).toContain("Của người này");
-    const again = typed("Của người kia", held.hidden("seen"));
+    const again = textForm("Của người kia", conflict.hidden("seen"));
     expect((await ask("details", { form: again })).status).toBe(303);
     expect((await read()).achievements).toContain("Của người kia");
   });
 
-  it("keeps a figure that is no number, and asks for one", async () => {
+  it("saves a non-numeric figure and asks for a number", async () => {
     const { ask } = await officerRoutes();
     const page = await ask("details", { form: { part: "figures", revenue: "khá", members: "35" } });
     expect([page.status, page.alerts.length]).toEqual([422, 1]);
@@ -100,13 +100,13 @@ describe("the report of a cooperative, a part a page", () => {
     expect(again.html).toContain('value="35"');
   });
 
-  it("keeps the cells and bullets of a pasted text apart", async () => {
+  it("separates the cells and bullets of pasted text", async () => {
     const { ask, read } = await officerRoutes();
     await ask("details", { form: { achievements: "2021\t120\t35\v\uf0b7\tXuất 18 tấn" } });
     expect((await read()).achievements).toBe("2021 120 35\n• Xuất 18 tấn");
   });
 
-  it("queries an ambiguous figure, stores no guess, and shows how it read the others", async () => {
+  it("flags an ambiguous figure without guessing, and shows how the others were parsed", async () => {
     const { ask, read } = await officerRoutes();
     const form = { part: "figures", revenue: "1,500", profit: "1.200.000.000", tax: "12 tỷ" };
     const page = await ask("details", { form });
@@ -119,7 +119,7 @@ describe("the report of a cooperative, a part a page", () => {
     expect((await read()).achievements).toContain("Lợi nhuận: 1.200 triệu đồng");
   });
 
-  it("stays once at a figure in another unit than the year before", async () => {
+  it("warns once when a figure seems to use a different unit than the previous year", async () => {
     const { ask } = await officerRoutes();
     const form = { part: "figures", revenue: "3200000", "revenue-before": "2800" };
     const first = await ask("details", { form });
@@ -131,7 +131,7 @@ describe("the report of a cooperative, a part a page", () => {
     expect((await ask("details", { query: "part=figures" })).text).not.toContain("giảm 100 %");
   });
 
-  it("asks for the women who work there once that decides a tie, says why, and doubts too many", async () => {
+  it("asks for the number of women workers once it breaks ties, explains why, and flags an impossible count", async () => {
     const { ask, read, setNow } = await officerRoutes();
     const page = () => ask("details", { query: "part=figures" });
     expect((await page()).html).not.toContain("Lao động nữ");
@@ -144,35 +144,35 @@ describe("the report of a cooperative, a part a page", () => {
     expect((await read()).achievements).toContain("- Lao động nữ: 15 người");
   });
 
-  it("begins with what the last report knows", async () => {
-    const world = await officerRoutes();
+  it("is prefilled from the previous report", async () => {
+    const deps = await officerRoutes();
     const report = {
       year: 2021,
       texts: { about: "Trồng cà phê." },
       figures: { revenue: { now: "2.800", before: "" } },
     };
-    await world.nominations.save({ after: aDraft({ id: anId("n", 2), report }), events: [] });
-    expect((await world.ask("details")).html).toContain("Trồng cà phê.");
-    expect((await world.ask("details", { query: "part=figures" })).html).toContain('value="2.800"');
+    await deps.nominations.save({ after: aDraft({ id: anId("n", 2), report }), events: [] });
+    expect((await deps.ask("details")).html).toContain("Trồng cà phê.");
+    expect((await deps.ask("details", { query: "part=figures" })).html).toContain('value="2.800"');
   });
 
-  it("asks nothing again that was answered for another award of the same year", async () => {
-    const world = await officerRoutes();
+  it("reuses answers given for another award in the same year", async () => {
+    const deps = await officerRoutes();
     const report = {
       year: 2022,
       texts: { achievements: "Xuất 18 tấn." },
       figures: { revenue: { now: "3.200", before: "2.800" } },
     };
-    await world.nominations.save({ after: aDraft({ id: anId("n", 2), report }), events: [] });
-    const begun = await world.ask("details");
-    expect(begun.html).toContain("Xuất 18 tấn.");
-    expect(begun.text).toContain("lấy từ báo cáo trước");
-    await world.ask("details", { form: { achievements: "Xuất 20 tấn.", later: "yes" } });
-    expect((await world.ask("details")).text).not.toContain("lấy từ báo cáo trước");
-    expect((await world.ask("details", { query: "part=figures" })).html).toContain('value="3.200"');
+    await deps.nominations.save({ after: aDraft({ id: anId("n", 2), report }), events: [] });
+    const prefilled = await deps.ask("details");
+    expect(prefilled.html).toContain("Xuất 18 tấn.");
+    expect(prefilled.text).toContain("lấy từ báo cáo trước");
+    await deps.ask("details", { form: { achievements: "Xuất 20 tấn.", later: "yes" } });
+    expect((await deps.ask("details")).text).not.toContain("lấy từ báo cáo trước");
+    expect((await deps.ask("details", { query: "part=figures" })).html).toContain('value="3.200"');
   });
 
-  it("offers the awards on record to be ticked, and types none of them again", async () => {
+  it("offers recorded awards as checkboxes and leaves them out of the free text", async () => {
     const { ask } = await officerRoutes({
       earlierAwards: "Bằng khen của Chủ tịch Liên minh Hợp tác xã Việt Nam, 2020\nGiấy khen huyện",
     });

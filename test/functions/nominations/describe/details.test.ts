@@ -1,14 +1,21 @@
 import { describe as suite, expect, it } from "vitest";
-import { describe } from "../../../../functions/nominations/describe/details.rules.ts";
-import { detailsOf, editableFields } from "../../../../functions/nominations/editing.rules.ts";
+import { applyDetailChanges } from "../../../../functions/nominations/describe/details.rules.ts";
+import {
+  getNominationDetails,
+  editableFields,
+} from "../../../../functions/nominations/editing.rules.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 
 const by = { actor: { kind: "system" }, at: "2022-10-04T02:00:00.000Z" } as const;
-const typed = { ...detailsOf(aDraft()), nomineeName: "HTX Pô Kô 2", achievements: "Tăng 20 %" };
+const formInput = {
+  ...getNominationDetails(aDraft()),
+  nomineeName: "HTX Pô Kô 2",
+  achievements: "Tăng 20 %",
+};
 
-suite("what an officer types", () => {
-  it("is taken over in a draft, with an event that names the fields and the former name", () => {
-    const changed = describe(aDraft(), typed, by);
+suite("an officer's form input", () => {
+  it("is applied to a draft, with an event that lists the fields and the former name", () => {
+    const changed = applyDetailChanges(aDraft(), formInput, by);
     expect(changed?.after.nominee.name).toBe("HTX Pô Kô 2");
     expect(changed?.events).toEqual([
       {
@@ -23,14 +30,14 @@ suite("what an officer types", () => {
     ]);
   });
 
-  it("changes nothing when nothing differs, so that a second save leaves no trace", () => {
-    expect(describe(aDraft(), detailsOf(aDraft()), by)).toBeUndefined();
+  it("changes nothing and adds no event when no field differs", () => {
+    expect(applyDetailChanges(aDraft(), getNominationDetails(aDraft()), by)).toBeUndefined();
   });
 
   it("never leaves a dossier without a name", () => {
-    expect(describe(aDraft(), { ...typed, nomineeName: "" }, by)?.after.nominee.name).toBe(
-      "HTX Pô Kô",
-    );
+    expect(
+      applyDetailChanges(aDraft(), { ...formInput, nomineeName: "" }, by)?.after.nominee.name,
+    ).toBe("HTX Pô Kô");
   });
 
   it("cannot rename a returned nominee unless the return was about the text", () => {
@@ -38,13 +45,13 @@ suite("what an officer types", () => {
       state: "returned",
       returnReasons: [{ slot: "minutes", reason: "x" }],
     });
-    expect(describe(returned, typed, by)?.after.nominee.name).toBe("HTX Pô Kô");
+    expect(applyDetailChanges(returned, formInput, by)?.after.nominee.name).toBe("HTX Pô Kô");
     const aboutText = aDraft({ state: "returned", returnReasons: [{ reason: "Sai tên" }] });
-    expect(describe(aboutText, typed, by)?.after.nominee.name).toBe("HTX Pô Kô 2");
+    expect(applyDetailChanges(aboutText, formInput, by)?.after.nominee.name).toBe("HTX Pô Kô 2");
   });
 
   it.each(["in-stage", "closed"] as const)("changes nothing once the dossier is %s", (state) => {
     expect(editableFields(aDraft({ state }))).toEqual([]);
-    expect(describe(aDraft({ state }), typed, by)).toBeUndefined();
+    expect(applyDetailChanges(aDraft({ state }), formInput, by)).toBeUndefined();
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { doubtSentence } from "../../../../functions/nominations/describe/describe.messages.ts";
-import { doubtsIn } from "../../../../functions/nominations/describe/doubts.rules.ts";
+import { formatDoubt } from "../../../../functions/nominations/describe/describe.messages.ts";
+import { findDoubts } from "../../../../functions/nominations/describe/doubts.rules.ts";
 
-const doubtsOf = (achievements: string) =>
-  doubtsIn({ achievements, earlierAwards: "" }, "2022-10-01").map((doubt) =>
-    doubtSentence(doubt, "vi"),
+const findWarnings = (achievements: string) =>
+  findDoubts({ achievements, earlierAwards: "" }, "2022-10-01").map((doubt) =>
+    formatDoubt(doubt, "vi"),
   );
 
-describe("what reports of the field got wrong", () => {
+describe("a typical mistake from real reports", () => {
   it.each([
-    // All from reports of alliances, 2019 to 2021.
+    // All taken from alliances' reports of 2019 to 2021.
     ["giai đoạn 20160-2020, “Doanh nghiệp Đắk Nông hội nhập”", "“20160” không phải là một năm"],
     ["đóng góp xây dựng công trình kết quả đạt 60.300đ (đạt tỷ lệ 17.8%)", "“60.300đ” là số tiền"],
     ["Có 51 HTX với tổng số vốn điều lệ 34.357 tỷ đồng", "“34.357 tỷ đồng” là hàng chục nghìn tỷ"],
@@ -19,8 +19,8 @@ describe("what reports of the field got wrong", () => {
     ],
     ["theo Quyết định 466/QĐ – LMHTXVN ngày 11/5/2018", "466/QĐ-LMHTXVN đã hết hiệu lực"],
     ["năm 20220".normalize("NFD"), "“20220” không phải"],
-  ])("is seen in “%s”", (text, sentence) => {
-    const doubts = doubtsOf(text);
+  ])("is detected in “%s”", (text, sentence) => {
+    const doubts = findWarnings(text);
     expect(doubts).toHaveLength(1);
     expect(doubts[0]).toContain(sentence);
   });
@@ -32,13 +32,14 @@ describe("what reports of the field got wrong", () => {
     "có 20160 thành viên, trong đó 20.160 người góp vốn; mã số 2016012",
     "giai đoạn 2016-2020, nhiệm kỳ 2018 – 2023, 3 điểm, 5 đồng chí",
     "12/KH-UBND ngày 10/01/2020 và 12/KH-UBND ngày 15/01/2021",
-  ])("is not seen in “%s”", (text) => {
-    expect(doubtsOf(text)).toEqual([]);
+  ])("is not reported for “%s”", (text) => {
+    expect(findWarnings(text)).toEqual([]);
   });
 
-  it("is looked for in time that grows with the text, whatever the text", () => {
-    const began = process.cpuUsage();
-    for (const part of ["1.000.", "giá ", "năm 2", "12.", "năm  "]) doubtsOf(part.repeat(3_000));
-    expect(process.cpuUsage(began).user / 1000).toBeLessThan(1000);
+  it("is searched for in linear time for pathological input", () => {
+    const cpuAtStart = process.cpuUsage();
+    for (const part of ["1.000.", "giá ", "năm 2", "12.", "năm  "])
+      findWarnings(part.repeat(3_000));
+    expect(process.cpuUsage(cpuAtStart).user / 1000).toBeLessThan(1000);
   });
 });

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import {
-  figuresAsked,
-  workersIn,
+  selectFiguresToAsk,
+  parseWorkerCounts,
 } from "../../../../functions/nominations/describe/reported-figures.rules.ts";
 import { awardCodes, awards } from "../../../../schemas/catalogue/awards.ts";
-import { outlineOf } from "../../../../schemas/catalogue/outlines.ts";
+import { getReportOutline } from "../../../../schemas/catalogue/outlines.ts";
 
-it("asks everybody, for every award, for achievements, and nothing twice", () => {
+it("every report outline asks for achievements and has no duplicate question", () => {
   for (const code of awardCodes) {
     for (const kind of awards[code].for) {
       for (const owner of ["cooperative", "provincial-alliance"] as const) {
-        const { questions, figures } = outlineOf(code, kind, owner);
+        const { questions, figures } = getReportOutline(code, kind, owner);
         const keys = [...questions, ...figures].map(({ key }) => key);
         expect(keys).toContain("achievements");
         expect(new Set(keys).size).toBe(keys.length);
@@ -20,14 +20,14 @@ it("asks everybody, for every award, for achievements, and nothing twice", () =>
 });
 
 describe("the share of women", () => {
-  it("is asked for a flag since the law looks at it, and never where all who pass are chosen", () => {
-    const asked = (award: "FLAG_VCA" | "MERIT_BCH", day: string) =>
-      figuresAsked(outlineOf(award, "collective", "cooperative"), award, day)
+  it("is requested for a flag once the law uses it, and never for an award without a quota", () => {
+    const asksForWomen = (award: "FLAG_VCA" | "MERIT_BCH", day: string) =>
+      selectFiguresToAsk(getReportOutline(award, "collective", "cooperative"), award, day)
         .map(({ key }) => key)
         .includes("women");
-    expect(asked("FLAG_VCA", "2025-06-30")).toBe(false);
-    expect(asked("FLAG_VCA", "2025-07-01")).toBe(true);
-    expect(asked("MERIT_BCH", "2025-07-01")).toBe(false);
+    expect(asksForWomen("FLAG_VCA", "2025-06-30")).toBe(false);
+    expect(asksForWomen("FLAG_VCA", "2025-07-01")).toBe(true);
+    expect(asksForWomen("MERIT_BCH", "2025-07-01")).toBe(false);
   });
 
   it.each([
@@ -38,8 +38,8 @@ describe("the share of women", () => {
     ["", "5", undefined],
     ["nhiều", "5", undefined],
     ["9".repeat(40), "5", undefined],
-  ])("of “%s” and “%s” is known only where both make sense", (workers, women, read) => {
+  ])("is derived from “%s” and “%s” only if both are valid", (workers, women, expected) => {
     const figures = { workers: { now: workers, before: "" }, women: { now: women, before: "" } };
-    expect(workersIn(figures)).toEqual(read);
+    expect(parseWorkerCounts(figures)).toEqual(expected);
   });
 });

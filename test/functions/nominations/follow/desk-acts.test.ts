@@ -4,164 +4,184 @@ import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../../functions/desk/reassign/reassign-stage.ts";
 import { remindHolder } from "../../../../functions/desk/remind/remind-holder.ts";
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
-import { formIdOf } from "../../../../functions/nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../../../functions/nominations/follow/desk-acts.rules.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { aViewer, reviewVisit, visitBy } from "../../../support/a-request.ts";
+import { aViewer, aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { signedIn } from "../../../support/invented.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { signedInAs } from "../../../support/invented.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
 
-const desk = signedIn("desk");
-const board = (query = "") =>
-  showDesk(world)(visitBy(desk, { path: `/desk?${query}`, query: new URLSearchParams(query) }));
-const post = (fields: Record<string, string>) => ({
+const desk = signedInAs("desk");
+const showBoard = (query = "") =>
+  showDesk(deps)(
+    aSignedInRequest(desk, { path: `/desk?${query}`, query: new URLSearchParams(query) }),
+  );
+const postOptions = (fields: Record<string, string>) => ({
   method: "POST" as const,
   params: { id: anId("n", number) },
   form: new URLSearchParams(fields),
 });
 const remind = (fields: Record<string, string>, viewer = desk) =>
-  remindHolder(world)(visitBy(viewer, post(fields)));
+  remindHolder(deps)(aSignedInRequest(viewer, postOptions(fields)));
 const reassign = (fields: Record<string, string>, viewer = desk) =>
-  reassignStage(world)(visitBy(viewer, post(fields)));
-const linkOf = (address: string) => world.links.find(address.split("/")[0] ?? "");
+  reassignStage(deps)(aSignedInRequest(viewer, postOptions(fields)));
+const findLink = (address: string) => deps.links.find(address.split("/")[0] ?? "");
 const reminders = () =>
-  world.mails.filter(({ kind, about }) => kind === "reminder" && about.includes(anId("n", number)));
-const shownForm = async () => formIdOf(await world.nomination(number));
-const said = (reply: { headers?: Readonly<Record<string, string>> }) => reply.headers?.["location"];
+  deps.mails.filter(({ kind, about }) => kind === "reminder" && about.includes(anId("n", number)));
+const currentFormId = async () => nominationFormId(await deps.nomination(number));
+const redirectTarget = (reply: { headers?: Readonly<Record<string, string>> }) =>
+  reply.headers?.["location"];
 
 beforeEach(async () => {
   number += 1;
-  world = await deskWorld();
-  world.setNow("2022-10-10T03:00:00.000Z");
-  await world.nominate(number);
+  deps = await deskFixture();
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  await deps.nominate(number);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 describe("reminding from the desk", () => {
-  it("asks again with a new link, and says so in the record", async () => {
-    const old = world.tokens("lan", number).at(-1) ?? "";
-    const form = await shownForm();
-    expect(said(await remind({ form, to: "/desk?stage=appraisal" }))).toBe(
+  it("emails a new link and records a reminder event", async () => {
+    const old = deps.tokens("lan", number).at(-1) ?? "";
+    const form = await currentFormId();
+    expect(redirectTarget(await remind({ form, to: "/desk?stage=appraisal" }))).toBe(
       "/desk?stage=appraisal&said=reminded",
     );
-    const fresh = world.tokens("lan", number).at(-1) ?? "";
+    const fresh = deps.tokens("lan", number).at(-1) ?? "";
     expect(fresh).not.toBe(old);
-    expect((await reviewDossier(world)(reviewVisit(fresh))).status).toBe(200);
-    expect(await world.kinds(number)).toEqual(["stage-opened", "reminded"]);
+    expect((await reviewDossier(deps)(aReviewRequest(fresh))).status).toBe(200);
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded"]);
   });
 
-  it("is seen to be a reminder", async () => {
-    await remind({ form: await shownForm() });
-    const [first, ...more] = reminders();
+  it("marks the subject as a reminder", async () => {
+    await remind({ form: await currentFormId() });
+    const [first, ...others] = reminders();
     expect(first?.subject).toMatch(/^Nhắc, hạn 17\/10\/2022: HTX Pô Kô/);
-    expect(more).toEqual([]);
+    expect(others).toEqual([]);
   });
 
-  it("acts once when it is pressed twice at the same moment", async () => {
-    const form = await shownForm();
+  it("sends one reminder when submitted twice concurrently", async () => {
+    const form = await currentFormId();
     const replies = await Promise.all([remind({ form }), remind({ form })]);
-    expect(replies.map(said).toSorted()).toEqual(["/desk?said=changed", "/desk?said=reminded"]);
+    expect(replies.map(redirectTarget).toSorted()).toEqual([
+      "/desk?said=changed",
+      "/desk?said=reminded",
+    ]);
     expect(reminders()).toHaveLength(1);
-    const last = world.tokens("lan", number).at(-1)!;
-    expect((await linkOf(last))?.void).toBeUndefined();
+    const last = deps.tokens("lan", number).at(-1)!;
+    expect((await findLink(last))?.void).toBeUndefined();
   });
 
-  it("asks a person once a day, whatever about, and says who was asked and when", async () => {
-    const old = await shownForm();
+  it("reminds a person at most once a day across nominations, and shows who was reminded and when", async () => {
+    const old = await currentFormId();
     await remind({ form: old });
-    world.setNow("2022-10-10T03:20:00.000Z");
-    const again = said(await remind({ form: await shownForm(), to: "/desk?stage=appraisal" }));
-    const place = `/nominations/${anId("n", number)}`;
-    const stale = said(await remind({ form: old, to: place }));
+    deps.setNow("2022-10-10T03:20:00.000Z");
+    const again = redirectTarget(
+      await remind({ form: await currentFormId(), to: "/desk?stage=appraisal" }),
+    );
+    const nominationPath = `/nominations/${anId("n", number)}`;
+    const stale = redirectTarget(await remind({ form: old, to: nominationPath }));
     const notice = /Hôm nay đã nhắc rồi.*Y Lan: đã có thư nhắc lúc 10:00, thứ Hai, 10\/10\/2022/s;
-    expect(parse(String((await board(again?.split("?")[1])).body)).textContent).toMatch(notice);
+    expect(parse(String((await showBoard(again?.split("?")[1])).body)).textContent).toMatch(notice);
     const query = new URLSearchParams(stale?.split("?")[1]);
     const params = { id: anId("n", number) };
-    const page = await showNomination(world)(visitBy(desk, { params, query }));
+    const page = await showNomination(deps)(aSignedInRequest(desk, { params, query }));
     expect(parse(String(page.body)).textContent).toMatch(notice);
     number += 1;
-    await world.nominate(number);
-    expect(said(await remind({ form: await shownForm() }))).toContain("said=before");
-    expect(await world.kinds(number)).toEqual(["stage-opened"]);
+    await deps.nominate(number);
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toContain("said=before");
+    expect(await deps.kinds(number)).toEqual(["stage-opened"]);
     const toLan = () =>
-      world.mails.filter(({ kind, to }) => kind === "reminder" && to.personId === "lan");
+      deps.mails.filter(({ kind, to }) => kind === "reminder" && to.personId === "lan");
     const count = toLan().length;
-    world.setNow("2022-10-11T03:00:00.000Z");
-    expect(said(await remind({ form: await shownForm() }))).toBe("/desk?said=reminded");
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
+      "/desk?said=reminded",
+    );
     expect(toLan()).toHaveLength(count + 1);
   });
 
-  it("tells nobody who got a mail of another kind", async () => {
-    const [receipt] = world.mails.filter(({ kind }) => kind !== "reminder");
-    const page = await board(`said=before&mail=${receipt!.id}`);
+  it("does not disclose the recipient of another kind of email", async () => {
+    const [receipt] = deps.mails.filter(({ kind }) => kind !== "reminder");
+    const page = await showBoard(`said=before&mail=${receipt!.id}`);
     expect(String(page.body)).not.toContain("đã có thư nhắc");
   });
 
-  it("asks again when the mail came back", async () => {
-    await remind({ form: await shownForm() });
-    await recordBounce(world)({ mailId: reminders()[0]!.id });
-    expect(said(await remind({ form: await shownForm() }))).toBe("/desk?said=reminded");
+  it("reminds again after a bounce", async () => {
+    await remind({ form: await currentFormId() });
+    await recordBounce(deps)({ mailId: reminders()[0]!.id });
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
+      "/desk?said=reminded",
+    );
     expect(reminders()).toHaveLength(2);
   });
 
-  it("asks nobody about a stage that is answered", async () => {
-    const token = world.tokens("lan", number).at(-1) ?? "";
-    await reviewDossier(world)(reviewVisit(token, { answer: "approve" }));
-    expect(said(await remind({ form: await shownForm() }))).toBe("/desk?said=changed");
+  it("sends no reminder for an answered stage", async () => {
+    const token = deps.tokens("lan", number).at(-1) ?? "";
+    await reviewDossier(deps)(aReviewRequest(token, { answer: "approve" }));
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
+      "/desk?said=changed",
+    );
     expect(reminders()).toEqual([]);
   });
 
-  it("goes back to the desk, or to the nomination, only", async () => {
-    const form = await shownForm();
-    expect(said(await remind({ form, to: "//evil.example/desk" }))).toBe("/desk?said=reminded");
+  it("redirects only to the desk or to the nomination", async () => {
+    const form = await currentFormId();
+    expect(redirectTarget(await remind({ form, to: "//evil.example/desk" }))).toBe(
+      "/desk?said=reminded",
+    );
     const page = `/nominations/${anId("n", number)}`;
-    expect(said(await remind({ form, to: `${page}/withdraw` }))).toMatch(/^\/desk\?said=before/);
-    expect(said(await remind({ form, to: page }))).toMatch(new RegExp(`^${page}\\?said=before`));
+    expect(redirectTarget(await remind({ form, to: `${page}/withdraw` }))).toMatch(
+      /^\/desk\?said=before/,
+    );
+    expect(redirectTarget(await remind({ form, to: page }))).toMatch(
+      new RegExp(`^${page}\\?said=before`),
+    );
   });
 
-  it("works by the form that the nomination's own page shows the desk", async () => {
-    const page = await showNomination({ ...world, mailRecords: world.mailRecords })(
-      visitBy(desk, { params: { id: anId("n", number) } }),
+  it("accepts the form on the nomination's own page", async () => {
+    const page = await showNomination({ ...deps, mailRecords: deps.mailRecords })(
+      aSignedInRequest(desk, { params: { id: anId("n", number) } }),
     );
     const form = parse(String(page.body)).querySelector("form[action$=remind]");
     const fields = form?.querySelectorAll("input").map((input) => {
       return [input.getAttribute("name") ?? "", input.getAttribute("value") ?? ""] as const;
     });
     const reply = await remind(Object.fromEntries(fields ?? []));
-    expect(said(reply)).toBe(`/nominations/${anId("n", number)}?said=reminded`);
+    expect(redirectTarget(reply)).toBe(`/nominations/${anId("n", number)}?said=reminded`);
     expect(reminders()).toHaveLength(1);
   });
 
-  it.each(["officer", "reviewer", "chairman"] as const)("is not for a %s", async (role) => {
-    const form = await shownForm();
+  it.each(["officer", "reviewer", "chairman"] as const)("is forbidden to a %s", async (role) => {
+    const form = await currentFormId();
     await expect(remind({ form }, aViewer(role))).rejects.toMatchObject({ name: "Forbidden" });
     expect(reminders()).toEqual([]);
   });
 });
 
-describe("giving a review to another seat", () => {
+describe("reassigning a review to another seat", () => {
   const to = "reviewer@lm-gia-lai";
   const reason = "Người phụ trách đi công tác.";
 
-  it("moves the work, which the old link opens no more, and tells the new holder", async () => {
-    const old = world.tokens("lan", number).at(-1) ?? "";
-    expect(said(await reassign({ form: await shownForm(), to, reason }))).toBe(
+  it("moves the review, voids the old link and notifies the new holder", async () => {
+    const old = deps.tokens("lan", number).at(-1) ?? "";
+    expect(redirectTarget(await reassign({ form: await currentFormId(), to, reason }))).toBe(
       "/desk?said=reassigned",
     );
     const holder = { role: "reviewer", organisationId: "lm-gia-lai" };
-    expect(await world.nomination(number)).toMatchObject({ holder });
-    expect(await world.stage(number)).toMatchObject({ holder });
-    const dead = await reviewDossier(world)(reviewVisit(old, { answer: "approve" }));
-    expect(dead.status).toBe(410);
-    const [fresh = ""] = world.tokens("binh", number);
-    const reply = await reviewDossier(world)(reviewVisit(fresh, { answer: "approve" }));
+    expect(await deps.nomination(number)).toMatchObject({ holder });
+    expect(await deps.stage(number)).toMatchObject({ holder });
+    const staleReply = await reviewDossier(deps)(aReviewRequest(old, { answer: "approve" }));
+    expect(staleReply.status).toBe(410);
+    const [fresh = ""] = deps.tokens("binh", number);
+    const reply = await reviewDossier(deps)(aReviewRequest(fresh, { answer: "approve" }));
     expect(reply.status).toBe(303);
-    expect((await world.stage(number)).answeredBy).toMatchObject({ personId: "binh" });
-    const events = await world.nominations.events(anId("n", number));
+    expect((await deps.stage(number)).answeredBy).toMatchObject({ personId: "binh" });
+    const events = await deps.nominations.listEvents(anId("n", number));
     expect(events.find(({ kind }) => kind === "reassigned")?.facts).toMatchObject({
       from: "lm-kon-tum",
       organisation: "lm-gia-lai",
@@ -169,11 +189,11 @@ describe("giving a review to another seat", () => {
     });
   });
 
-  it("acts once for one showing of the form", async () => {
-    const form = await shownForm();
+  it("applies only once per rendered form", async () => {
+    const form = await currentFormId();
     await reassign({ form, to, reason });
-    expect(said(await reassign({ form, to, reason }))).toBe("/desk?said=changed");
-    expect(world.tokens("binh", number)).toHaveLength(1);
+    expect(redirectTarget(await reassign({ form, to, reason }))).toBe("/desk?said=changed");
+    expect(deps.tokens("binh", number)).toHaveLength(1);
   });
 
   it.each([
@@ -181,83 +201,83 @@ describe("giving a review to another seat", () => {
     ["a seat that was not offered", { to: "officer@htx-po-ko", reason }],
     ["the seat that has it", { to: "reviewer@lm-kon-tum", reason }],
     ["no reason", { to, reason: "  " }],
-  ])("changes nothing for %s, and keeps what was typed", async (_what, fields) => {
-    const before = await world.nomination(number);
-    const reply = await reassign({ form: await shownForm(), ...fields });
+  ])("changes nothing for %s, and preserves the form input", async (_what, fields) => {
+    const before = await deps.nomination(number);
+    const reply = await reassign({ form: await currentFormId(), ...fields });
     expect(reply.status).toBe(422);
     expect(String(reply.body)).toContain(fields.reason.trim());
-    expect(await world.nomination(number)).toEqual(before);
+    expect(await deps.nomination(number)).toEqual(before);
   });
 
-  it("is not for whoever is not at the desk", async () => {
-    const fields = { form: await shownForm(), to, reason };
-    await expect(reassign(fields, signedIn("lan"))).rejects.toMatchObject({
+  it("is forbidden outside the desk", async () => {
+    const fields = { form: await currentFormId(), to, reason };
+    await expect(reassign(fields, signedInAs("lan"))).rejects.toMatchObject({
       name: "Forbidden",
     });
   });
 });
 
-describe("a mail that came back", () => {
-  it("is noted once on the nomination, and the desk sees who was not reached", async () => {
-    await remind({ form: await shownForm() });
+describe("a bounced email", () => {
+  it("is recorded once on the nomination, and shows the desk who was not reached", async () => {
+    await remind({ form: await currentFormId() });
     const [mail] = reminders();
-    const note = () => recordBounce(world)({ mailId: mail!.id });
-    expect(await note()).toEqual({ noted: 1 });
-    expect(await note()).toEqual({ noted: 0 });
-    expect(await world.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
-    const page = parse(String((await board()).body));
+    const bounce = () => recordBounce(deps)({ mailId: mail!.id });
+    expect(await bounce()).toEqual({ noted: 1 });
+    expect(await bounce()).toEqual({ noted: 0 });
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
+    const page = parse(String((await showBoard()).body));
     const row = page
       .querySelectorAll("tbody tr")
       .find((one) => one.toString().includes(anId("n", number)))!;
     expect(row.textContent).toContain("Thư gửi Y Lan bị trả lại");
   });
 
-  it("is none of ours when nobody knows it", async () => {
-    expect(await recordBounce(world)({ mailId: "unknown" })).toEqual({ noted: 0 });
+  it("is ignored when its id is unknown", async () => {
+    expect(await recordBounce(deps)({ mailId: "unknown" })).toEqual({ noted: 0 });
   });
 });
 
 describe("the desk’s list", () => {
-  let own: Awaited<ReturnType<typeof deskWorld>>;
+  let listFixture: Awaited<ReturnType<typeof deskFixture>>;
   const list = async (query = "", now = "2022-10-18T03:00:00.000Z") => {
-    own.setNow(now);
-    const reply = await showDesk(own)(
-      visitBy(desk, { path: "/desk", query: new URLSearchParams(query) }),
+    listFixture.setNow(now);
+    const reply = await showDesk(listFixture)(
+      aSignedInRequest(desk, { path: "/desk", query: new URLSearchParams(query) }),
     );
     return parse(String(reply.body));
   };
-  const named = (page: ReturnType<typeof parse>) =>
+  const nomineeNames = (page: ReturnType<typeof parse>) =>
     page.querySelectorAll("tbody th a").map(({ textContent }) => textContent);
 
   beforeAll(async () => {
-    own = await deskWorld();
+    listFixture = await deskFixture();
     const nominee = (name: string) => ({
       nominee: { kind: "collective" as const, name, organisationId: "htx-po-ko" },
     });
-    own.setNow("2022-10-10T03:00:00.000Z");
-    await own.nominate(1, { ...nominee("HTX Thẩm định"), current: 1, province: "Đắk Lắk" });
-    await own.nominate(2, nominee("HTX Quá hạn"));
-    own.setNow("2022-10-14T03:00:00.000Z");
-    await own.nominate(3, nominee(`HTX <img src=x onerror=alert(1)> & "mới"`));
+    listFixture.setNow("2022-10-10T03:00:00.000Z");
+    await listFixture.nominate(1, { ...nominee("HTX Thẩm định"), current: 1, province: "Đắk Lắk" });
+    await listFixture.nominate(2, nominee("HTX Quá hạn"));
+    listFixture.setNow("2022-10-14T03:00:00.000Z");
+    await listFixture.nominate(3, nominee(`HTX <img src=x onerror=alert(1)> & "mới"`));
   });
-  afterAll(() => own.close());
+  afterAll(() => listFixture.close());
 
-  it("puts the overdue first, with who has it and since when", async () => {
+  it("lists overdue nominations first, with holder and dates", async () => {
     const page = await list();
-    expect(named(page)).toEqual([
+    expect(nomineeNames(page)).toEqual([
       "HTX Quá hạn",
       `HTX <img src=x onerror=alert(1)> & "mới"`,
       "HTX Thẩm định",
     ]);
     const [first] = page.querySelectorAll("tbody tr");
-    for (const word of [
+    for (const expected of [
       "Liên minh HTX tỉnh Kon Tum",
       "Y Lan",
       "10/10/2022",
       "17/10/2022",
       "Quá hạn",
     ]) {
-      expect(first?.textContent).toContain(word);
+      expect(first?.textContent).toContain(expected);
     }
     expect(page.querySelector("caption")?.textContent).toBe("3 hồ sơ, 1 quá hạn");
     expect(page.toString()).not.toContain("<img");
@@ -272,11 +292,11 @@ describe("the desk’s list", () => {
       "stage=' or 1=1",
       ["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"],
     ],
-  ])("is narrowed by %s", async (query, names) => {
-    expect(named(await list(query))).toEqual(names);
+  ])("is filtered by %s", async (query, names) => {
+    expect(nomineeNames(await list(query))).toEqual(names);
   });
 
-  it("offers to remind and to reassign by name, each form carrying the nonce", async () => {
+  it("offers remind and reassign actions labelled with the nominee, with a CSRF token in the form", async () => {
     const row = (await list()).querySelector("tbody tr");
     const form = row?.querySelector("form[action$=/remind]");
     expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – HTX Quá hạn");
@@ -284,8 +304,8 @@ describe("the desk’s list", () => {
     expect(row?.querySelector("a[href$=/reassign]")?.textContent).toContain("HTX Quá hạn");
   });
 
-  it("is not for an officer", async () => {
-    const visit = showDesk(own)(visitBy(signedIn("hoa"), { path: "/desk" }));
+  it("is forbidden to an officer", async () => {
+    const visit = showDesk(listFixture)(aSignedInRequest(signedInAs("hoa"), { path: "/desk" }));
     await expect(visit).rejects.toMatchObject({ name: "Forbidden" });
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { flagPapers } from "../../../support/a-nomination.ts";
-import { freezeNow } from "../../../support/freezing.ts";
-import { signedIn } from "../../../support/invented.ts";
+import { requiredFlagSlots } from "../../../support/a-nomination.ts";
+import { freezeAsDesk } from "../../../support/freezing.ts";
+import { signedInAs } from "../../../support/invented.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 
 const hostile = `<script>alert(1)</script>"'=HYPERLINK("x")`;
 
 describe("the page of a nomination", () => {
-  it("leads with the tasks of a draft, each with a word for where it stands", async () => {
+  it("starts with a draft's tasks, each with its status", async () => {
     const { ask, fill } = await officerRoutes();
     await fill(id, "minutes");
     const page = await ask("show");
@@ -20,7 +20,7 @@ describe("the page of a nomination", () => {
     expect(page.text).toContain("chưa gửi cho ai");
   });
 
-  it("leads to the first open question of a report, until the unit sends in papers of its own", async () => {
+  it("links to the first unanswered report question, until the unit uploads its own documents", async () => {
     const { ask, fill } = await officerRoutes({
       achievements: "Hợp tác xã trồng cà phê.",
       report: { year: 2022, texts: { about: "Hợp tác xã trồng cà phê." }, figures: {} },
@@ -29,18 +29,18 @@ describe("the page of a nomination", () => {
     expect(open.tasks[0]).toMatch(/^Nội dung đề nghịChưa trả lời: .+Còn thiếu$/);
     const missing = open.tasks.filter((task) => task.endsWith("Còn thiếu"));
     expect(open.tasks.at(-1)).toContain(`Còn thiếu ${missing.length} mục`);
-    const goOn = open.links.find(({ text }) => text === "Làm tiếp")?.href ?? "";
-    expect(goOn).toBe(open.links.find(({ text }) => text === "Nội dung đề nghị")?.href);
-    const [, part, field] = /details\?(part=\w+)#([\w-]+)$/.exec(goOn) ?? [];
+    const continueLink = open.links.find(({ text }) => text === "Làm tiếp")?.href ?? "";
+    expect(continueLink).toBe(open.links.find(({ text }) => text === "Nội dung đề nghị")?.href);
+    const [, part, field] = /details\?(part=\w+)#([\w-]+)$/.exec(continueLink) ?? [];
     const form = await ask("details", { query: part ?? "" });
     expect(form.html).toMatch(new RegExp(`<(input|textarea)[^>]* id="${field}"`));
-    await fill(id, ...flagPapers);
+    await fill(id, ...requiredFlagSlots);
     const own = await ask("show");
     expect(own.tasks[0]).toContain("Đã đủ");
     expect(own.links.map(({ href }) => href)).toContain(`/nominations/${id}/submit`);
   });
 
-  it("shows a returned dossier with each reason at its paper", async () => {
+  it("shows each return reason next to its document", async () => {
     const { ask } = await officerRoutes({
       state: "returned",
       since: "2022-10-05T02:00:00.000Z",
@@ -56,26 +56,26 @@ describe("the page of a nomination", () => {
     expect(page.tasks.find((task) => task.startsWith("Biên bản"))).toContain("Cần sửa");
     expect(page.html).not.toContain("<script>alert");
     expect(page.statuses.join()).toContain("trả lại");
-    const goOn = page.links.find(({ text }) => text === "Làm tiếp");
-    expect(goOn?.href).toBe(`/nominations/${id}/files#minutes`);
+    const continueLink = page.links.find(({ text }) => text === "Làm tiếp");
+    expect(continueLink?.href).toBe(`/nominations/${id}/files#minutes`);
   });
 
-  it("gives the desk its acts and the reviewer the way to answer, and neither the tasks", async () => {
+  it("shows the desk its actions and the reviewer how to answer, but neither the task list", async () => {
     const { ask, fill } = await officerRoutes({ achievements: "Tăng 20 %" });
-    await fill(id, ...flagPapers);
+    await fill(id, ...requiredFlagSlots);
     await ask("submit", { form: { seen: (await ask("submit")).hidden("seen") } });
-    const desk = await ask("show", { by: signedIn("desk") });
+    const desk = await ask("show", { by: signedInAs("desk") });
     expect(desk.buttons).toEqual(["Nhắc người đang giữ hồ sơ"]);
     expect(desk.links.map(({ href }) => href)).toContain(`/desk/nominations/${id}/reassign`);
-    const reviewer = await ask("show", { by: signedIn("lan") });
+    const reviewer = await ask("show", { by: signedInAs("lan") });
     expect([reviewer.buttons, reviewer.tasks]).toEqual([[], []]);
     expect(reviewer.text).toContain("mở đường dẫn trong thư");
     expect(reviewer.links.map(({ href }) => href)).not.toContain(`/nominations/${id}/withdraw`);
   });
 
-  it("tells everybody that it rests, and the desk alone what it rests on", async () => {
+  it("shows the freeze to all readers, and its reason only to the desk", async () => {
     const note = `Người tố cáo: bà H. ${hostile}`;
-    const world = await officerRoutes({
+    const deps = await officerRoutes({
       state: "in-stage",
       since: "2022-10-05T02:00:00.000Z",
       dossierVersion: 1,
@@ -84,12 +84,12 @@ describe("the page of a nomination", () => {
       holder: { role: "reviewer", organisationId: "lm-kon-tum" },
       due: "2022-10-31T16:59:59.999Z",
     });
-    await freezeNow(world, id, note);
-    const { ask } = world;
+    await freezeAsDesk(deps, id, note);
+    const { ask } = deps;
     const [owner, reviewer, desk] = [
       await ask("show"),
-      await ask("show", { by: signedIn("lan") }),
-      await ask("show", { by: signedIn("desk") }),
+      await ask("show", { by: signedInAs("lan") }),
+      await ask("show", { by: signedInAs("desk") }),
     ];
     for (const { statuses, html, text } of [owner, reviewer, desk]) {
       expect(statuses.join()).toContain("Hồ sơ đang tạm dừng xét");
@@ -102,14 +102,14 @@ describe("the page of a nomination", () => {
     for (const { text } of [owner, reviewer]) {
       expect(text).not.toMatch(/bà H\.|khiếu nại|Đơn đề ngày/);
     }
-    // Once as a fact, once in the story.
+    // Once in the freeze details and once in the timeline.
     expect(desk.text.split("Người tố cáo: bà H.")).toHaveLength(3);
     expect(desk.text).toContain("Đơn thư khiếu nại, tố cáo");
     expect(desk.links.map(({ href }) => href)).toContain(`/desk/nominations/${id}/freeze`);
     expect(desk.buttons).toEqual([]);
   });
 
-  it("says how it ended, why, and where the decision is", async () => {
+  it("shows how the nomination ended and links to the decision", async () => {
     const { ask } = await officerRoutes({
       state: "closed",
       ending: "decided",

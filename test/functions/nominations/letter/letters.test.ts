@@ -3,11 +3,11 @@ import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { printReturnNotice } from "../../../../functions/nominations/letter/print-return-notice.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
-import { visitBy } from "../../../support/a-request.ts";
-import { signedIn } from "../../../support/invented.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { signedInAs } from "../../../support/invented.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 
-const here = `/nominations/${id}`;
+const nominationPath = `/nominations/${id}`;
 
 describe("the notice of return", () => {
   const at = "2022-10-05T03:00:00.000Z";
@@ -26,7 +26,7 @@ describe("the notice of return", () => {
     },
     2: { kind: "revision", stage: "province-review", openedAt: at },
   };
-  const returned = () =>
+  const setUpReturned = () =>
     officerRoutes({
       state: "returned",
       since: at,
@@ -36,13 +36,13 @@ describe("the notice of return", () => {
       holder: { role: "officer", organisationId: "htx-po-ko" },
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }],
     });
-  const asked = async (visit: string, by: Viewer = signedIn("hoa")) => {
-    const world = await returned();
+  const requestNotice = async (stageSeq: string, by: Viewer = signedInAs("hoa")) => {
+    const deps = await setUpReturned();
     const nominations = {
-      ...world.nominations,
-      stage: (_id: string, number: number) =>
+      ...deps.nominations,
+      findStage: (_id: string, number: number) =>
         Promise.resolve(stages[number] as StageRecord | undefined),
-      dossier: () =>
+      findDossier: () =>
         Promise.resolve({
           nominationId: id,
           number: 1,
@@ -54,27 +54,32 @@ describe("the notice of return", () => {
           submittedAt: "2022-10-04T03:00:00.000Z",
         }),
     };
-    const path = `${here}/returns/${visit}/notice.pdf`;
-    return printReturnNotice({ ...world, nominations, drawLetter })(
-      visitBy(by, { path, params: { id, visit } }),
+    const path = `${nominationPath}/returns/${stageSeq}/notice.pdf`;
+    return printReturnNotice({ ...deps, nominations, drawLetter })(
+      aSignedInRequest(by, { path, params: { id, visit: stageSeq } }),
     );
   };
 
-  it("is linked from the returned dossier and drawn for its readers, the same again", async () => {
-    const { ask } = await returned();
+  it("is linked from the returned dossier and renders identically for every reader", async () => {
+    const { ask } = await setUpReturned();
     const link = (await ask("show")).links.find(({ text }) => text.includes("Thông báo trả hồ sơ"));
-    expect(link?.href).toBe(`${here}/returns/2/notice.pdf`);
-    const first = await asked("2");
+    expect(link?.href).toBe(`${nominationPath}/returns/2/notice.pdf`);
+    const first = await requestNotice("2");
     expect(first.headers?.["content-disposition"]).toContain("thong-bao-tra-ho-so-2022-10-05.pdf");
-    const again = await asked("2", signedIn("lan"));
+    const again = await requestNotice("2", signedInAs("lan"));
     expect(Buffer.compare(Buffer.from(first.body), Buffer.from(again.body))).toBe(0);
   });
 
-  it.each(["1", "3", "0", "-1", "999", "x", ""])("is none for visit «%s»", async (visit) => {
-    await expect(asked(visit)).rejects.toMatchObject({ name: "NotFound" });
-  });
+  it.each(["1", "3", "0", "-1", "999", "x", ""])(
+    "is not found for stage sequence number «%s»",
+    async (stageSeq) => {
+      await expect(requestNotice(stageSeq)).rejects.toMatchObject({ name: "NotFound" });
+    },
+  );
 
-  it("is none for a stranger", async () => {
-    await expect(asked("2", signedIn("khac"))).rejects.toMatchObject({ name: "NotFound" });
+  it("is not found for another unit", async () => {
+    await expect(requestNotice("2", signedInAs("khac"))).rejects.toMatchObject({
+      name: "NotFound",
+    });
   });
 });

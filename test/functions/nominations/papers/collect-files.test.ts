@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { refusalWords } from "../../../../functions/nominations/papers/refusals.messages.ts";
+import { describeFileRefusal } from "../../../../functions/nominations/papers/refusals.messages.ts";
 import type { DossierFile } from "../../../../schemas/dossier.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -14,8 +14,8 @@ const requiredSlots = [
   "tax-confirmation",
 ] as const;
 
-describe("the papers of a dossier", () => {
-  it("have one form each that posts to the store and comes back here", async () => {
+describe("the documents page of a dossier", () => {
+  it("has one form per document that posts to the bucket and redirects back", async () => {
     const { ask } = await officerRoutes();
     const page = await ask("files");
     const uploads = page.forms.filter((form) => form.hasAttribute("data-upload"));
@@ -28,7 +28,7 @@ describe("the papers of a dossier", () => {
     expect(page.text).toContain("Còn thiếu 5 giấy tờ bắt buộc");
   });
 
-  it("say that a file is being checked, look again by themselves, and stop after a while", async () => {
+  it("shows that a file is being checked, refreshes automatically, and eventually stops refreshing", async () => {
     const { ask, fill } = await officerRoutes();
     const checking = await ask("files", { query: "sent=minutes&had=0&look=1" });
     expect(checking.statuses.join()).toContain("Đang kiểm tra");
@@ -39,12 +39,12 @@ describe("the papers of a dossier", () => {
     const slow = await ask("files", { query: "sent=minutes&had=0&look=10" });
     expect(slow.html).not.toContain("http-equiv");
     await fill(id, "minutes");
-    const there = await ask("files", { query: "sent=minutes&had=0&look=2" });
-    expect(there.statuses.join()).toContain("Đã nhận tệp");
-    expect(there.html).not.toContain("http-equiv");
+    const received = await ask("files", { query: "sent=minutes&had=0&look=2" });
+    expect(received.statuses.join()).toContain("Đã nhận tệp");
+    expect(received.html).not.toContain("http-equiv");
   });
 
-  it("say why a file was refused and what to do, with its name shown as text", async () => {
+  it("explains why a file was refused and what to do, and escapes its name", async () => {
     const { ask, nominations, read } = await officerRoutes();
     const refused: DossierFile = {
       id: anId("f", 5),
@@ -66,11 +66,13 @@ describe("the papers of a dossier", () => {
     expect(page.html).not.toContain("<b>x.doc");
   });
 
-  it("name the active content for which a file was refused", () => {
-    expect(refusalWords("active-content", "en", ["JavaScript"]).why).toContain("(JavaScript).");
+  it("names the active content for which a file was refused", () => {
+    expect(describeFileRefusal("active-content", "en", ["JavaScript"]).why).toContain(
+      "(JavaScript).",
+    );
   });
 
-  it("count those that a return wants corrected, when none is missing", async () => {
+  it("counts the documents to correct after a return, when none is missing", async () => {
     const { ask, fill, nominations, read } = await officerRoutes();
     for (const slot of requiredSlots) await fill(id, slot);
     expect((await ask("files")).text).toContain("Đã đủ giấy tờ bắt buộc");
@@ -88,19 +90,19 @@ describe("the papers of a dossier", () => {
     expect(page.text).not.toContain("Đã đủ giấy tờ bắt buộc");
   });
 
-  it("can be taken out, once, and are kept for earlier versions", async () => {
+  it("removes a file once and retains it for earlier versions", async () => {
     const { ask, fill, nominations } = await officerRoutes();
     await fill(id, "minutes");
-    const file = (await nominations.files(id))[0]!;
+    const file = (await nominations.listFiles(id))[0]!;
     const form = { remove: file.id };
     expect((await ask("files", { form })).status).toBe(303);
     expect((await ask("files", { form })).status).toBe(303);
-    expect((await nominations.files(id))[0]?.removed).toBe(true);
-    const events = await nominations.events(id);
+    expect((await nominations.listFiles(id))[0]?.removed).toBe(true);
+    const events = await nominations.listEvents(id);
     expect(events.map(({ kind }) => kind)).toEqual(["file-removed"]);
   });
 
-  it("are opened at exactly the checked version, and never when they were refused", async () => {
+  it("opens exactly the checked version of a file, and no unknown file", async () => {
     const { ask, nominations, read } = await officerRoutes();
     const file = anAcceptedFile(id, "minutes", { versionId: "v7" });
     const before = await read();

@@ -4,17 +4,17 @@ import {
   filesOfVersion,
 } from "../../../../functions/nominations/file-order.rules.ts";
 import {
-  dossierHash,
-  submission,
+  hashDossier,
+  buildSubmission,
 } from "../../../../functions/nominations/submit/submission.rules.ts";
 import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
-import { digest } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { canonical } from "../../../../schemas/values/audit-chain.ts";
+import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
-import { filesOnPaper, officerWorld } from "../../../support/officer-fixture.ts";
+import { filesInMemory, officerFixture } from "../../../support/officer-fixture.ts";
 import { makePng } from "../../adapters/inspection/make-pictures.ts";
 
 type Upload = {
@@ -24,11 +24,16 @@ type Upload = {
   readonly bytes?: Uint8Array;
 };
 
-const aDossier = async () => {
+const setUpDossier = async () => {
   const routes = await officerRoutes();
   const { nominations } = routes;
-  const store = filesOnPaper();
-  const check = checkFile({ ...officerWorld(), nominations, files: store, inspector: inspectFile });
+  const store = filesInMemory();
+  const check = checkFile({
+    ...officerFixture(),
+    nominations,
+    files: store,
+    inspector: inspectFile,
+  });
   let uploads = 0;
   const upload = async (
     name: string,
@@ -39,10 +44,10 @@ const aDossier = async () => {
     store.uploads.set(`${key} v${uploads}`, { name, bytes: bytes ?? makePng(uploads, 2) });
     return (await check({ bucket: "uploads", key, versionId: `v${uploads}` })).outcome;
   };
-  const pages = async () => currentFiles(await nominations.files(id));
+  const pages = async () => currentFiles(await nominations.listFiles(id));
   const names = async () => (await pages()).map(({ name }) => name);
-  const withPages = async (...all: string[]) => {
-    for (const name of all) await upload(name);
+  const withPages = async (...fileNames: string[]) => {
+    for (const name of fileNames) await upload(name);
     return (await pages()).map((page) => page.id);
   };
   return { ...routes, upload, pages, names, withPages };
@@ -52,7 +57,7 @@ const notAPicture = Buffer.from("not a picture");
 
 describe("a document of several pages", () => {
   it("keeps page one when page two arrives, and shows both as thumbnails", async () => {
-    const { withPages, names, ask } = await aDossier();
+    const { withPages, names, ask } = await setUpDossier();
     await withPages("b.png", "a.png");
     expect(await names()).toEqual(["b.png", "a.png"]);
     const page = await ask("files");
@@ -61,7 +66,7 @@ describe("a document of several pages", () => {
   });
 
   it("adds to a file that was stored without a position", async () => {
-    const { fill, upload, pages } = await aDossier();
+    const { fill, upload, pages } = await setUpDossier();
     await fill(id, "minutes");
     await upload("2.png");
     expect((await pages()).map(({ type }) => type)).toEqual(["pdf", "png"]);
@@ -70,7 +75,7 @@ describe("a document of several pages", () => {
   it.each(["012", "021", "102", "120", "201", "210"])(
     "orders files chosen together when checked as %s",
     async (order) => {
-      const { upload, names } = await aDossier();
+      const { upload, names } = await setUpDossier();
       await upload("first.png");
       for (const index of order.split(""))
         await upload(`${index}.png`, { form: 1, suffix: `/${index}` });
@@ -78,8 +83,8 @@ describe("a document of several pages", () => {
     },
   );
 
-  it("holds a file once when it is sent twice", async () => {
-    const { upload, names } = await aDossier();
+  it("stores a file once when it is uploaded twice", async () => {
+    const { upload, names } = await setUpDossier();
     const bytes = makePng(9, 9);
     await upload("1.png", { bytes });
     await upload("2.png");
@@ -87,8 +92,8 @@ describe("a document of several pages", () => {
     expect(await names()).toEqual(["1.png", "2.png"]);
   });
 
-  it("replaces one page in its position, but not by a refused file", async () => {
-    const { withPages, upload, names, ask } = await aDossier();
+  it("replaces one page in place, but not with a refused file", async () => {
+    const { withPages, upload, names, ask } = await setUpDossier();
     const [, second] = await withPages("1.png", "2.png", "3.png");
     const suffix = `/replace/${second}`;
     expect((await ask("files", { query: `replace=${second}` })).html).toContain(suffix);
@@ -99,7 +104,7 @@ describe("a document of several pages", () => {
   });
 
   it("is replaced as a whole by all files of one batch", async () => {
-    const { withPages, upload, names } = await aDossier();
+    const { withPages, upload, names } = await setUpDossier();
     await withPages("1.png", "2.png", "3.png");
     await upload("b.png", { form: 1, suffix: "/replace/all/1" });
     await upload("a.png", { form: 1, suffix: "/replace/all/0" });
@@ -107,7 +112,7 @@ describe("a document of several pages", () => {
   });
 
   it("offers replacing first, then adding, when it was returned", async () => {
-    const { withPages, nominations, read, ask } = await aDossier();
+    const { withPages, nominations, read, ask } = await setUpDossier();
     await withPages("1.png");
     const before = await read();
     const returnReasons = [{ slot: "minutes" as const, reason: "Thiếu chữ ký" }];
@@ -125,8 +130,8 @@ describe("a document of several pages", () => {
     ]);
   });
 
-  it("is not called complete while a page of the batch is refused or unchecked", async () => {
-    const { fill, upload, ask } = await aDossier();
+  it("is not shown as complete while a page of the batch is refused or unchecked", async () => {
+    const { fill, upload, ask } = await setUpDossier();
     await fill(id, "submission-letter", "achievement-report", "score-sheet", "tax-confirmation");
     const query = "sent=minutes&had=0&look=1&count=3";
     await upload("1.png", { form: 1, suffix: "/0" });
@@ -140,20 +145,20 @@ describe("a document of several pages", () => {
     expect(checked.text).toContain("Còn 1 giấy tờ cần sửa");
   });
 
-  it("moves a page once however often the form is sent, and ignores impossible positions", async () => {
-    const { withPages, names, ask, nominations } = await aDossier();
+  it("moves a page once even if the form is resubmitted, and ignores invalid positions", async () => {
+    const { withPages, names, ask, nominations } = await setUpDossier();
     const [, , move = ""] = await withPages("1.png", "2.png", "3.png");
     for (const to of ["2", "2", "0", "4", "1.5", "x"]) {
       expect((await ask("files", { form: { move, to } })).status).toBe(303);
     }
     expect(await names()).toEqual(["1.png", "3.png", "2.png"]);
-    expect((await nominations.events(id)).filter(({ kind }) => kind === "file-moved")).toHaveLength(
-      1,
-    );
+    expect(
+      (await nominations.listEvents(id)).filter(({ kind }) => kind === "file-moved"),
+    ).toHaveLength(1);
   });
 
   it("refuses the 21st file of a document and the 41st of a dossier, but still replaces", async () => {
-    const { upload, pages, ask } = await aDossier();
+    const { upload, pages, ask } = await setUpDossier();
     for (const slot of ["minutes", "score-sheet"]) {
       for (let page = 1; page <= 20; page += 1) await upload(`${page}.png`, { slot });
     }
@@ -169,32 +174,32 @@ describe("a document of several pages", () => {
 
 describe("a submitted version", () => {
   it("fixes the order of its pages, and its hash covers that order", async () => {
-    const { withPages, ask, read, nominations } = await aDossier();
+    const { withPages, ask, read, nominations } = await setUpDossier();
     const [first = "", second = ""] = await withPages("1.png", "2.png");
     await ask("files", { form: { move: second, to: "1" } });
     const at = "2022-10-03T03:00:00.000Z";
-    const { dossier } = submission(
+    const { dossier } = buildSubmission(
       {
         nomination: await read(),
-        files: await nominations.files(id),
+        files: await nominations.listFiles(id),
         route: [],
         stage: "province-review",
         next: { holder: { organisationId: "lm-gia-lai", role: "desk" }, due: at },
         actor: { kind: "system" },
         at,
       },
-      digest,
+      sha256Hex,
     );
     await ask("files", { form: { move: first, to: "1" } });
-    const files = filesOfVersion(dossier, await nominations.files(id));
+    const files = filesOfVersion(dossier, await nominations.listFiles(id));
     expect(files.map(({ name }) => name)).toEqual(["2.png", "1.png"]);
-    expect(dossierHash({ ...dossier, files }, digest)).toBe(dossier.hash);
-    expect(dossierHash({ ...dossier, files, fileIds: [first, second] }, digest)).not.toBe(
+    expect(hashDossier({ ...dossier, files }, sha256Hex)).toBe(dossier.hash);
+    expect(hashDossier({ ...dossier, files, fileIds: [first, second] }, sha256Hex)).not.toBe(
       dossier.hash,
     );
   });
 
-  it("keeps its hash when it was sealed without an order", () => {
+  it("keeps its hash when it was hashed without a page order", () => {
     const file = anAcceptedFile(id, "minutes");
     const sealed = {
       nominationId: id,
@@ -204,6 +209,8 @@ describe("a submitted version", () => {
       earlierAwards: "",
       files: [{ id: file.id, slot: file.slot, sha256: file.sha256 }],
     };
-    expect(dossierHash({ ...sealed, fileIds: [file.id] }, digest)).toBe(digest(canonical(sealed)));
+    expect(hashDossier({ ...sealed, fileIds: [file.id] }, sha256Hex)).toBe(
+      sha256Hex(canonicalJson(sealed)),
+    );
   });
 });

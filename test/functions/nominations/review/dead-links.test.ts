@@ -1,63 +1,63 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { answerStage } from "../../../../functions/nominations/answer-stage.ts";
+import { recordAnswerAndResume } from "../../../../functions/nominations/answer-stage.ts";
 import { openReviewedFile } from "../../../../functions/nominations/review/open-reviewed-file.ts";
-import { tellNow } from "../../../../functions/nominations/tell-today.ts";
+import { sendDigestNow } from "../../../../functions/nominations/tell-today.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { showWaiting } from "../../../../functions/nominations/waiting/show-waiting.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
+import { showPendingReviews } from "../../../../functions/nominations/waiting/show-waiting.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-fixture.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
+import { stubDeps } from "../../../support/a-fixture.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
 let token = "";
 
-const visit = (fields?: Record<string, string>, by = token) =>
-  reviewDossier(world)(reviewVisit(by, fields));
-const open = (file: string, by = token) =>
+const openReview = (fields?: Record<string, string>, linkToken = token) =>
+  reviewDossier(deps)(aReviewRequest(linkToken, fields));
+const openFile = (file: string, linkToken = token) =>
   openReviewedFile(
-    aWorld({
-      ...world,
-      files: { viewUrl: ({ key }) => Promise.resolve(`https://store.example/${key}`) },
+    stubDeps({
+      ...deps,
+      files: { createViewUrl: ({ key }) => Promise.resolve(`https://store.example/${key}`) },
     }),
-  )(reviewVisit(by, undefined, { file }));
+  )(aReviewRequest(linkToken, undefined, { file }));
 const titleOf = (body: string | Uint8Array) => parse(String(body)).querySelector("h1")?.textContent;
-/** The link of the mail before stays good for whoever is reading. */
-const askTwice = async () => {
-  const lan = (await world.registry.person("lan"))!;
+/** Sends two newer links, because the link in the previous email stays valid. */
+const sendTwoNewerLinks = async () => {
+  const lan = (await deps.registry.findPerson("lan"))!;
   for (const hour of ["04", "05"]) {
-    world.setNow(`2022-10-10T${hour}:00:00.000Z`);
-    await tellNow(world)(lan, `again-${hour}-${number}`);
+    deps.setNow(`2022-10-10T${hour}:00:00.000Z`);
+    await sendDigestNow(deps)(lan, `again-${hour}-${number}`);
   }
 };
-const change = async (more: object) => {
-  const before = await world.nomination(number);
-  await world.nominations.save({ before, after: { ...before, ...more }, events: [] });
+const change = async (overrides: object) => {
+  const before = await deps.nomination(number);
+  await deps.nominations.save({ before, after: { ...before, ...overrides }, events: [] });
 };
 
 beforeAll(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 beforeEach(async () => {
   number += 1;
-  world.setNow("2022-10-10T03:00:00.000Z");
-  await world.nominate(number);
-  token = world.tokens("lan", number).at(-1)!;
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  await deps.nominate(number);
+  token = deps.tokens("lan", number).at(-1)!;
 });
 
-describe("a review link that is no longer good", () => {
+describe("a review link that is no longer valid", () => {
   it.each<[string, () => Promise<unknown>, string]>([
-    ["newer ones were sent", askTwice, "Đã có thư mới thay thư này"],
+    ["newer ones were sent", sendTwoNewerLinks, "Đã có thư mới thay thư này"],
     [
       "the dossier has a new version",
       () => change({ dossierVersion: 2, dossierHash: "f".repeat(64) }),
       "Hồ sơ đã có bản mới",
     ],
-    ["another visit began", () => change({ visit: 2 }), "Bước này đã kết thúc"],
+    ["a later stage has opened", () => change({ visit: 2 }), "Bước này đã kết thúc"],
     [
       "the stage was given to another seat and the link not voided yet",
       () => change({ holder: { role: "reviewer", organisationId: "lm-gia-lai" } }),
@@ -66,7 +66,7 @@ describe("a review link that is no longer good", () => {
     [
       "the nomination was withdrawn",
       async () =>
-        answerStage(world)({
+        recordAnswerAndResume(deps)({
           nominationId: anId("n", number),
           visit: 1,
           outcome: { outcome: "withdrawn" },
@@ -78,63 +78,63 @@ describe("a review link that is no longer good", () => {
     [
       "its time has passed",
       () => {
-        world.setNow("2023-02-10T03:00:00.000Z");
+        deps.setNow("2023-02-10T03:00:00.000Z");
         return Promise.resolve();
       },
       "Đường dẫn này đã hết hạn",
     ],
-  ])("does nothing when %s, says why and whom to ask", async (_when, happen, title) => {
-    await happen();
-    const events = await world.kinds(number);
-    for (const reply of [await visit(), await visit({ answer: "approve" })]) {
+  ])("does nothing when %s, and gives the reason and a contact", async (_when, arrange, title) => {
+    await arrange();
+    const events = await deps.kinds(number);
+    for (const reply of [await openReview(), await openReview({ answer: "approve" })]) {
       expect(reply.status).toBe(410);
       expect(titleOf(reply.body)).toBe(title);
       expect(String(reply.body)).toContain("Nguyễn Thị Sổ, LMHTXVN");
       expect(String(reply.body)).not.toContain("HTX Pô Kô");
     }
-    expect(await world.kinds(number)).toEqual(events);
-    expect((await open(anId("f", number))).status).toBe(410);
+    expect(await deps.kinds(number)).toEqual(events);
+    expect((await openFile(anId("f", number))).status).toBe(410);
   });
 
-  it("tells nothing to whoever held the role before", async () => {
-    const own = await deskWorld();
-    await own.nominate(number);
-    const [former = ""] = own.tokens("lan", number);
-    const role = (await own.registry.seatsOf("lan", "2022-10-10"))[0]!;
+  it("discloses nothing to the former holder of the role", async () => {
+    const isolated = await deskFixture();
+    await isolated.nominate(number);
+    const [former = ""] = isolated.tokens("lan", number);
+    const role = (await isolated.registry.listSeatsByPerson("lan", "2022-10-10"))[0]!;
     const next = { id: "mai", name: "Y Mai", email: "mai@kontum.example" };
-    await own.registry.handOver(
+    await isolated.registry.handOverSeat(
       { ...role, until: "2022-10-09" },
       { ...role, personId: "mai", from: "2022-10-10" },
       next,
     );
-    await answerStage(own)({
+    await recordAnswerAndResume(isolated)({
       nominationId: anId("n", number),
       visit: 1,
       outcome: { outcome: "rejected", reason: "Bí mật" },
       actor: { kind: "system" },
       event: { kind: "rejected", facts: {} },
     });
-    const reply = await reviewDossier(own)(reviewVisit(former));
+    const reply = await reviewDossier(isolated)(aReviewRequest(former));
     expect(titleOf(reply.body)).toBe("Vai trò này đã được chuyển cho người khác");
     expect(String(reply.body)).not.toContain("Bí mật");
-    await own.close();
+    await isolated.close();
   });
 
-  it("still says what stands to whoever answered, after the dossier has changed", async () => {
-    await visit({ answer: "return", "why-minutes": "Thiếu chữ ký." });
-    await world.links.void(anId("n", number), "new-version");
+  it("still shows the reviewer's recorded answer after the dossier has changed", async () => {
+    await openReview({ answer: "return", "why-minutes": "Thiếu chữ ký." });
+    await deps.links.revoke(anId("n", number), "new-version");
     await change({ state: "in-stage", visit: 3, dossierHash: "f".repeat(64) });
-    const { status, body } = await visit();
+    const { status, body } = await openReview();
     expect(status).toBe(200);
     expect(titleOf(body)).toContain("trả lại để bổ sung");
     expect(String(body)).toContain("Hồ sơ đã có bản mới");
   });
 
-  it("brings one that opens all reviews, when it is of before there were such", async () => {
-    world.setNow("2022-10-10T06:00:00.000Z");
-    const before = world.mails.length;
+  it("triggers one email with a list link when it is a legacy single-dossier link", async () => {
+    deps.setNow("2022-10-10T06:00:00.000Z");
+    const before = deps.mails.length;
     for (const subject of [number, number + 1]) {
-      const old = await world.tokenOf({
+      const old = await deps.tokenOf({
         purpose: "review",
         subjectId: anId("n", subject),
         occasion: 1,
@@ -145,17 +145,17 @@ describe("a review link that is no longer good", () => {
         dossierHash: "f".repeat(64),
         expires: "2022-10-31T03:00:00.000Z",
       });
-      expect((await showWaiting(world)(reviewVisit(old))).status).toBe(410);
+      expect((await showPendingReviews(deps)(aReviewRequest(old))).status).toBe(410);
     }
-    expect(world.mails.slice(before).map(({ to }) => to.personId)).toEqual(["lan"]);
-    const [fresh = ""] = world.mailedTokens("review", "lan").slice(-1);
-    expect((await showWaiting(world)(reviewVisit(fresh))).status).toBe(200);
+    expect(deps.mails.slice(before).map(({ to }) => to.personId)).toEqual(["lan"]);
+    const [fresh = ""] = deps.mailedTokens("review", "lan").slice(-1);
+    expect((await showPendingReviews(deps)(aReviewRequest(fresh))).status).toBe(200);
   });
 
-  it("is not found when one character differs, or when it was made for something else", async () => {
+  it("is not found when the token is altered or was issued for another purpose", async () => {
     const other = token.startsWith("A") ? `B${token.slice(1)}` : `A${token.slice(1)}`;
-    await expect(visit(undefined, other)).rejects.toThrow(NotFound);
-    const ballot = await world.tokenOf({
+    await expect(openReview(undefined, other)).rejects.toThrow(NotFound);
+    const ballot = await deps.tokenOf({
       purpose: "ballot",
       subjectId: anId("n", number),
       occasion: 1,
@@ -165,23 +165,23 @@ describe("a review link that is no longer good", () => {
       email: "lan@kontum.example",
       expires: "2023-10-10T03:00:00.000Z",
     });
-    await expect(visit({ answer: "approve" }, ballot)).rejects.toThrow(NotFound);
-    expect((await world.stage(number)).answer).toBeUndefined();
+    await expect(openReview({ answer: "approve" }, ballot)).rejects.toThrow(NotFound);
+    expect((await deps.stage(number)).answer).toBeUndefined();
   });
 
-  it("is refused an answer that was on its way while the stage was given away", async () => {
-    const { nominations } = world;
+  it("rejects an answer that races with a reassignment", async () => {
+    const { nominations } = deps;
     // The stage changes hands after the page was checked and before the answer is written.
-    let given = false;
+    let reassigned = false;
     const racing = {
-      ...world,
+      ...deps,
       nominations: {
         ...nominations,
         save: async (...change: Parameters<typeof nominations.save>) => {
-          if (!given) {
-            given = true;
-            const before = await world.nomination(number);
-            const stage = await world.stage(number);
+          if (!reassigned) {
+            reassigned = true;
+            const before = await deps.nomination(number);
+            const stage = await deps.stage(number);
             const holder = { role: "reviewer" as const, organisationId: "lm-gia-lai" };
             const after = { ...before, holder };
             await nominations.save({ before, after, events: [], stage: { ...stage, holder } });
@@ -190,27 +190,27 @@ describe("a review link that is no longer good", () => {
         },
       },
     };
-    const reply = await reviewDossier(racing)(reviewVisit(token, { answer: "approve" }));
+    const reply = await reviewDossier(racing)(aReviewRequest(token, { answer: "approve" }));
     expect(reply.status).toBe(410);
     expect(titleOf(reply.body)).toBe("Việc này đã được giao cho người khác");
-    expect((await world.stage(number)).answer).toBeUndefined();
+    expect((await deps.stage(number)).answer).toBeUndefined();
   });
 });
 
 describe("a file of a reviewed dossier", () => {
-  it("opens at the store, by an address made for it", async () => {
-    expect(await open(anId("f", number))).toMatchObject({
+  it("redirects to a presigned URL", async () => {
+    expect(await openFile(anId("f", number))).toMatchObject({
       status: 303,
       headers: { location: expect.stringContaining(anId("f", number)) },
     });
   });
 
-  it("is not found when it belongs to another dossier, or came in later", async () => {
-    await expect(open(anId("f", number + 100))).rejects.toThrow(NotFound);
-    const before = await world.nomination(number);
-    const [first] = await world.nominations.files(before.id);
+  it("is not found when it belongs to another dossier, or was uploaded after submission", async () => {
+    await expect(openFile(anId("f", number + 100))).rejects.toThrow(NotFound);
+    const before = await deps.nomination(number);
+    const [first] = await deps.nominations.listFiles(before.id);
     const later = { ...first!, id: anId("f", 9000 + number) };
-    await world.nominations.save({ before, after: before, events: [], files: [later] });
-    await expect(open(later.id)).rejects.toThrow(NotFound);
+    await deps.nominations.save({ before, after: before, events: [], files: [later] });
+    await expect(openFile(later.id)).rejects.toThrow(NotFound);
   });
 });

@@ -3,44 +3,44 @@ import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerLinkedReview } from "../../../../functions/nominations/review/answer-linked-review.ts";
 import { redirectReviewedFile } from "../../../../functions/nominations/review/redirect-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { tellNow } from "../../../../functions/nominations/tell-today.ts";
-import { showWaiting } from "../../../../functions/nominations/waiting/show-waiting.ts";
-import { placeOfReview } from "../../../../functions/nominations/waiting/waiting.rules.ts";
-import { linkPlace } from "../../../../schemas/mail.ts";
-import { reviewVisit, visitByLink } from "../../../support/a-request.ts";
+import { sendDigestNow } from "../../../../functions/nominations/tell-today.ts";
+import { showPendingReviews } from "../../../../functions/nominations/waiting/show-waiting.ts";
+import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
+import { linkTokenPlaceholder } from "../../../../schemas/mail.ts";
+import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
-  world = await deskWorld();
-  await world.nominate(1);
-  await world.nominate(2);
+  deps = await deskFixture();
+  await deps.nominate(1);
+  await deps.nominate(2);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-const request = visitByLink("review");
+const request = linkRequestBuilder("review");
 const approve = { answer: "approve" };
-const newestToken = () => world.mailedTokens("review", "lan").at(-1)!;
-const pathOf = async (number: number) => placeOfReview(await world.nomination(number));
+const newestToken = () => deps.mailedTokens("review", "lan").at(-1)!;
+const pathOf = async (number: number) => buildReviewPath(await deps.nomination(number));
 const outcomes = async () => [
-  (await world.stage(1)).answer?.outcome,
-  (await world.stage(2)).answer?.outcome,
+  (await deps.stage(1)).answer?.outcome,
+  (await deps.stage(2)).answer?.outcome,
 ];
 const openFile = (token: string, number: number) =>
-  redirectReviewedFile(world)(request(token, undefined, { file: anId("f", number) }));
+  redirectReviewedFile(deps)(request(token, undefined, { file: anId("f", number) }));
 
 describe("a link to one dossier, as the first release emailed it", () => {
   let token = "";
   beforeEach(async () => {
-    const { id, visit, dossierHash, holder } = await world.nomination(2);
-    const { name, email } = (await world.registry.person("lan"))!;
-    await world.mailer.send({
+    const { id, visit, dossierHash, holder } = await deps.nomination(2);
+    const { name, email } = (await deps.registry.findPerson("lan"))!;
+    await deps.mailer.send({
       id: "review-asked-by-first-release",
       kind: "review-asked",
       to: { personId: "lan", name, email },
       subject: "Cần ý kiến",
-      text: `${world.publicUrl}/review/${linkPlace}`,
+      text: `${deps.publicUrl}/review/${linkTokenPlaceholder}`,
       html: "",
       about: [id],
       link: {
@@ -59,8 +59,8 @@ describe("a link to one dossier, as the first release emailed it", () => {
 
   it("redirects to its review and its files", async () => {
     const review = `/review/${token}/${await pathOf(2)}`;
-    expect((await showWaiting(world)(request(token))).headers?.["location"]).toBe(review);
-    expect((await reviewDossier(world)(reviewVisit(`${token}/${await pathOf(2)}`))).status).toBe(
+    expect((await showPendingReviews(deps)(request(token))).headers?.["location"]).toBe(review);
+    expect((await reviewDossier(deps)(aReviewRequest(`${token}/${await pathOf(2)}`))).status).toBe(
       200,
     );
     expect((await openFile(token, 2)).headers?.["location"]).toBe(
@@ -72,25 +72,25 @@ describe("a link to one dossier, as the first release emailed it", () => {
     [approve, "advanced"],
     [{ answer: "return", "fix-text": "yes", "why-text": "Thiếu số liệu." }, "returned"],
     [{ answer: "reject", reason: "Không đủ tiêu chuẩn." }, "rejected"],
-  ])("records %o and leads to that answer", async (fields, outcome) => {
+  ])("records %o and redirects to the recorded answer", async (fields, outcome) => {
     const review = `/review/${token}/${await pathOf(2)}`;
-    const reply = await answerLinkedReview(world)(request(token, fields));
+    const reply = await answerLinkedReview(deps)(request(token, fields));
     expect([reply.status, reply.headers?.["location"]]).toEqual([303, review]);
     expect(await outcomes()).toEqual([undefined, outcome]);
   });
 
   it("opens no other dossier of its reviewer", async () => {
-    const reply = await reviewDossier(world)(reviewVisit(`${token}/${await pathOf(1)}`, approve));
+    const reply = await reviewDossier(deps)(aReviewRequest(`${token}/${await pathOf(1)}`, approve));
     expect(reply.status).toBe(410);
     expect(await outcomes()).toEqual([undefined, undefined]);
   });
 
   it("does nothing once it has expired", async () => {
-    world.setNow("2022-11-02T03:00:00.000Z");
+    deps.setNow("2022-11-02T03:00:00.000Z");
     const replies = [
-      await showWaiting(world)(request(token)),
+      await showPendingReviews(deps)(request(token)),
       await openFile(token, 2),
-      await answerLinkedReview(world)(request(token, approve)),
+      await answerLinkedReview(deps)(request(token, approve)),
     ];
     expect(replies.map(({ status }) => status)).toEqual([410, 410, 410]);
     expect(await outcomes()).toEqual([undefined, undefined]);
@@ -98,19 +98,17 @@ describe("a link to one dossier, as the first release emailed it", () => {
 });
 
 describe("an answer posted to the link of a reviewer's list", () => {
-  it("counts for the one review that the email named, however often it is repeated", async () => {
+  it("applies to the one review that the email named, even when repeated", async () => {
     for (const status of [303, 200]) {
-      expect((await answerLinkedReview(world)(request(newestToken(), approve))).status).toBe(
-        status,
-      );
+      expect((await answerLinkedReview(deps)(request(newestToken(), approve))).status).toBe(status);
       expect(await outcomes()).toEqual(["advanced", undefined]);
     }
   });
 
   it("is refused when the email named several, whose files are still found", async () => {
-    await tellNow(world)((await world.registry.person("lan"))!, "again");
+    await sendDigestNow(deps)((await deps.registry.findPerson("lan"))!, "again");
     const token = newestToken();
-    const reply = await answerLinkedReview(world)(request(token, approve));
+    const reply = await answerLinkedReview(deps)(request(token, approve));
     expect(reply.status).toBe(409);
     expect(reply.body).toContain("Chưa ghi ý kiến");
     expect(await outcomes()).toEqual([undefined, undefined]);

@@ -1,42 +1,45 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { escalateWait } from "../../../../functions/nominations/stages/wait.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
+import { handleStageTimeout } from "../../../../functions/nominations/stages/wait.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
 let token = "";
 
-const visit = (fields?: Parameters<typeof reviewVisit>[1], by = token) =>
-  reviewDossier(world)(reviewVisit(by, fields));
-/** What the workflow does when its time has run out for good. */
+const openReview = (fields?: Parameters<typeof aReviewRequest>[1], linkToken = token) =>
+  reviewDossier(deps)(aReviewRequest(linkToken, fields));
+/** Lets the stage lapse, as the workflow does when no extension is left. */
 const lapse = () =>
-  escalateWait(world)({ nominationId: anId("n", number), visit: 1 }, { workingDays: 5, times: 0 });
+  handleStageTimeout(deps)(
+    { nominationId: anId("n", number), visit: 1 },
+    { workingDays: 5, maxExtensions: 0 },
+  );
 const textOf = (body: string | Uint8Array) =>
   parse(String(body)).textContent.replaceAll(/\s+/g, " ");
 
 beforeAll(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 beforeEach(async () => {
   number += 1;
-  world.setNow("2022-10-10T03:00:00.000Z");
-  world.engine.hears = true;
-  world.resumed.length = 0;
-  await world.nominate(number);
-  token = world.tokens("lan", number).at(-1)!;
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  deps.engine.acceptsResume = true;
+  deps.resumed.length = 0;
+  await deps.nominate(number);
+  token = deps.tokens("lan", number).at(-1)!;
 });
 
-describe("a review by mailed link", () => {
-  it("shows who asks, until when, and the dossier, and records nothing", async () => {
-    const before = await world.nomination(number);
-    const { status, body } = await visit();
+describe("a review through an emailed link", () => {
+  it("shows the requester, the deadline and the dossier, and records nothing", async () => {
+    const before = await deps.nomination(number);
+    const { status, body } = await openReview();
     expect(status).toBe(200);
-    for (const said of [
+    for (const expected of [
       "HTX Pô Kô đề nghị khen thưởng",
       "Liên minh HTX tỉnh Kon Tum được giao thẩm định, và ông/bà Y Lan là người phụ trách",
       "thứ Hai, 17/10/2022",
@@ -46,63 +49,63 @@ describe("a review by mailed link", () => {
       "2 trang",
       "Đã được tặng 1 lần",
     ]) {
-      expect(textOf(body)).toContain(said);
+      expect(textOf(body)).toContain(expected);
     }
     expect(String(body)).toContain(`/review/${token}/files/${anId("f", number)}`);
     expect(String(body)).not.toContain("token of");
-    expect(await world.nomination(number)).toEqual(before);
-    expect(world.resumed).toEqual([]);
+    expect(await deps.nomination(number)).toEqual(before);
+    expect(deps.resumed).toEqual([]);
   });
 
-  it("records an approval once, resumes the workflow once, and then says what stands", async () => {
-    const first = await visit({ answer: "approve" });
-    // The next review opens, or the list where there is none.
+  it("records an approval once, resumes the workflow once, and then shows the recorded answer", async () => {
+    const first = await openReview({ answer: "approve" });
+    // Redirects to the next review, or to the list if none is left.
     const [link = "", ...done] = token.split("/");
     const { pathname, searchParams } = new URL(first.headers?.["location"] ?? "", "http://x");
     expect([first.status, pathname.startsWith(`/review/${link}`)]).toEqual([303, true]);
     expect(searchParams.get("after")).toBe(done.join("/"));
-    const again = await visit({ answer: "approve" });
+    const again = await openReview({ answer: "approve" });
     expect(again.status).toBe(200);
     expect(textOf(again.body)).toContain("Đã ghi ý kiến: đồng ý");
     expect(textOf(again.body)).toContain("Ông/bà đã trả lời lúc 10:00, thứ Hai, 10/10/2022");
     expect(textOf(again.body)).toContain("Ban Tổ chức cán bộ thẩm định");
     expect(String(again.body)).not.toContain('name="answer"');
-    expect(await world.kinds(number)).toEqual(["stage-opened", "stage-approved"]);
-    expect(world.resumed).toEqual([
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "stage-approved"]);
+    expect(deps.resumed).toEqual([
       { token: `token of ${anId("n", number)}`, result: { outcome: "advanced" } },
     ]);
   });
 
-  it("takes one of two answers at the same moment and tells the other which", async () => {
+  it("records one of two concurrent answers and shows it to the other request", async () => {
     const replies = await Promise.all([
-      visit({ answer: "approve" }),
-      visit({ answer: "reject", reason: "Đang có khiếu nại." }),
+      openReview({ answer: "approve" }),
+      openReview({ answer: "reject", reason: "Đang có khiếu nại." }),
     ]);
     expect(replies.map(({ status }) => status).toSorted()).toEqual([303, 409]);
     const loser = replies.find(({ status }) => status === 409)!;
-    const stands = textOf((await visit()).body);
-    const { answer } = await world.stage(number);
+    const recordedText = textOf((await openReview()).body);
+    const { answer } = await deps.stage(number);
     const title = answer?.outcome === "advanced" ? "ý kiến: đồng ý" : "ý kiến: không đồng ý";
     expect(textOf(loser.body)).toContain("Ý kiến vừa gửi không được ghi");
     expect(textOf(loser.body)).toContain(title);
-    expect(stands).toContain(title);
-    expect(world.resumed).toHaveLength(1);
+    expect(recordedText).toContain(title);
+    expect(deps.resumed).toHaveLength(1);
   });
 
-  it("agrees with the workflow when the answer comes at the second its time runs out", async () => {
-    world.setNow("2022-10-18T03:00:00.000Z");
+  it("stays consistent with the workflow when the answer races with the timeout", async () => {
+    deps.setNow("2022-10-18T03:00:00.000Z");
     const [reply] = await Promise.all([
-      visit({ answer: "approve" }),
+      openReview({ answer: "approve" }),
       lapse().catch(() => undefined),
     ]);
-    const { answer } = await world.stage(number);
+    const { answer } = await deps.stage(number);
     expect(await lapse()).toEqual(answer);
     expect(reply.status).toBe(answer?.outcome === "advanced" ? 303 : 410);
   });
 
-  it("says that the time has passed when the stage lapsed just before the answer", async () => {
-    const { nominations } = world;
-    world.setNow("2022-10-18T03:00:00.000Z");
+  it("reports an expired link when the stage lapsed just before the answer", async () => {
+    const { nominations } = deps;
+    deps.setNow("2022-10-18T03:00:00.000Z");
     let lapsed = false;
     const racing = {
       ...nominations,
@@ -114,20 +117,20 @@ describe("a review by mailed link", () => {
         return nominations.save(...change);
       },
     };
-    const post = reviewVisit(token, { answer: "approve" });
-    const reply = await reviewDossier({ ...world, nominations: racing })(post);
+    const post = aReviewRequest(token, { answer: "approve" });
+    const reply = await reviewDossier({ ...deps, nominations: racing })(post);
     expect(reply.status).toBe(410);
     expect(textOf(reply.body)).toContain("Đường dẫn này đã hết hạn");
-    expect((await world.stage(number)).answer).toEqual({ outcome: "lapsed" });
+    expect((await deps.stage(number)).answer).toEqual({ outcome: "lapsed" });
   });
 
-  it("tells another answer, a week later, what stands", async () => {
-    await visit({ answer: "approve" });
-    world.setNow("2022-10-17T03:00:00.000Z");
-    const late = await visit({ answer: "reject", reason: "Muộn" });
+  it("rejects a different answer a week later and shows the recorded one", async () => {
+    await openReview({ answer: "approve" });
+    deps.setNow("2022-10-17T03:00:00.000Z");
+    const late = await openReview({ answer: "reject", reason: "Muộn" });
     expect(late.status).toBe(409);
     expect(textOf(late.body)).toContain("Đã ghi ý kiến: đồng ý");
-    expect((await world.stage(number)).answer).toEqual({ outcome: "advanced" });
+    expect((await deps.stage(number)).answer).toEqual({ outcome: "advanced" });
   });
 
   it.each([
@@ -150,7 +153,7 @@ describe("a review by mailed link", () => {
       400,
     ],
     [
-      "a paper that this award does not ask for",
+      "a document that this award does not require",
       [
         ["answer", "return"],
         ["fix-initiative", "yes"],
@@ -159,7 +162,7 @@ describe("a review by mailed link", () => {
       400,
     ],
     [
-      "another tick",
+      "an unexpected checkbox value",
       [
         ["answer", "return"],
         ["fix-minutes", "on"],
@@ -177,7 +180,7 @@ describe("a review by mailed link", () => {
     ],
     ["no answer", [["reason", "x"]], 422],
     ["an empty answer", [["answer", ""]], 422],
-    ["a return of nothing", [["answer", "return"]], 422],
+    ["a return without reasons", [["answer", "return"]], 422],
     [
       "a tick without a reason",
       [
@@ -195,7 +198,7 @@ describe("a review by mailed link", () => {
       422,
     ],
     [
-      "a reason without end",
+      "an overlong reason",
       [
         ["answer", "reject"],
         ["reason", "a".repeat(2001)],
@@ -205,15 +208,15 @@ describe("a review by mailed link", () => {
   ] as const)("records nothing for %s", async (_what, fields, status) => {
     const form = new URLSearchParams();
     for (const [name, value] of fields) form.append(name, value);
-    const reply = await visit(form);
+    const reply = await openReview(form);
     expect(reply.status).toBe(status);
-    expect((await world.stage(number)).answer).toBeUndefined();
-    expect(world.resumed).toEqual([]);
+    expect((await deps.stage(number)).answer).toBeUndefined();
+    expect(deps.resumed).toEqual([]);
   });
 
-  it("keeps what was typed, as text, when something is missing", async () => {
+  it("preserves the form input, escaped, when a field is missing", async () => {
     const hostile = `<script>alert(1)</script>"'=HYPERLINK("http://evil")`;
-    const reply = await visit({
+    const reply = await openReview({
       answer: "return",
       "fix-minutes": "yes",
       "why-submission-letter": hostile,
@@ -228,8 +231,8 @@ describe("a review by mailed link", () => {
     expect(page.querySelector("details.is-return")?.hasAttribute("open")).toBe(true);
   });
 
-  it("returns a dossier with a reason for each paper", async () => {
-    await visit({
+  it("returns a dossier with a reason for each document", async () => {
+    await openReview({
       answer: "return",
       "fix-minutes": "yes",
       "why-minutes": "Thiếu chữ ký.",
@@ -239,41 +242,41 @@ describe("a review by mailed link", () => {
       { reason: "Ghi số liệu năm 2021." },
       { slot: "minutes", reason: "Thiếu chữ ký." },
     ];
-    expect((await world.stage(number)).answer).toEqual({ outcome: "returned", reasons });
-    expect((await world.nomination(number)).returnReasons).toEqual(reasons);
-    const stands = textOf((await visit()).body);
-    expect(stands).toContain("trả lại để bổ sung");
-    expect(stands).toContain("Thiếu chữ ký.");
+    expect((await deps.stage(number)).answer).toEqual({ outcome: "returned", reasons });
+    expect((await deps.nomination(number)).returnReasons).toEqual(reasons);
+    const recordedText = textOf((await openReview()).body);
+    expect(recordedText).toContain("trả lại để bổ sung");
+    expect(recordedText).toContain("Thiếu chữ ký.");
   });
 
-  it("heals by the next visit when the answer was saved and not passed on", async () => {
-    world.engine.hears = false;
-    expect((await visit({ answer: "approve" })).status).toBe(303);
-    expect(world.resumed).toEqual([]);
-    world.engine.hears = true;
-    await visit({ answer: "approve" });
-    expect(world.resumed).toHaveLength(1);
+  it("resumes the workflow on the next request when the answer was saved but not delivered", async () => {
+    deps.engine.acceptsResume = false;
+    expect((await openReview({ answer: "approve" })).status).toBe(303);
+    expect(deps.resumed).toEqual([]);
+    deps.engine.acceptsResume = true;
+    await openReview({ answer: "approve" });
+    expect(deps.resumed).toHaveLength(1);
   });
 });
 
 describe("an appraisal", () => {
   beforeEach(async () => {
     number += 1;
-    await world.nominate(number, { current: 1 });
-    token = world.tokens("desk", number).at(-1)!;
+    await deps.nominate(number, { current: 1 });
+    token = deps.tokens("desk", number).at(-1)!;
   });
 
-  it("takes a score, which the nomination keeps", async () => {
-    expect(String((await visit()).body)).toContain('name="score"');
-    expect((await visit({ answer: "approve", score: "87" })).status).toBe(303);
-    expect((await world.nomination(number)).appraisedScore).toBe(87);
-    expect(textOf((await visit()).body)).toContain("87/100");
+  it("accepts a score and stores it on the nomination", async () => {
+    expect(String((await openReview()).body)).toContain('name="score"');
+    expect((await openReview({ answer: "approve", score: "87" })).status).toBe(303);
+    expect((await deps.nomination(number)).appraisedScore).toBe(87);
+    expect(textOf((await openReview()).body)).toContain("87/100");
   });
 
   it.each(["", "101", "-1", "8.5", "9e1", "tám"])("refuses the score “%s”", async (score) => {
-    const reply = await visit({ answer: "approve", score });
+    const reply = await openReview({ answer: "approve", score });
     expect(reply.status).toBe(422);
     expect(textOf(reply.body)).toContain("từ 0 đến 100");
-    expect((await world.stage(number)).answer).toBeUndefined();
+    expect((await deps.stage(number)).answer).toBeUndefined();
   });
 });

@@ -4,23 +4,23 @@ import { withdrawDossier } from "../../../../functions/desk/withdraw/withdraw-no
 import { isFrozen } from "../../../../functions/nominations/freeze.rules.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { submitDossier } from "../../../../functions/nominations/submit-dossier.ts";
-import { awardOf } from "../../../../schemas/catalogue/awards.ts";
+import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import type { PersonRole } from "../../../../schemas/registry.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { freezeNow, secretNote } from "../../../support/freezing.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { freezeAsDesk, secretNote } from "../../../support/freezing.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
 let token = "";
-const answer = async (fields?: Parameters<typeof reviewVisit>[1]) => {
-  const reply = await reviewDossier(world)(reviewVisit(token, fields));
+const answer = async (fields?: Parameters<typeof aReviewRequest>[1]) => {
+  const reply = await reviewDossier(deps)(aReviewRequest(token, fields));
   const page = parse(String(reply.body));
   return { ...reply, page, text: page.textContent.replaceAll(/\s+/g, " ") };
 };
-const freeze = () => freezeNow(world, anId("n", number));
+const freeze = () => freezeAsDesk(deps, anId("n", number));
 
 const officer: PersonRole = {
   role: "officer" as const,
@@ -30,18 +30,18 @@ const officer: PersonRole = {
 };
 
 beforeAll(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 beforeEach(async () => {
   number += 1;
-  // The desk appraises, which takes a score.
-  await world.nominate(number, { current: 1 });
-  token = world.tokens("desk", number).at(-1)!;
+  // The desk's appraisal stage, which requires a score.
+  await deps.nominate(number, { current: 1 });
+  token = deps.tokens("desk", number).at(-1)!;
 });
 
 describe("a review of a frozen nomination", () => {
-  it("says so without a reason, and offers to return and to reject only", async () => {
+  it("shows the freeze without its reason, and offers only return and reject", async () => {
     await freeze();
     const { status, page, text } = await answer();
     expect(status).toBe(200);
@@ -53,18 +53,18 @@ describe("a review of a frozen nomination", () => {
     expect(values).toEqual(["return", "reject"]);
   });
 
-  it("refuses an approval, keeps the score in sight, and records nothing", async () => {
+  it("refuses an approval, shows the entered score, and records nothing", async () => {
     await freeze();
     const { status, text } = await answer({ answer: "approve", score: "91" });
     expect(status).toBe(409);
     expect(text).toContain("Chưa ghi ý kiến đồng ý");
     expect(text).toContain("Điểm ông/bà vừa nhập: 91");
-    expect(await world.kinds(number)).toEqual(["stage-opened", "frozen"]);
-    expect((await world.stage(number)).answer).toBeUndefined();
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "frozen"]);
+    expect((await deps.stage(number)).answer).toBeUndefined();
   });
 
   it("refuses an approval that reads before the freeze and writes after it", async () => {
-    const { nominations } = world;
+    const { nominations } = deps;
     let frozen = false;
     const slow = {
       ...nominations,
@@ -76,55 +76,55 @@ describe("a review of a frozen nomination", () => {
         return nominations.save(change);
       },
     };
-    const altered = { ...world, nominations: slow };
-    const reply = await reviewDossier(altered)(
-      reviewVisit(token, { answer: "approve", score: "91" }),
+    const racingDeps = { ...deps, nominations: slow };
+    const reply = await reviewDossier(racingDeps)(
+      aReviewRequest(token, { answer: "approve", score: "91" }),
     );
     expect(reply.status).toBe(409);
     expect(String(reply.body)).toContain("91");
-    expect(await world.kinds(number)).toEqual(["stage-opened", "frozen"]);
+    expect(await deps.kinds(number)).toEqual(["stage-opened", "frozen"]);
   });
 
-  it("may be withdrawn, which ends it as always", async () => {
+  it("can be withdrawn as usual", async () => {
     await freeze();
-    const withdraw = () => withdrawDossier(world)(anId("n", number), officer);
+    const withdraw = () => withdrawDossier(deps)(anId("n", number), officer);
     expect([(await withdraw()).outcome, (await withdraw()).outcome]).toEqual([
       "withdrawn",
       "already",
     ]);
-    expect(isFrozen(await world.nomination(number))).toBe(false);
+    expect(isFrozen(await deps.nomination(number))).toBe(false);
   });
 
-  it("may be sent in again after a return, and is frozen still", async () => {
+  it("can be resubmitted after a return, and stays frozen", async () => {
     await freeze();
     await answer({ answer: "return", "fix-text": "yes", "why-text": "Thiếu số liệu." });
-    const before = await world.nomination(number);
-    const { answer: _answer, ...asked } = await world.stage(number);
-    await world.nominations.save({
+    const before = await deps.nomination(number);
+    const { answer: _answer, ...stageRecord } = await deps.stage(number);
+    await deps.nominations.save({
       before,
       after: { ...before, award: "MERIT_CHAIR", state: "returned", visit: 2 },
       events: [],
-      files: awardOf("MERIT_CHAIR").required.map((slot, at) =>
-        anAcceptedFile(anId("n", number), slot, { id: anId("f", 500 + number * 10 + at) }),
+      files: getAward("MERIT_CHAIR").required.map((slot, index) =>
+        anAcceptedFile(anId("n", number), slot, { id: anId("f", 500 + number * 10 + index) }),
       ),
-      stage: { ...asked, visit: 2, kind: "revision", version: 0 },
+      stage: { ...stageRecord, visit: 2, kind: "revision", version: 0 },
     });
-    const { version: seenVersion } = await world.nomination(number);
-    const sent = await submitDossier(world)({
+    const { version: seenVersion } = await deps.nomination(number);
+    const sent = await submitDossier(deps)({
       nominationId: anId("n", number),
       seenVersion,
       seat: officer,
     });
     expect(sent.outcome).toBe("submitted");
-    expect(isFrozen(await world.nomination(number))).toBe(true);
+    expect(isFrozen(await deps.nomination(number))).toBe(true);
   });
 
   it.each([
     ["return", { "fix-text": "yes", "why-text": "Thiếu số liệu." }, "returned"],
     ["reject", { reason: "Kết luận thanh tra có vi phạm." }, "rejected"],
-  ])("takes a %s", async (choice, fields: Record<string, string>, kind) => {
+  ])("accepts a %s", async (choice, fields: Record<string, string>, kind) => {
     await freeze();
     expect((await answer({ answer: choice, ...fields })).status).toBe(303);
-    expect((await world.kinds(number)).at(-1)).toBe(kind);
+    expect((await deps.kinds(number)).at(-1)).toBe(kind);
   });
 });

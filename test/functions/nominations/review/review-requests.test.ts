@@ -1,80 +1,83 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { asOneVisit } from "../../../../functions/platform/once.ts";
+import { withRequestCache } from "../../../../functions/platform/once.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { anId } from "../../../support/a-session.ts";
-import { reviewVisit } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { nearMeter } from "../../../support/read-meter.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { inProcessReadMeter } from "../../../support/read-meter.ts";
 
 // Answers concurrent reads together, so that batching does not depend on the machine's timing.
-const meter = nearMeter();
-let world: Awaited<ReturnType<typeof deskWorld>>;
-let asked: string[] = [];
+const meter = inProcessReadMeter();
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+let operations: string[] = [];
 
-/** What a visit asks of the database. */
-const askedBy = async <Answer>(visit: () => Promise<Answer>) => {
-  asked = [];
-  let answer: Answer | undefined;
+/**
+ * Runs `action` as one request and returns its result with the database reads and writes that it
+ * made.
+ */
+const countOperations = async <Result>(action: () => Promise<Result>) => {
+  operations = [];
+  let answer: Result | undefined;
   await meter.measure(async () => {
-    answer = await asOneVisit(visit);
+    answer = await withRequestCache(action);
   });
-  const writes = asked.filter((operation) => !/Get|Query/.test(operation));
-  return { answer: answer!, reads: asked.length - writes.length, writes };
+  const writes = operations.filter((operation) => !/Get|Query/.test(operation));
+  return { answer: answer!, reads: operations.length - writes.length, writes };
 };
 
 beforeAll(async () => {
-  world = await deskWorld(undefined, (ask) =>
+  deps = await deskFixture(undefined, (send) =>
     meter.through((operation, input) => {
-      asked.push(operation);
-      return ask(operation, input);
+      operations.push(operation);
+      return send(operation, input);
     }),
   );
-  await world.nominate(1);
+  await deps.nominate(1);
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-it("a review asks the database for what it shows, and writes once what belongs together", async () => {
-  const token = world.tokens("lan").at(-1)!;
-  const visit = (fields?: Parameters<typeof reviewVisit>[1]) =>
-    askedBy(() => reviewDossier(world)(reviewVisit(token, fields)));
-  const read = await visit();
+it("a review reads only what it shows and writes its answer in one transaction", async () => {
+  const token = deps.tokens("lan").at(-1)!;
+  const measureReview = (fields?: Parameters<typeof aReviewRequest>[1]) =>
+    countOperations(() => reviewDossier(deps)(aReviewRequest(token, fields)));
+  const read = await measureReview();
   expect([read.answer.status, read.writes]).toEqual([200, []]);
   expect(read.reads).toBeLessThanOrEqual(5);
 
-  const answered = await visit({ answer: "approve" });
+  const answered = await measureReview({ answer: "approve" });
   expect(answered.writes).toEqual(["TransactWriteItems"]);
-  // Two of them find the review that opens next.
+  // Two of these reads find the next review to open.
   expect(answered.reads).toBeLessThanOrEqual(6);
 
-  const after = await visit();
+  const after = await measureReview();
   expect(after.reads).toBeLessThanOrEqual(5);
 });
 
-it("a stage that opens asks once who is who, and little where its holder was told today", async () => {
-  await world.nominate(5);
-  const open = (number: number) =>
-    askedBy(() =>
-      openStage(world)({
+it("opening a stage reads the registry once, and little else if the holder was already notified today", async () => {
+  await deps.nominate(5);
+  const measureOpenStage = (number: number) =>
+    countOperations(() =>
+      openStage(deps)({
         nominationId: anId("n", number),
         current: 1,
         visit: 2,
         taskToken: `second of ${number}`,
       }),
     );
-  await open(1);
-  const opened = await open(5);
+  await measureOpenStage(1);
+  const opened = await measureOpenStage(5);
   expect(opened.writes).toEqual(["TransactWriteItems"]);
   expect(opened.reads).toBeLessThanOrEqual(4);
 });
 
-it("a nomination that ends is written once, with the mail that tells of it", async () => {
+it("closing a nomination writes it and its email in one transaction", async () => {
   const outcome = { outcome: "advanced" } as const;
-  const ended = await askedBy(() =>
-    closeNomination(world)({ nominationId: anId("n", 5), outcome }),
+  const ended = await countOperations(() =>
+    closeNomination(deps)({ nominationId: anId("n", 5), outcome }),
   );
   expect(ended.writes).toEqual(["TransactWriteItems"]);
   expect(ended.reads).toBeLessThanOrEqual(4);
-  expect(world.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
+  expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
 });

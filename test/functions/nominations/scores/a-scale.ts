@@ -1,23 +1,23 @@
-import type { World } from "../../../../functions/ports/deps.ts";
+import type { Deps } from "../../../../functions/ports/deps.ts";
 import type { Criterion } from "../../../../schemas/scale.ts";
 
-const criterion = (id: string, name: string, most: number): Criterion => ({
+const aCriterion = (id: string, name: string, maxPoints: number): Criterion => ({
   id,
   name,
-  most,
+  most: maxPoints,
   unit: "Hợp tác xã",
   source: "Đăng ký kinh doanh",
 });
 
-/** By what the cluster of tests scores in 2022. */
-export const criteria = [
-  criterion("thanh-lap-moi", "Thành lập mới", 60),
-  criterion("cung-co", "Củng cố hợp tác xã yếu", 40),
+/** The 2022 scoring criteria of the test cluster. */
+export const sampleCriteria = [
+  aCriterion("thanh-lap-moi", "Thành lập mới", 60),
+  aCriterion("cung-co", "Củng cố hợp tác xã yếu", 40),
 ];
 
-/** Gives the cluster its scale. */
-export const giveScale = ({ registry }: Pick<World, "registry">): Promise<void> =>
-  registry.keepScale(
-    { clusterId: "tay-nguyen", year: 2022, criteria },
+/** Stores the 2022 scoring scale of the test cluster. */
+export const seedScale = ({ registry }: Pick<Deps, "registry">): Promise<void> =>
+  registry.saveScale(
+    { clusterId: "tay-nguyen", year: 2022, criteria: sampleCriteria },
     { actor: { kind: "system" }, facts: {} },
   );

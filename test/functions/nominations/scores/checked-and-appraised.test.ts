@@ -2,88 +2,98 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { checkScores } from "../../../../functions/nominations/scores/check-scores.ts";
 import { openScoredFile } from "../../../../functions/nominations/scores/open-scored-file.ts";
-import { checkerOf } from "../../../../functions/nominations/scores/scores.rules.ts";
-import { stillWanted } from "../../../../functions/desk/sweep/still-wanted.ts";
-import { askingToCheck } from "../../../../functions/nominations/stages/ask-to-check.ts";
+import { pickCrossChecker } from "../../../../functions/nominations/scores/scores.rules.ts";
+import { refreshQueuedEmail } from "../../../../functions/desk/sweep/still-wanted.ts";
+import { buildScoreCheckMails } from "../../../../functions/nominations/stages/ask-to-check.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
-import { reviewVisit, visitByLink } from "../../../support/a-request.ts";
+import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-fixture.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { criteria } from "./a-scale.ts";
+import { stubDeps } from "../../../support/a-fixture.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { sampleCriteria } from "./a-scale.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeAll(async () => {
-  world = await deskWorld();
+  deps = await deskFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const own = { reached: "72", evidence: "Đăng ký kinh doanh" };
-const sent: Partial<Nomination> = {
+const selfAssessment = { reached: "72", evidence: "Đăng ký kinh doanh" };
+const scoredNomination: Partial<Nomination> = {
   award: "FLAG_VCA",
   seasonId: "nam-2022",
   scoreSheet: {
     at: "2022-10-09T03:00:00.000Z",
-    lines: criteria.map((criterion) => ({ criterion, self: { ...own, points: criterion.most } })),
+    lines: sampleCriteria.map((criterion) => ({
+      criterion,
+      self: { ...selfAssessment, points: criterion.most },
+    })),
     check: { allianceId: "lm-gia-lai", due: "2022-10-17T16:59:59.999Z" },
   },
 };
-const points = (first: string, second: string, more: Readonly<Record<string, string>> = {}) => ({
+const pointsForm = (
+  first: string,
+  second: string,
+  extraFields: Readonly<Record<string, string>> = {},
+) => ({
   "points-thanh-lap-moi": first,
   "points-cung-co": second,
-  ...more,
+  ...extraFields,
 });
-const check = async (number: number, fields?: Readonly<Record<string, string>>) => {
-  const token = world.mailedTokens("scores", "binh", anId("n", number)).at(-1) ?? "";
-  const { status, body } = await checkScores(world)(visitByLink("scores")(token, fields));
+const crossCheck = async (number: number, fields?: Readonly<Record<string, string>>) => {
+  const token = deps.mailedTokens("scores", "binh", anId("n", number)).at(-1) ?? "";
+  const { status, body } = await checkScores(deps)(linkRequestBuilder("scores")(token, fields));
   return { status, page: String(body) };
 };
-/** The nomination comes before the desk, which answers. */
+/** Opens the desk's appraisal, or approves with `fields` when they are given. */
 const appraise = async (number: number, fields?: Readonly<Record<string, string>>) => {
-  const { status, body } = await reviewDossier(world)(
-    reviewVisit(world.tokens("desk", number).at(-1)!, fields && { answer: "approve", ...fields }),
+  const { status, body } = await reviewDossier(deps)(
+    aReviewRequest(deps.tokens("desk", number).at(-1)!, fields && { answer: "approve", ...fields }),
   );
   return { status, page: String(body) };
 };
-const toDesk = async (number: number) => {
+const advanceToAppraisal = async (number: number) => {
   const id = anId("n", number);
-  const before = await world.nomination(number);
+  const before = await deps.nomination(number);
   const after = { ...before, current: 1 };
-  await world.nominations.save({ before, after, events: [] });
-  await openStage(world)({ nominationId: id, current: 1, visit: 2, taskToken: `desk of ${id}` });
+  await deps.nominations.save({ before, after, events: [] });
+  await openStage(deps)({ nominationId: id, current: 1, visit: 2, taskToken: `desk of ${id}` });
 };
 
-it("another alliance checks by link, the appraiser goes on from there, and what differs is explained", async () => {
-  await world.nominate(1, sent);
-  const asked = (await check(1)).page;
-  expect(asked).toContain("Đăng ký kinh doanh");
-  const province = await reviewDossier(world)(reviewVisit(world.tokens("lan", 1).at(-1)!));
+it("another alliance cross-checks by link, the appraiser starts from its points, and differences need a reason", async () => {
+  await deps.nominate(1, scoredNomination);
+  const checkPage = (await crossCheck(1)).page;
+  expect(checkPage).toContain("Đăng ký kinh doanh");
+  const province = await reviewDossier(deps)(aReviewRequest(deps.tokens("lan", 1).at(-1)!));
   expect(String(province.body)).toContain("Kết quả: 72; Đăng ký kinh doanh");
-  const [paper = ""] = /\/scores\/[\w-]{43}\/files\/f-\w+/.exec(asked) ?? [];
-  const [, , token = "", , file = ""] = paper.split("/");
-  const viewUrl = () => Promise.resolve("https://store/to-trinh");
-  const open = openScoredFile(aWorld({ ...world, files: { viewUrl } }));
-  expect(await open(visitByLink("scores")(token, undefined, { file }))).toMatchObject({
+  const [documentUrl = ""] = /\/scores\/[\w-]{43}\/files\/f-\w+/.exec(checkPage) ?? [];
+  const [, , token = "", , file = ""] = documentUrl.split("/");
+  const createViewUrl = () => Promise.resolve("https://store/to-trinh");
+  const open = openScoredFile(stubDeps({ ...deps, files: { createViewUrl } }));
+  expect(await open(linkRequestBuilder("scores")(token, undefined, { file }))).toMatchObject({
     headers: { location: "https://store/to-trinh" },
   });
-  const silent = await check(1, points("45", "40"));
-  expect([silent.status, silent.page.includes("Ghi lý do")]).toEqual([422, true]);
-  // A browser would cut what is pasted at `maxlength`, and nobody would know.
+  const withoutReason = await crossCheck(1, pointsForm("45", "40"));
+  expect([withoutReason.status, withoutReason.page.includes("Ghi lý do")]).toEqual([422, true]);
+  // A browser would silently truncate pasted text at `maxlength`.
   const pasted = "Đếm lại từng giấy đăng ký. ".repeat(400).trim();
-  const long = await check(1, points("45", "40", { "reason-thanh-lap-moi": pasted }));
+  const long = await crossCheck(1, pointsForm("45", "40", { "reason-thanh-lap-moi": pasted }));
   expect([long.status, long.page.includes(pasted)]).toEqual([422, true]);
   expect(long.page).not.toMatch(/<textarea[^>]*maxlength/u);
   const why = { "reason-thanh-lap-moi": "Chỉ 54 HTX có đăng ký" };
-  expect((await check(1, points("45", "40", why))).status).toBe(303);
-  expect((await check(1, points("60", "40"))).page).toContain("Đã ghi kết quả kiểm tra chéo");
+  expect((await crossCheck(1, pointsForm("45", "40", why))).status).toBe(303);
+  expect((await crossCheck(1, pointsForm("60", "40"))).page).toContain(
+    "Đã ghi kết quả kiểm tra chéo",
+  );
 
-  await toDesk(1);
+  await advanceToAppraisal(1);
   expect((await appraise(1)).page).toMatch(/name="points-thanh-lap-moi"[^>]*value="45"/);
-  // Whoever follows the unit against the check says why; whoever follows the check need not.
-  expect((await appraise(1, points("60", "40"))).status).toBe(422);
-  expect((await appraise(1, points("45", "38"))).status).toBe(303);
-  expect(await world.nomination(1)).toMatchObject({
+  // An appraiser who sides with the unit against the cross-check must give a reason; following the
+  // cross-check needs none.
+  expect((await appraise(1, pointsForm("60", "40"))).status).toBe(422);
+  expect((await appraise(1, pointsForm("45", "38"))).status).toBe(303);
+  expect(await deps.nomination(1)).toMatchObject({
     appraisedScore: 83,
     ownScore: 100,
     scoreSheet: {
@@ -95,41 +105,41 @@ it("another alliance checks by link, the appraiser goes on from there, and what 
   });
 });
 
-it("whoever has not checked is reminded once, on the working day before the last", async () => {
-  world.setNow("2022-10-10T03:00:00.000Z");
-  await world.nominate(3, sent);
-  const mails = await askingToCheck(world)(await world.nomination(3));
+it("reminds a checker who has not answered once, on the working day before the deadline", async () => {
+  deps.setNow("2022-10-10T03:00:00.000Z");
+  await deps.nominate(3, scoredNomination);
+  const mails = await buildScoreCheckMails(deps)(await deps.nomination(3));
   const [reminder, ...others] = mails.filter(({ notBefore }) => notBefore !== undefined);
   expect(others).toEqual([]);
   expect(reminder).toMatchObject({
     to: { personId: "binh" },
     notBefore: "2022-10-14T01:00:00.000Z",
   });
-  const wanted = () => stillWanted(world)(reminder!);
-  world.setNow("2022-10-14T02:00:00.000Z");
-  expect(await wanted()).toBeDefined();
-  expect((await check(3, points("60", "40"))).status).toBe(303);
-  expect(await wanted()).toBeUndefined();
+  const refreshReminder = () => refreshQueuedEmail(deps)(reminder!);
+  deps.setNow("2022-10-14T02:00:00.000Z");
+  expect(await refreshReminder()).toBeDefined();
+  expect((await crossCheck(3, pointsForm("60", "40"))).status).toBe(303);
+  expect(await refreshReminder()).toBeUndefined();
 });
 
-it("silence stops nothing: the appraiser begins with the unit's own points", async () => {
-  await world.nominate(2, sent);
-  world.setNow("2022-10-18T03:00:00.000Z");
-  expect((await check(2)).status).toBe(410);
-  await toDesk(2);
+it("a missing cross-check blocks nothing: the appraiser starts from the unit's own points", async () => {
+  await deps.nominate(2, scoredNomination);
+  deps.setNow("2022-10-18T03:00:00.000Z");
+  expect((await crossCheck(2)).status).toBe(410);
+  await advanceToAppraisal(2);
   expect((await appraise(2)).page).toMatch(/name="points-thanh-lap-moi"[^>]*value="60"/);
   expect((await appraise(2, { score: "90" })).status).toBe(400);
-  expect((await appraise(2, points("60", "40"))).status).toBe(303);
-  expect((await world.nomination(2)).appraisedScore).toBe(100);
+  expect((await appraise(2, pointsForm("60", "40"))).status).toBe(303);
+  expect((await deps.nomination(2)).appraisedScore).toBe(100);
 });
 
 it("no two alliances check each other", () => {
   for (const size of [1, 2, 3, 5, 8]) {
-    const members = Array.from({ length: size }, (_, at) => `lm-${at}`);
+    const members = Array.from({ length: size }, (_, index) => `lm-${index}`);
     for (const one of members) {
-      const checker = checkerOf(members, one);
+      const checker = pickCrossChecker(members, one);
       expect(checker === undefined).toBe(size < 3);
-      if (checker !== undefined) expect(checkerOf(members, checker)).not.toBe(one);
+      if (checker !== undefined) expect(pickCrossChecker(members, checker)).not.toBe(one);
     }
   }
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import {
-  eligibility,
-  type Proposal,
+  checkEligibility,
+  type EligibilityInput,
 } from "../../../../functions/nominations/start/eligibility.rules.ts";
 
-const proposal: Proposal = {
+const proposal: EligibilityInput = {
   season: {
     opens: "2022-09-01",
     closes: "2022-12-15",
@@ -16,9 +16,14 @@ const proposal: Proposal = {
   nominee: { kind: "individual" },
   pastAwards: [],
 };
-const once = { organisationId: "htx", award: "MEDAL_COOP", nominee: "NGUYỄN  THỊ HOA", year: 2019 };
+const pastMedal = {
+  organisationId: "htx",
+  award: "MEDAL_COOP",
+  nominee: "NGUYỄN  THỊ HOA",
+  year: 2019,
+};
 
-describe("a proposal", () => {
+describe("the eligibility of a proposal", () => {
   it.each([
     ["on the first day of the season", proposal, "2022-09-01", []],
     ["on the last day of the season", proposal, "2022-12-15", []],
@@ -41,7 +46,7 @@ describe("a proposal", () => {
       [{ kind: "campaign-not-in-force", until: "2020-12-31" }],
     ],
     [
-      "under a campaign that nobody knows",
+      "under an unknown campaign",
       { ...proposal, campaign: undefined },
       "2022-10-01",
       [{ kind: "campaign-not-in-force" }],
@@ -59,14 +64,14 @@ describe("a proposal", () => {
       [{ kind: "award-not-for-kind", nominee: "collective" }],
     ],
     [
-      "of somebody who has the medal",
-      { ...proposal, pastAwards: [once] },
+      "of a nominee who already has the medal",
+      { ...proposal, pastAwards: [pastMedal] },
       "2022-10-01",
       [{ kind: "granted-before", year: 2019 }],
     ],
     [
-      "of somebody who has another award",
-      { ...proposal, pastAwards: [{ ...once, award: "MERIT_CHAIR" }] },
+      "of a nominee who has another award",
+      { ...proposal, pastAwards: [{ ...pastMedal, award: "MERIT_CHAIR" }] },
       "2022-10-01",
       [],
     ],
@@ -75,25 +80,29 @@ describe("a proposal", () => {
       {
         ...proposal,
         award: "MERIT_CHAIR" as const,
-        pastAwards: [{ ...once, award: "MERIT_CHAIR" }],
+        pastAwards: [{ ...pastMedal, award: "MERIT_CHAIR" }],
       },
       "2022-10-01",
       [],
     ],
     [
       "for a second certificate of merit in the same season",
-      { ...proposal, award: "MERIT_CHAIR" as const, sentIn: ["MEDAL_COOP", "MERIT_BCH"] as const },
+      {
+        ...proposal,
+        award: "MERIT_CHAIR" as const,
+        submittedAwards: ["MEDAL_COOP", "MERIT_BCH"] as const,
+      },
       "2022-10-01",
       [{ kind: "merit-put-forward", award: "MERIT_BCH" }],
     ],
     [
       "for a medal beside a certificate of merit",
-      { ...proposal, sentIn: ["MERIT_BCH"] as const },
+      { ...proposal, submittedAwards: ["MERIT_BCH"] as const },
       "2022-10-01",
       [],
     ],
-  ])("%s", (_when, made, day, expected) => {
-    expect(eligibility(made, day)).toEqual(expected);
+  ])("%s", (_when, input, day, expected) => {
+    expect(checkEligibility(input, day)).toEqual(expected);
   });
 
   it.each([
@@ -103,15 +112,24 @@ describe("a proposal", () => {
     ["a year in between missing", [2018, 2019, 2021], [2020]],
     ["three years long ago", [2015, 2016, 2017], [2019, 2020, 2021]],
     ["nothing on record", [], [2019, 2020, 2021]],
-  ])("of a fighter at the grassroots for the sector, with %s", (_which, had, missing) => {
-    const pastAwards = had.map((year) => ({ ...once, award: "FIGHTER_BASE", year }));
-    const sector = { ...proposal, award: "FIGHTER_SECTOR" as const };
-    const years = { kind: "years-missing", award: "FIGHTER_BASE", years: missing };
-    const day = "2022-10-01";
-    expect(eligibility({ ...sector, pastAwards }, day)).toEqual(missing.length > 0 ? [years] : []);
-    // What was taken back does not count, and of nobody in particular nothing is asked.
-    const revoked = pastAwards.map((one) => ({ ...one, revokedBy: "9/QĐ" }));
-    expect(eligibility({ ...sector, pastAwards: revoked }, day)).toHaveLength(1);
-    expect(eligibility({ ...sector, pastAwards: undefined }, day)).toEqual([]);
-  });
+  ])(
+    "for the sector's Emulation Fighter title, given grassroots titles: %s",
+    (_which, awardedYears, missing) => {
+      const pastAwards = awardedYears.map((year) => ({
+        ...pastMedal,
+        award: "FIGHTER_BASE",
+        year,
+      }));
+      const sector = { ...proposal, award: "FIGHTER_SECTOR" as const };
+      const years = { kind: "years-missing", award: "FIGHTER_BASE", years: missing };
+      const day = "2022-10-01";
+      expect(checkEligibility({ ...sector, pastAwards }, day)).toEqual(
+        missing.length > 0 ? [years] : [],
+      );
+      // Revoked awards do not count, and no history is required before a nominee is chosen.
+      const revoked = pastAwards.map((one) => ({ ...one, revokedBy: "9/QĐ" }));
+      expect(checkEligibility({ ...sector, pastAwards: revoked }, day)).toHaveLength(1);
+      expect(checkEligibility({ ...sector, pastAwards: undefined }, day)).toEqual([]);
+    },
+  );
 });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { signedIn } from "../../../support/invented.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { signedInAs } from "../../../support/invented.ts";
 import { officerRoutes } from "../../../support/officer-routes.ts";
-import { pageOf } from "../../../support/page-reader.ts";
-import { giveScale } from "../scores/a-scale.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { seedScale } from "../scores/a-scale.ts";
 
-const starting = {
+const startForm = {
   id: anId("n", 7),
   season: "nam-2022",
   award: "MERIT_CHAIR",
@@ -18,19 +18,19 @@ const starting = {
 };
 
 describe("starting a nomination", () => {
-  it("offers the awards of the season that is open, and says why another is not", async () => {
+  it("offers the awards of an open season, and explains why a closed one is unavailable", async () => {
     const { ask, setNow } = await officerRoutes();
     const open = await ask("start");
     expect(open.links.map(({ href }) => href)).toContain(
       "/nominations/new?season=nam-2022&award=FLAG_VCA",
     );
     setNow("2022-12-16T02:00:00.000Z");
-    const shut = await ask("start");
-    expect(shut.links.filter(({ href }) => href.includes("award="))).toEqual([]);
-    expect(shut.text).toContain("15/12/2022");
+    const closed = await ask("start");
+    expect(closed.links.filter(({ href }) => href.includes("award="))).toEqual([]);
+    expect(closed.text).toContain("15/12/2022");
   });
 
-  it("lists the papers to bring, and none that the system makes itself", async () => {
+  it("lists the documents to prepare, excluding those that the system generates", async () => {
     const { ask } = await officerRoutes();
     const { html } = await ask("start", { query: "season=nam-2022&award=FLAG_VCA" });
     expect(html).toContain("<li>Biên bản bình xét của đơn vị</li>");
@@ -38,27 +38,29 @@ describe("starting a nomination", () => {
   });
 
   it("asks for no score sheet where the cluster scores by its own criteria", async () => {
-    const world = await deskWorld();
-    await giveScale(world);
+    const deps = await deskFixture();
+    await seedScale(deps);
     const query = new URLSearchParams("season=nam-2022&award=FLAG_VCA");
-    const { html } = pageOf(await startNomination(world)(visitBy(signedIn("hoa"), { query })));
+    const { html } = parsePage(
+      await startNomination(deps)(aSignedInRequest(signedInAs("hoa"), { query })),
+    );
     expect(html).toContain("<li>Biên bản bình xét của đơn vị</li>");
     expect(html).not.toContain("<li>Bảng chấm điểm</li>");
     expect(html).toContain("theo thang của cụm");
-    await world.close();
+    await deps.close();
   });
 
-  it("makes one draft of one form, however often it is sent", async () => {
+  it("creates one draft per form, even if it is resubmitted", async () => {
     const { ask, nominations } = await officerRoutes();
     const both = await Promise.all([
-      ask("start", { form: starting }),
-      ask("start", { form: starting }),
+      ask("start", { form: startForm }),
+      ask("start", { form: startForm }),
     ]);
     expect(both.map(({ location }) => location)).toEqual(
-      [1, 2].map(() => `/nominations/${starting.id}/details`),
+      [1, 2].map(() => `/nominations/${startForm.id}/details`),
     );
-    expect((await nominations.ofOwner("htx-po-ko")).items).toHaveLength(2);
-    expect(await nominations.find(starting.id)).toMatchObject({
+    expect((await nominations.listByOwner("htx-po-ko")).items).toHaveLength(2);
+    expect(await nominations.find(startForm.id)).toMatchObject({
       state: "draft",
       allianceId: "lm-kon-tum",
       nominee: { kind: "individual", name: "Trần Văn Bình", position: "Giám đốc" },
@@ -67,20 +69,20 @@ describe("starting a nomination", () => {
 
   it("does not lead to a draft of another organisation under the same id", async () => {
     const { ask } = await officerRoutes();
-    await ask("start", { form: starting });
-    await expect(ask("start", { by: signedIn("khac"), form: starting })).rejects.toThrow();
+    await ask("start", { form: startForm });
+    await expect(ask("start", { by: signedInAs("khac"), form: startForm })).rejects.toThrow();
   });
 
-  it("fills in what the registry knows of earlier awards", async () => {
+  it("prefills earlier awards from the registry", async () => {
     const { ask, nominations } = await officerRoutes();
-    await ask("start", { form: { ...starting, who: "unit" } });
-    expect((await nominations.find(starting.id))!.earlierAwards).toBe(
+    await ask("start", { form: { ...startForm, who: "unit" } });
+    expect((await nominations.find(startForm.id))!.earlierAwards).toBe(
       "Bằng khen của Chủ tịch Liên minh Hợp tác xã Việt Nam, 2020",
     );
   });
 
   it.each([
-    ["nobody was chosen", { who: "" }, "Chọn đề nghị cho ai"],
+    ["no nominee was chosen", { who: "" }, "Chọn đề nghị cho ai"],
     ["the name is empty", { personName: "  " }, "Điền tên"],
     ["the position is empty", { position: "" }, "Điền chức vụ"],
     [
@@ -88,12 +90,12 @@ describe("starting a nomination", () => {
       { award: "MEDAL_COOP", personName: "Nguyễn Thị Hoa" },
       "đã được tặng năm 2019",
     ],
-  ])("comes back with the reason at its field when %s", async (_when, more, said) => {
+  ])("shows a field error when %s", async (_when, overrides, message) => {
     const { ask, nominations } = await officerRoutes();
-    const page = await ask("start", { form: { ...starting, ...more } });
+    const page = await ask("start", { form: { ...startForm, ...overrides } });
     expect(page.status).toBe(422);
-    expect(page.alerts.join()).toContain(said);
-    expect(page.hidden("id")).toBe(starting.id);
-    expect(await nominations.find(starting.id)).toBeUndefined();
+    expect(page.alerts.join()).toContain(message);
+    expect(page.hidden("id")).toBe(startForm.id);
+    expect(await nominations.find(startForm.id)).toBeUndefined();
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
-  routeFor,
-  type RouteFacts,
+  planStageRoute,
+  type StageRouteInput,
 } from "../../../../functions/nominations/submit/routes.rules.ts";
 
 describe("routeFor", () => {
-  it.each<[string, RouteFacts, readonly string[]]>([
+  it.each<[string, StageRouteInput, readonly string[]]>([
     [
       "a cooperative's flag passes the province, the cluster, the desk, the council, the chairman",
       { award: "FLAG_VCA", season: "annual", owner: "cooperative" },
@@ -32,7 +32,7 @@ describe("routeFor", () => {
       ["appraisal", "council-vote", "decision"],
     ],
   ])("%s", (_, facts, names) => {
-    expect(routeFor(facts).map(({ name }) => name)).toEqual(names);
-    expect(routeFor(facts).every(({ secondsToAnswer }) => secondsToAnswer > 0)).toBe(true);
+    expect(planStageRoute(facts).map(({ name }) => name)).toEqual(names);
+    expect(planStageRoute(facts).every(({ secondsToAnswer }) => secondsToAnswer > 0)).toBe(true);
   });
 });

@@ -1,27 +1,27 @@
 import { describe, expect, it } from "vitest";
-import { flagPapers } from "../../../support/a-nomination.ts";
+import { requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 
 describe("submitting", () => {
-  it("lists everything that is missing, with the way to it, and offers no button", async () => {
+  it("lists and links everything that is missing, and offers no button", async () => {
     const { ask } = await officerRoutes();
     const page = await ask("submit");
     expect(page.buttons).toEqual([]);
-    const ways = page.links.map(({ href }) => href);
-    expect(ways).toContain(`/nominations/${id}/details#achievements`);
-    expect(ways).toContain(`/nominations/${id}/files#minutes`);
+    const hrefs = page.links.map(({ href }) => href);
+    expect(hrefs).toContain(`/nominations/${id}/details#achievements`);
+    expect(hrefs).toContain(`/nominations/${id}/files#minutes`);
     expect((await ask("submit", { form: { seen: "1" } })).status).toBe(422);
   });
 
-  it("shows who will have it, then sends it; sending again leads to where it is", async () => {
+  it("shows the next holder, then submits, and redirects a resubmission to the nomination", async () => {
     const { ask, fill, read } = await officerRoutes({ achievements: "Tăng 20 %" });
-    await fill(id, ...flagPapers);
+    await fill(id, ...requiredFlagSlots);
     const page = await ask("submit");
     expect(page.text).toContain("Liên minh HTX tỉnh Kon Tum, hạn xử lý thứ Hai, 10/10/2022");
     const form = { seen: page.hidden("seen") };
     const sent = [await ask("submit", { form }), await ask("submit", { form })];
-    const there = `/nominations/${id}?said=submitted`;
-    expect(sent.map(({ location }) => location)).toEqual([there, there]);
+    const expectedLocation = `/nominations/${id}?said=submitted`;
+    expect(sent.map(({ location }) => location)).toEqual([expectedLocation, expectedLocation]);
     expect((await read()).dossierVersion).toBe(1);
     const after = await ask("show");
     expect(after.text).toContain("đang được chuyển tới Liên minh HTX tỉnh Kon Tum");
@@ -30,10 +30,10 @@ describe("submitting", () => {
     expect((await ask("files")).location).toBe(`/nominations/${id}?said=sealed`);
   });
 
-  it("shows the dossier anew when it changed after it was shown", async () => {
+  it("shows the dossier again when it changed after being shown", async () => {
     const { ask, fill, read } = await officerRoutes({ achievements: "Tăng 20 %" });
     const { version } = await read();
-    await fill(id, ...flagPapers);
+    await fill(id, ...requiredFlagSlots);
     const page = await ask("submit", { form: { seen: String(version) } });
     expect([page.status, page.statuses.length > 0]).toEqual([409, true]);
     expect(page.hidden("seen")).toBe(String(version + 1));

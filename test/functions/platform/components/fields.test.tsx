@@ -13,8 +13,8 @@ const errors = [
   { field: "other", message: "của ô khác" },
 ];
 
-describe("a field", () => {
-  it("keeps what was typed and is joined to its hint and its error", () => {
+describe("a form field", () => {
+  it("preserves its input and is linked to its hint and error", () => {
     expect(
       html(
         <TextField
@@ -33,20 +33,20 @@ describe("a field", () => {
     );
   });
 
-  it("without error or hint is plain, and says when it may stay empty", () => {
+  it("omits ARIA attributes without an error or hint, and marks itself optional", () => {
     expect(html(<TextField language="en" name="name" label="Name" optional />)).toBe(
       '<div class="field"><label for="name">Name<span class="optional"> (optional)</span></label><input class="w-full" id="name" name="name" type="text" value=""/></div>',
     );
   });
 
-  it("keeps the first line end of a long text, and cannot be broken out of", () => {
+  it("preserves a textarea's leading newline and escapes its content", () => {
     const value = "\nmột</textarea><script>";
     expect(html(<TextArea language="vi" name="a" label="A" value={value} />)).toContain(
       '<textarea id="a" name="a" rows="6" placeholder=" ">\n\nmột&lt;/textarea&gt;&lt;script&gt;</textarea>',
     );
   });
 
-  it("offers choices, the first of which an error link reaches", () => {
+  it("gives the first radio button the id that the error summary links to", () => {
     const group = html(
       <RadioGroup
         language="vi"
@@ -67,7 +67,7 @@ describe("a field", () => {
     );
   });
 
-  it("remembers the option and the tick", () => {
+  it("preserves the selected option and the ticked box", () => {
     const options = [
       { value: "kt", label: "Kon Tum" },
       { value: "gl", label: "Gia Lai" },

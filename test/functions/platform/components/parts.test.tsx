@@ -9,15 +9,15 @@ import { StateTag } from "../../../../functions/platform/components/state-tag.ts
 import { SummaryList } from "../../../../functions/platform/components/summary-list.tsx";
 import { TaskList } from "../../../../functions/platform/components/task-list.tsx";
 import { Timeline } from "../../../../functions/platform/components/timeline.tsx";
-import { aVisit } from "../../../support/a-request.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
 
 const hostile = `"><script>alert(1)</script>=HYPERLINK("x")`;
 const html = (markup: { toString: () => string }) => markup.toString();
-/** What a reader sees, without tags. */
+/** Returns the visible text, without tags. */
 const text = (markup: { toString: () => string }) => html(markup).replace(/<[^>]*>/g, "");
 
-describe("parts", () => {
-  it("say who holds a nomination, since when and until when", () => {
+describe("UI components", () => {
+  it("show who holds a nomination, since when, and the due date", () => {
     const line = (workingDaysLeft: number) =>
       text(
         <HolderLine
@@ -36,7 +36,7 @@ describe("parts", () => {
     expect(line(-3)).toContain("– quá hạn 3 ngày làm việc");
   });
 
-  it("say where a nomination stands in words, not in colours alone", () => {
+  it("show a nomination's status as text, not only as colour", () => {
     const track = (
       <StageTrack
         language="vi"
@@ -54,7 +54,7 @@ describe("parts", () => {
     );
   });
 
-  it("list tasks, those that cannot be done yet without a link", () => {
+  it("list tasks, without a link for those that cannot be started yet", () => {
     const list = html(
       <TaskList
         language="vi"
@@ -71,7 +71,7 @@ describe("parts", () => {
     expect(list).toMatch(/Cần sửa.*Chưa tới lượt/s);
   });
 
-  it("link every error to its field, and are nothing without errors", () => {
+  it("link every error to its field, and render nothing without errors", () => {
     const errors = [{ field: "year", message: "Ghi năm, ví dụ 2022" }];
     expect(html(<ErrorSummary language="vi" errors={errors} />)).toBe(
       '<section class="notice problem" role="alert" tabindex="-1" id="errors" autofocus=""><h2>Cần sửa trước khi tiếp tục</h2><ul><li><a href="#year">Ghi năm, ví dụ 2022</a></li></ul></section>',
@@ -79,7 +79,7 @@ describe("parts", () => {
     expect(html(<div>{ErrorSummary({ language: "vi" })}</div>)).toBe("<div></div>");
   });
 
-  it("name what can be changed, for whoever hears one link at a time", () => {
+  it("give each change link a distinct name for screen readers", () => {
     const change = { href: "/x", label: "Sửa" };
     expect(html(<SummaryList rows={[{ label: "Tên", value: "HTX Pô Kô", change }]} />)).toBe(
       '<dl class="summary"><div><dt>Tên</dt><dd>HTX Pô Kô</dd><dd class="change"><a href="/x">Sửa<span class="hidden"> – Tên</span></a></dd></div></dl>',
@@ -103,11 +103,16 @@ describe("parts", () => {
     );
   });
 
-  it("post what was answered, with the nonce, by a button that names the act", () => {
-    const { frame } = aVisit();
+  it("post earlier input and the CSRF token with a button that names the action", () => {
+    const { pageContext } = aPageRequest();
     expect(
       html(
-        <ConfirmStep frame={frame} action="/x" act="Trả lại hồ sơ" values={{ a: ["1", "2"] }} />,
+        <ConfirmStep
+          pageContext={pageContext}
+          action="/x"
+          submitLabel="Trả lại hồ sơ"
+          values={{ a: ["1", "2"] }}
+        />,
       ),
     ).toBe(
       '<form class="confirm" method="post" action="/x"><input type="hidden" name="nonce" value="n0nce"/><input type="hidden" name="a" value="1"/><input type="hidden" name="a" value="2"/><div class="acts"><button class="button primary" type="submit">Trả lại hồ sơ</button></div></form>',
@@ -141,7 +146,7 @@ describe("parts", () => {
         rows={[{ a: hostile }]}
       />,
     ],
-  ])("show script, markup and formulas in %s as text", (_what, markup) => {
+  ])("escape scripts and markup in %s", (_what, markup) => {
     expect(html(markup)).not.toContain("<script");
     expect(html(markup)).toContain("&lt;script&gt;");
   });

@@ -3,20 +3,20 @@ import { Layout } from "../../../../functions/platform/components/layout.tsx";
 import { ProblemPage, type Problem } from "../../../../functions/platform/problem.page.tsx";
 import { HomePage } from "../../../../functions/platform/site/home.page.tsx";
 import { LinkProblemPage } from "../../../../functions/auth/link-problem.page.tsx";
-import { VoidReason } from "../../../../schemas/link.ts";
-import { aViewer, aVisit } from "../../../support/a-request.ts";
+import { LinkVoidReason } from "../../../../schemas/link.ts";
+import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 
 const html = (markup: { toString: () => string }) => markup.toString();
 const helpLine = "024 1234 5678 (giờ hành chính)";
-/** How often a page offers to phone for help. */
-const dialled = (page: string) =>
+/** Counts the help line links on a page. */
+const countHelpLinks = (page: string) =>
   page.split('<a href="tel:02412345678">024 1234 5678 (giờ hành chính)</a>').length - 1;
 
 describe("every page", () => {
-  const { frame } = aVisit({ path: '/review/abc?x="' }, aViewer("desk"));
-  const page = html(<Layout frame={{ ...frame, mock: true }} title="<Bàn>" />);
+  const { pageContext } = aPageRequest({ path: '/review/abc?x="' }, aViewer("desk"));
+  const page = html(<Layout pageContext={{ ...pageContext, mock: true }} title="<Bàn>" />);
 
-  it("names its language, its title and its main part, and lets the keyboard skip to it", () => {
+  it("has a language, a title, a main landmark and a skip link", () => {
     expect(page).toMatch(/^<html lang="vi">/);
     expect(page).toContain("<title>&lt;Bàn&gt; – Suy Tôn</title>");
     expect(page).toContain('<a class="skip" href="#main">');
@@ -24,38 +24,44 @@ describe("every page", () => {
     expect(page).toContain("width=device-width, initial-scale=1");
   });
 
-  it("leads where the viewer's seats lead, and marks the place one is at", () => {
-    const atDesk = html(<Layout frame={{ ...frame, path: "/desk?season=x" }} title="x" />);
+  it("shows the navigation for the viewer's seats and marks the current page", () => {
+    const atDesk = html(
+      <Layout pageContext={{ ...pageContext, path: "/desk?season=x" }} title="x" />,
+    );
     expect(atDesk).toContain('<a href="/desk" aria-current="page">Ban Tổ chức cán bộ</a>');
     expect(atDesk).toContain('<a href="/registry">Danh bạ và vai trò</a>');
     expect(atDesk.match(/aria-current/g)).toHaveLength(1);
   });
 
-  it("lets one sign out with a nonce and change the language on the spot", () => {
+  it("has a sign-out form with a CSRF token and a language switch", () => {
     expect(page).toContain(
       '<form method="post" action="/sign-out"><input type="hidden" name="nonce" value="n0nce"/>',
     );
     expect(page).toContain('name="to" value="/review/abc?x=&quot;"');
   });
 
-  it("says that seal and signature are samples, only where they are", () => {
+  it("warns that the seal and signature are samples only in mock mode", () => {
     expect(page).toContain("không có giá trị pháp lý");
-    expect(html(<Layout frame={frame} title="x" />)).not.toContain("không có giá trị pháp lý");
+    expect(html(<Layout pageContext={pageContext} title="x" />)).not.toContain(
+      "không có giá trị pháp lý",
+    );
   });
 
-  it("says at its foot whom to phone, unless nobody said so", () => {
-    expect(dialled(html(<Layout frame={{ ...frame, helpLine }} title="x" />))).toBe(1);
+  it("shows the help line in the footer if one is configured", () => {
+    expect(
+      countHelpLinks(html(<Layout pageContext={{ ...pageContext, helpLine }} title="x" />)),
+    ).toBe(1);
     expect(page).not.toContain("tel:");
   });
 
-  it("holds no inline script, no inline style and nothing from elsewhere", () => {
+  it("has no inline scripts, inline styles or external resources", () => {
     expect(page).not.toMatch(/<script(?! src)|style=|\son\w+="|https?:/);
   });
 });
 
-describe("the first page", () => {
-  it("offers to sign in, or to check a decision", () => {
-    const page = html(<HomePage frame={aVisit().frame} />);
+describe("the home page", () => {
+  it("offers sign-in and decision verification", () => {
+    const page = html(<HomePage pageContext={aPageRequest().pageContext} />);
     expect(page).toMatch(
       /<form method="post" action="\/sign-in">.*name="email".*Gửi mã đăng nhập/s,
     );
@@ -64,15 +70,17 @@ describe("the first page", () => {
     expect(page).toMatch(/name="number".*name="year"/s);
   });
 
-  it("tells whoever holds no seat whom to ask", () => {
-    const page = html(<HomePage frame={{ ...aVisit({}, aViewer()).frame, helpLine }} />);
-    expect(dialled(page)).toBe(2);
+  it("tells a viewer without a seat whom to contact", () => {
+    const page = html(
+      <HomePage pageContext={{ ...aPageRequest({}, aViewer()).pageContext, helpLine }} />,
+    );
+    expect(countHelpLinks(page)).toBe(2);
     expect(page).toContain("Y Hoa hiện chưa giữ vai trò nào");
     expect(page).not.toContain('action="/sign-in"');
   });
 });
 
-describe("a page for what did not work", () => {
+describe("an error page", () => {
   const problems: Problem[] = [
     "invalid-input",
     "forbidden",
@@ -82,32 +90,37 @@ describe("a page for what did not work", () => {
     "unexpected",
   ];
 
-  it.each(problems)("says of %s what happened, what was kept and whom to ask", (problem) => {
-    for (const language of ["vi", "en"] as const) {
-      const page = html(<ProblemPage language={language} problem={problem} helpLine={helpLine} />);
-      expect(page).toMatch(/<h1>.{10,}<\/h1><p class="lead">.{10,}<\/p>/);
-      expect(page).toMatch(language === "vi" ? /hãy hỏi Ban Tổ chức/ : /ask the Organisation/);
-      expect(dialled(page)).toBe(2);
-      // A digest in the name of an asset may hold any figures.
-      const told = page
-        .replaceAll(/"\/assets\/[^"]+"/g, "")
-        .replaceAll(/tel:\d+|024 1234 5678/g, "");
-      expect(told).not.toMatch(/token|execution|status|[45]\d\d/i);
-    }
-  });
+  it.each(problems)(
+    "for %s explains what happened, what was saved and whom to contact",
+    (problem) => {
+      for (const language of ["vi", "en"] as const) {
+        const page = html(
+          <ProblemPage language={language} problem={problem} helpLine={helpLine} />,
+        );
+        expect(page).toMatch(/<h1>.{10,}<\/h1><p class="lead">.{10,}<\/p>/);
+        expect(page).toMatch(language === "vi" ? /hãy hỏi Ban Tổ chức/ : /ask the Organisation/);
+        expect(countHelpLinks(page)).toBe(2);
+        // The hash in an asset's name may contain any digits.
+        const content = page
+          .replaceAll(/"\/assets\/[^"]+"/g, "")
+          .replaceAll(/tel:\d+|024 1234 5678/g, "");
+        expect(content).not.toMatch(/token|execution|status|[45]\d\d/i);
+      }
+    },
+  );
 
-  it.each([...VoidReason.options, "expired" as const])(
-    "says of a link that is %s why, and that nothing changed",
+  it.each([...LinkVoidReason.options, "expired" as const])(
+    "for a dead link (%s) gives the reason and says that nothing changed",
     (why) => {
       const contact = { name: "bà <Hoa>", organisation: "Liên minh" };
-      const frame = { language: "vi", helpLine } as const;
-      const page = html(<LinkProblemPage frame={frame} why={why} contact={contact} />);
+      const pageContext = { language: "vi", helpLine } as const;
+      const page = html(<LinkProblemPage pageContext={pageContext} why={why} contact={contact} />);
       expect(page).toContain("không làm thay đổi gì");
       expect(page).toContain("bà &lt;Hoa&gt;, Liên minh");
-      expect(dialled(page)).toBe(2);
-      expect(html(<LinkProblemPage frame={frame} why={why} contact={undefined} />)).toContain(
-        "Ban Tổ chức cán bộ",
-      );
+      expect(countHelpLinks(page)).toBe(2);
+      expect(
+        html(<LinkProblemPage pageContext={pageContext} why={why} contact={undefined} />),
+      ).toContain("Ban Tổ chức cán bộ");
     },
   );
 });

@@ -1,63 +1,68 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { answerProposal } from "../../../../functions/registry/agree/answer-proposal.ts";
-import { writeCorrection } from "../../../../functions/registry/correct-record.ts";
-import { passSeat } from "../../../../functions/registry/pass-seat.ts";
+import { saveCorrection } from "../../../../functions/registry/correct-record.ts";
+import { handOverSeat } from "../../../../functions/registry/pass-seat.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { actorIn } from "../../../../functions/platform/pure/permissions.ts";
-import { seatVisit, visitBy } from "../../../support/a-request.ts";
+import { actorFromSeat } from "../../../../functions/platform/pure/permissions.ts";
+import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
-import { registryForms } from "../registry-forms.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
+import { registryFormDriver } from "../registry-forms.ts";
 
-let world: StoredWorld;
-let forms: ReturnType<typeof registryForms>;
+let deps: StoredFixture;
+let forms: ReturnType<typeof registryFormDriver>;
 beforeEach(async () => {
-  world = await storedWorld();
-  forms = registryForms(world);
+  deps = await storedFixture();
+  forms = registryFormDriver(deps);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-const hoa = signedIn("hoa").person;
+const hoa = signedInAs("hoa").person;
 const newcomer = { name: "Lê Mới", email: "moi@vca.example" };
-const own = { email: "quan@elsewhere.example" };
-const lapsed = "thông tin đã thay đổi";
+const proposersAddress = { email: "quan@elsewhere.example" };
+const lapsedNotice = "thông tin đã thay đổi";
 const proposeHoa = () => forms.handOver("admin", "chairman", "chu-tich", hoa);
 const approveFirst = (personId: string) =>
-  answerProposal(world)(seatVisit(world.mailedTokens("seat", personId)[0]!, { answer: "agreed" }));
+  answerProposal(deps)(aSeatRequest(deps.mailedTokens("seat", personId)[0]!, { answer: "agreed" }));
 
 describe("a proposal for the chairman's seat lapses when", () => {
   const changes: Record<string, () => Promise<unknown>> = {
-    "the administrator changes the address": () => forms.correct("admin", "hoa", own),
-    "a provincial reviewer changes the address": () => forms.correct("lan", "hoa", own),
+    "the administrator changes the address": () => forms.correct("admin", "hoa", proposersAddress),
+    "a provincial reviewer changes the address": () =>
+      forms.correct("lan", "hoa", proposersAddress),
     "the name changes": () => forms.correct("admin", "hoa", { name: "Trần Khác" }),
     "the address changes and changes back": async () => {
-      await forms.correct("admin", "hoa", own);
+      await forms.correct("admin", "hoa", proposersAddress);
       await forms.correct("admin", "hoa", hoa);
     },
     "a registry file changes the address": () =>
-      world.registry.load(RegistryFile.parse({ people: [{ ...hoa, ...own }] })),
+      deps.registry.importFile(RegistryFile.parse({ people: [{ ...hoa, ...proposersAddress }] })),
     "a registry file renames the leaver": () =>
-      world.registry.load(
-        RegistryFile.parse({ people: [{ ...signedIn("chu-tich").person, name: "Tên Khác" }] }),
+      deps.registry.importFile(
+        RegistryFile.parse({ people: [{ ...signedInAs("chu-tich").person, name: "Tên Khác" }] }),
       ),
   };
   it.each(Object.entries(changes))("%s after the page was shown", async (_name, change) => {
     await proposeHoa();
-    expect(await forms.page("chu-tich")).toContain("Y Hoa, hoa@poko.example");
+    expect(await forms.proposalHtml("chu-tich")).toContain("Y Hoa, hoa@poko.example");
     await change();
     await forms.answer("chu-tich", "agreed");
     expect(await forms.holders("chairman")).toEqual(["chu-tich"]);
-    expect(await forms.page("chu-tich")).toContain(lapsed);
-    const registry = await showRegistry(world)(visitBy(signedIn("admin")));
+    expect(await forms.proposalHtml("chu-tich")).toContain(lapsedNotice);
+    const registry = await showRegistry(deps)(aSignedInRequest(signedInAs("admin")));
     expect(String(registry.body)).not.toContain('id="proposals"');
   });
 
-  it("a newcomer is put on record and readdressed", async () => {
+  it("a newcomer is registered and their address is then changed", async () => {
     await forms.handOver("admin", "chairman", "chu-tich", newcomer);
     await forms.appoint("lan", "officer", newcomer, "htx-kon-tum");
-    await forms.correct("lan", (await world.registry.personByEmail(newcomer.email))!.id, own);
+    await forms.correct(
+      "lan",
+      (await deps.registry.findPersonByEmail(newcomer.email))!.id,
+      proposersAddress,
+    );
     await forms.answer("chu-tich", "agreed");
     expect(await forms.holders("chairman")).toEqual(["chu-tich"]);
   });
@@ -65,16 +70,16 @@ describe("a proposal for the chairman's seat lapses when", () => {
   it("the proposed address becomes another person's", async () => {
     await forms.handOver("admin", "chairman", "chu-tich", newcomer);
     await forms.correct("admin", "hoa", newcomer);
-    expect(await forms.page("chu-tich")).toContain(lapsed);
+    expect(await forms.proposalHtml("chu-tich")).toContain(lapsedNotice);
   });
 
   it("the address changes while the approval is being written", async () => {
     await proposeHoa();
-    const handOver: typeof world.registry.handOver = async (...change) => {
-      await forms.correct("admin", "hoa", own);
-      await world.registry.handOver(...change);
+    const handOverSeat: typeof deps.registry.handOverSeat = async (...change) => {
+      await forms.correct("admin", "hoa", proposersAddress);
+      await deps.registry.handOverSeat(...change);
     };
-    const racing = registryForms({ ...world, registry: { ...world.registry, handOver } });
+    const racing = registryFormDriver({ ...deps, registry: { ...deps.registry, handOverSeat } });
     await racing.answer("chu-tich", "agreed");
     expect(await forms.holders("chairman")).toEqual(["chu-tich"]);
   });
@@ -82,81 +87,87 @@ describe("a proposal for the chairman's seat lapses when", () => {
 
 it("a lapsed appointment can be proposed again on the same day", async () => {
   await forms.appoint("admin", "chairman", hoa);
-  await forms.correct("admin", "hoa", own);
+  await forms.correct("admin", "hoa", proposersAddress);
   await forms.correct("admin", "hoa", hoa);
   await approveFirst("chu-tich");
   expect(await forms.holders("chairman")).toEqual(["chu-tich"]);
   await forms.appoint("admin", "chairman", hoa);
   await forms.answer("chu-tich", "agreed");
   expect(await forms.holders("chairman")).toEqual(["chu-tich", "hoa"]);
-  expect(await forms.differences()).toEqual([]);
+  expect(await forms.seatLogDifferences()).toEqual([]);
 });
 
 it("the approver is warned when the address is the proposer's own mailbox", async () => {
   const alias = { ...hoa, email: "admin+hoa@vca.example" };
   await forms.correct("admin", "hoa", alias);
   await forms.handOver("admin", "chairman", "chu-tich", alias);
-  expect(await forms.page("chu-tich")).toContain("hộp thư của người đề nghị");
+  expect(await forms.proposalHtml("chu-tich")).toContain("hộp thư của người đề nghị");
 });
 
-it("a passkey that was added at another address does not follow the person into a seat", async () => {
+it("a passkey added under another address is removed when the person takes a seat", async () => {
   const addPasskey = async (name: string) => {
-    const made = anAuthenticator().makes("Y2hhbGxlbmdl");
-    expect(await world.passkeys.add({ personId: "hoa", name }, made, "Y2hhbGxlbmdl")).toBe(true);
+    const credential = anAuthenticator().register("Y2hhbGxlbmdl");
+    expect(
+      await deps.passkeys.register({ personId: "hoa", name }, credential, "Y2hhbGxlbmdl"),
+    ).toBe(true);
   };
-  await forms.correct("admin", "hoa", own);
+  await forms.correct("admin", "hoa", proposersAddress);
   await addPasskey("planted");
   await forms.correct("admin", "hoa", hoa);
-  world.setNow("2022-10-11T03:00:00.000Z");
+  deps.setNow("2022-10-11T03:00:00.000Z");
   await addPasskey("her own");
   await proposeHoa();
   await forms.answer("chu-tich", "agreed");
   expect(await forms.holders("chairman")).toEqual(["hoa"]);
-  expect((await world.passkeys.of("hoa")).map(({ name }) => name)).toEqual(["her own"]);
+  expect((await deps.passkeys.listByPerson("hoa")).map(({ name }) => name)).toEqual(["her own"]);
 });
 
-it("a registry file gives a deciding seat at the address that it names", async () => {
-  await forms.correct("admin", "hoa", own);
+it("a registry file that grants a decision-making seat restores the address that it names", async () => {
+  await forms.correct("admin", "hoa", proposersAddress);
   for (const from of ["2023-01-01", "2028-01-01"]) {
     await forms.loadSeat("chairman", hoa, { from });
-    expect(await world.registry.person("hoa")).toEqual(hoa);
+    expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
   }
 });
 
-it("an ending shows the last day that its approval will record", async () => {
+it("a proposal to end a role shows the last day that its approval will record", async () => {
   await forms.end("admin", "desk", "desk", "2022-10-09");
-  world.setNow("2022-10-13T03:00:00.000Z");
-  expect(await forms.page("desk")).toContain("12/10/2022");
+  deps.setNow("2022-10-13T03:00:00.000Z");
+  expect(await forms.proposalHtml("desk")).toContain("12/10/2022");
 });
 
 describe("a correction", () => {
   it("lapses when the person has gained another guarded seat", async () => {
-    await forms.correct("admin", "council-2", own);
-    await forms.handOver("admin", "chairman", "chu-tich", signedIn("council-2").person);
+    await forms.correct("admin", "council-2", proposersAddress);
+    await forms.handOver("admin", "chairman", "chu-tich", signedInAs("council-2").person);
     await forms.answer("chu-tich", "agreed");
     await approveFirst("council-3");
-    expect(await world.registry.person("council-2")).toEqual(signedIn("council-2").person);
+    expect(await deps.registry.findPerson("council-2")).toEqual(signedInAs("council-2").person);
   });
 
   it("needs approval for a seat that has not begun", async () => {
     await forms.loadSeat("chairman", hoa, { from: "2023-01-01" });
-    await expect(forms.correct("lan", "hoa", own)).rejects.toMatchObject({ name: "Forbidden" });
-    await forms.correct("admin", "hoa", own);
-    expect(await world.registry.person("hoa")).toEqual(hoa);
+    await expect(forms.correct("lan", "hoa", proposersAddress)).rejects.toMatchObject({
+      name: "Forbidden",
+    });
+    await forms.correct("admin", "hoa", proposersAddress);
+    expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
     await forms.answer("chu-tich", "agreed");
-    expect(await world.registry.person("hoa")).toMatchObject(own);
-    expect(await forms.differences()).toEqual([]);
+    expect(await deps.registry.findPerson("hoa")).toMatchObject(proposersAddress);
+    expect(await forms.seatLogDifferences()).toEqual([]);
   });
 
   it("is refused when the seat is approved while it is being written", async () => {
     await proposeHoa();
-    const keep: typeof world.registry.keep = async (...change) => {
+    const saveEdit: typeof deps.registry.saveEdit = async (...change) => {
       await forms.answer("chu-tich", "agreed");
-      await world.registry.keep(...change);
+      await deps.registry.saveEdit(...change);
     };
-    const racing = registryForms({ ...world, registry: { ...world.registry, keep } });
-    await expect(racing.correct("admin", "hoa", own)).rejects.toMatchObject({ name: "StaleWrite" });
-    expect(await world.registry.person("hoa")).toEqual(hoa);
+    const racing = registryFormDriver({ ...deps, registry: { ...deps.registry, saveEdit } });
+    await expect(racing.correct("admin", "hoa", proposersAddress)).rejects.toMatchObject({
+      name: "StaleWrite",
+    });
+    expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
   });
 });
 
@@ -165,27 +176,33 @@ describe("verify seats reports what earlier releases allowed:", () => {
 
   it("a seat that passed to another address than the proposed one", async () => {
     await proposeHoa();
-    await forms.correct("admin", "hoa", own);
-    const { person, seats } = signedIn("chu-tich");
-    const [proposal] = await world.seatChanges.waiting();
-    await passSeat(world)({
+    await forms.correct("admin", "hoa", proposersAddress);
+    const { person, seats } = signedInAs("chu-tich");
+    const [proposal] = await deps.seatChanges.listPending();
+    await handOverSeat(deps)({
       holding: { person, role: seats[0]! },
-      next: { ...hoa, ...own },
+      next: { ...hoa, ...proposersAddress },
       signsAs: "own",
-      actor: actorIn(seats[0]!),
+      actor: actorFromSeat(seats[0]!),
       givenBy: ["admin"],
       proposal: proposal!,
       occasion: proposal!.id,
     });
-    expect(await forms.differences()).toEqual(report);
+    expect(await forms.seatLogDifferences()).toEqual(report);
   });
 
-  it("a future holder who was readdressed without approval", async () => {
+  it("a future holder whose address was changed without approval", async () => {
     await forms.loadSeat("chairman", hoa, { from: "2023-01-01" });
-    await writeCorrection(world)(
-      { was: hoa, now: { ...hoa, ...own }, by: "Trần Quản", reason: "Đổi hộp thư", occasion: "1" },
-      { actor: actorIn(signedIn("admin").seats[0]!) },
+    await saveCorrection(deps)(
+      {
+        was: hoa,
+        now: { ...hoa, ...proposersAddress },
+        by: "Trần Quản",
+        reason: "Đổi hộp thư",
+        occasion: "1",
+      },
+      { actor: actorFromSeat(signedInAs("admin").seats[0]!) },
     );
-    expect(await forms.differences()).toEqual(report);
+    expect(await forms.seatLogDifferences()).toEqual(report);
   });
 });

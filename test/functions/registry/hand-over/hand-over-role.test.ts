@@ -5,90 +5,90 @@ import { handOverRole } from "../../../../functions/registry/hand-over/hand-over
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { reviewVisit, visitBy } from "../../../support/a-request.ts";
-import { deskWorld } from "../../../support/desk-fixture.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { changing } from "../a-registry.ts";
+import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { seatChangeDriver } from "../a-registry.ts";
 
-let world: Awaited<ReturnType<typeof deskWorld>>;
+let deps: Awaited<ReturnType<typeof deskFixture>>;
 
-const admin = signedIn("admin");
+const admin = signedInAs("admin");
 const mai = { from: "lan", name: "Y Mai", email: "mai@kontum.example" };
 const seat = { organisation: "lm-kon-tum", role: "reviewer" };
 
 const handOver = (fields?: Record<string, string>, viewer = admin, params = seat) =>
-  handOverRole(world)(
-    visitBy(viewer, {
+  handOverRole(deps)(
+    aSignedInRequest(viewer, {
       method: fields ? "POST" : "GET",
       path: `/registry/roles/${params.organisation}/${params.role}`,
       params,
       form: new URLSearchParams(fields),
     }),
   );
-const holders = async () => {
+const holderNames = async () => {
   const reviewing = { role: "reviewer", organisationId: "lm-kon-tum" } as const;
-  const found = await world.registry.holdersOf(reviewing, world.clock.now().slice(0, 10));
+  const found = await deps.registry.listSeatHolders(reviewing, deps.clock.now().slice(0, 10));
   return found.map(({ person }) => person.name);
 };
 
-const mailsTo = (email: string) => world.mails.filter(({ to }) => to.email === email);
+const mailsTo = (email: string) => deps.mails.filter(({ to }) => to.email === email);
 
 beforeEach(async () => {
-  world = await deskWorld();
-  await world.nominate(1);
+  deps = await deskFixture();
+  await deps.nominate(1);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 describe("handing a role over", () => {
-  it("moves the role today, voids the old link at once and asks the next person", async () => {
-    const [old = ""] = world.tokens("lan");
+  it("moves the role today, voids the old link immediately and emails the successor", async () => {
+    const [old = ""] = deps.tokens("lan");
     const reply = await handOver(mai);
     expect(reply.status).toBe(303);
-    expect(await holders()).toEqual(["Y Mai"]);
-    const dead = await reviewDossier(world)(reviewVisit(old, { answer: "approve" }));
-    expect(dead.status).toBe(410);
-    expect(String(dead.body)).toContain("Vai trò này đã được chuyển cho người khác");
+    expect(await holderNames()).toEqual(["Y Mai"]);
+    const staleReply = await reviewDossier(deps)(aReviewRequest(old, { answer: "approve" }));
+    expect(staleReply.status).toBe(410);
+    expect(String(staleReply.body)).toContain("Vai trò này đã được chuyển cho người khác");
     const next = mailsTo(mai.email);
     expect(next.map(({ kind }) => kind)).toEqual(["seat-changed", "daily"]);
-    expect(next[1]?.subject, "nobody asked her before").not.toContain("Nhắc");
+    expect(next[1]?.subject, "this is her first request, not a reminder").not.toContain("Nhắc");
     expect(mailsTo("lan@kontum.example").at(-1)?.subject).toContain("đã bàn giao vai trò");
-    const [fresh = ""] = world.tokens(next[0]!.to.personId);
-    const answered = await reviewDossier(world)(reviewVisit(fresh, { answer: "approve" }));
+    const [fresh = ""] = deps.tokens(next[0]!.to.personId);
+    const answered = await reviewDossier(deps)(aReviewRequest(fresh, { answer: "approve" }));
     expect(answered.status).toBe(303);
-    const page = String((await registry(reply.headers?.["location"] ?? "")).body);
+    const page = String((await showRegistryPage(reply.headers?.["location"] ?? "")).body);
     expect(page).toContain("Đã bàn giao cho Y Mai");
     expect(page).toContain("1 hồ sơ đang chờ");
   });
 
-  it("takes a second person's word for whoever votes, and asks whoever leaves", async () => {
+  it("needs a second approval for a voter's seat, and asks the outgoing holder", async () => {
     const params = { role: "cluster-voter", organisation: "lm-kon-tum" };
     const next = { name: "Mai Kon Tum", email: "mai@kon-tum.example" };
     const fields = { ...next, from: "an-kon-tum", reason: "Đi học dài hạn" };
     const { headers } = await handOver(fields, admin, params);
     expect(headers?.["location"]).toContain("/registry?proposed=");
-    expect(changing(world).asked()).toEqual(["an-kon-tum", "desk"]);
+    expect(seatChangeDriver(deps).approversAsked()).toEqual(["an-kon-tum", "desk"]);
   });
 
-  it("sent twice moves it once and mails once", async () => {
+  it("moves the role and emails only once when submitted twice", async () => {
     await handOver(mai);
     expect((await handOver(mai)).status).toBe(303);
-    expect(await holders()).toEqual(["Y Mai"]);
+    expect(await holderNames()).toEqual(["Y Mai"]);
     expect(mailsTo(mai.email)).toHaveLength(2);
   });
 
-  it("reuses somebody known by the address, whose name may be typed without marks", async () => {
+  it("reuses the person with that address, whose name may be typed without diacritics", async () => {
     const other = await handOver({ ...mai, email: "binh@gialai.example" });
     expect(other.status).toBe(422);
     expect(String(other.body)).toContain("trong danh bạ là của Rơ Châm Bình");
     await handOver({ ...mai, name: "ro cham binh", email: "BINH@gialai.example" });
-    expect(await holders()).toEqual(["Rơ Châm Bình"]);
-    expect(await world.registry.personByEmail("binh@gialai.example")).toMatchObject({
+    expect(await holderNames()).toEqual(["Rơ Châm Bình"]);
+    expect(await deps.registry.findPersonByEmail("binh@gialai.example")).toMatchObject({
       id: "binh",
     });
   });
 
   it.each([
-    ["somebody who does not hold it", { ...mai, from: "binh" }, "from"],
+    ["a person who does not hold the role", { ...mai, from: "binh" }, "from"],
     ["no name", { ...mai, name: " " }, "name"],
     ["no address", { ...mai, email: "mai" }, "email"],
     ["the same person", { ...mai, email: "lan@kontum.example" }, "email"],
@@ -98,8 +98,8 @@ describe("handing a role over", () => {
     expect(parse(String(reply.body)).querySelector("#errors a")?.getAttribute("href")).toBe(
       `#${field}`,
     );
-    expect(await holders()).toEqual(["Y Lan"]);
-    expect(world.mails).toHaveLength(1);
+    expect(await holderNames()).toEqual(["Y Lan"]);
+    expect(deps.mails).toHaveLength(1);
   });
 
   describe("of the chairman", () => {
@@ -107,12 +107,12 @@ describe("handing a role over", () => {
     const deputy = { from: "chu-tich", name: "Trần Thị Phó", email: "pho@vca.example" };
     const signers = async () => {
       const seat = { role: "chairman", organisationId: nationalAllianceId } as const;
-      const found = await world.registry.holdersOf(seat, world.clock.now().slice(0, 10));
+      const found = await deps.registry.listSeatHolders(seat, deps.clock.now().slice(0, 10));
       return found.map(({ person, role }) => [person.name, role.signsAs]);
     };
 
     beforeEach(() =>
-      world.registry.load(
+      deps.registry.importFile(
         RegistryFile.parse({
           people: [{ id: "chu-tich", name: "Nguyễn Văn Ký", email: "chutich@vca.example" }],
           roles: [
@@ -127,7 +127,7 @@ describe("handing a role over", () => {
       ),
     );
 
-    it("asks by what right the next person signs, and changes nothing until it is said", async () => {
+    it("requires the successor's signing authority before changing anything", async () => {
       const shown = parse(String((await handOver(undefined, admin, signing)).body));
       expect(shown.querySelectorAll("input[name=signsAs]")).toHaveLength(3);
       for (const signsAs of ["", "authorised", "emperor"]) {
@@ -138,56 +138,60 @@ describe("handing a role over", () => {
       expect(await signers()).toEqual([["Nguyễn Văn Ký", undefined]]);
     });
 
-    it("is not asked for other roles", async () => {
+    it("does not ask for a signing authority for other roles", async () => {
       const shown = parse(String((await handOver()).body));
       expect(shown.querySelectorAll("input[name=signsAs]")).toEqual([]);
     });
   });
 
   it("is for an administrator only, and for roles that exist", async () => {
-    await expect(handOver(mai, signedIn("desk"))).rejects.toMatchObject({ name: "Forbidden" });
+    await expect(handOver(mai, signedInAs("desk"))).rejects.toMatchObject({ name: "Forbidden" });
     for (const params of [
       { organisation: "lm-nowhere", role: "reviewer" },
       { organisation: "lm-kon-tum", role: "emperor" },
     ]) {
       await expect(handOver(mai, admin, params)).rejects.toMatchObject({ name: "NotFound" });
     }
-    expect(await holders()).toEqual(["Y Lan"]);
+    expect(await holderNames()).toEqual(["Y Lan"]);
   });
 });
 
-const registry = (path = "/registry", viewer = admin) =>
-  showRegistry(world)(visitBy(viewer, { path, query: new URLSearchParams(path.split("?")[1]) }));
+const showRegistryPage = (path = "/registry", viewer = admin) =>
+  showRegistry(deps)(
+    aSignedInRequest(viewer, { path, query: new URLSearchParams(path.split("?")[1]) }),
+  );
 
 describe("the registry", () => {
   const people = async (path: string) =>
-    parse(String((await registry(path)).body))
+    parse(String((await showRegistryPage(path)).body))
       .querySelectorAll("section[aria-labelledby=roles] tbody tr")
       .map((row) => row.textContent);
 
-  it("finds who holds a role, with or without marks", async () => {
-    const [found, ...more] = await people("/registry?q=lien+minh+htx+tinh+gia&role=reviewer");
+  it("finds role holders with or without diacritics", async () => {
+    const [found, ...others] = await people("/registry?q=lien+minh+htx+tinh+gia&role=reviewer");
     expect(found).toContain("Rơ Châm Bình");
-    expect(more).toEqual([]);
+    expect(others).toEqual([]);
     expect(await people("/registry?q=Y+Hoa&role=officer")).toHaveLength(1);
     expect(await people("/registry?q=Y+Hoa&role=desk")).toHaveLength(0);
   });
 
-  it("says which regulations are in force and what replaced the others", async () => {
-    const page = parse(String((await registry()).body));
+  it("shows which regulations are in force and what replaced the others", async () => {
+    const page = parse(String((await showRegistryPage()).body));
     const rows = page.querySelectorAll("section[aria-labelledby=regulations] tbody tr");
-    const about = (number: string) =>
+    const regulationRow = (number: string) =>
       rows.find((row) => row.querySelector("th")?.textContent.includes(number))?.textContent;
-    expect(about("466/QĐ-LMHTXVN")).toContain("Hết hiệu lực");
-    expect(about("466/QĐ-LMHTXVN")).toContain("Thay bằng 429/QĐ-LMHTXVN");
-    expect(about("06/2022/QH15")).toContain("Chưa có hiệu lực");
+    expect(regulationRow("466/QĐ-LMHTXVN")).toContain("Hết hiệu lực");
+    expect(regulationRow("466/QĐ-LMHTXVN")).toContain("Thay bằng 429/QĐ-LMHTXVN");
+    expect(regulationRow("06/2022/QH15")).toContain("Chưa có hiệu lực");
   });
 
-  it("offers to hand over to an administrator only, and is closed to officers", async () => {
-    expect(String((await registry()).body)).toContain("/registry/roles/lm-kon-tum/reviewer");
-    const seen = String((await registry("/registry", signedIn("desk"))).body);
+  it("offers handovers only to an administrator, and is forbidden to officers", async () => {
+    expect(String((await showRegistryPage()).body)).toContain(
+      "/registry/roles/lm-kon-tum/reviewer",
+    );
+    const seen = String((await showRegistryPage("/registry", signedInAs("desk"))).body);
     expect(seen).not.toContain("/registry/roles/");
-    await expect(registry("/registry", signedIn("hoa"))).rejects.toMatchObject({
+    await expect(showRegistryPage("/registry", signedInAs("hoa"))).rejects.toMatchObject({
       name: "Forbidden",
     });
   });

@@ -2,75 +2,77 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadRegistry } from "../../../../functions/registry/load/load-registry.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { aVisit } from "../../../support/a-request.ts";
-import { invented } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-fixture.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
+import { sampleRegistry } from "../../../support/invented.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
 
-let world: Awaited<ReturnType<typeof storedWorld>>;
-const nobody = RegistryFile.parse({ organisations: invented.organisations });
+let deps: Awaited<ReturnType<typeof storedFixture>>;
+const registryWithoutPeople = RegistryFile.parse({ organisations: sampleRegistry.organisations });
 beforeEach(async () => {
-  world = await storedWorld(nobody);
+  deps = await storedFixture(registryWithoutPeople);
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 const appoint = (firstAdministrator: string) =>
-  loadRegistry(world)({ ...RegistryFile.parse({}), firstAdministrator });
+  loadRegistry(deps)({ ...RegistryFile.parse({}), firstAdministrator });
 const administrators = async () =>
-  (await world.registry.holdersOfRole("administrator", world.clock.now().slice(0, 10))).map(
+  (await deps.registry.listHoldersByRole("administrator", deps.clock.now().slice(0, 10))).map(
     ({ person }) => person.email,
   );
-const follow = (method: "GET" | "POST") => {
-  const code = /code=([\w-]{43})\s/.exec(world.mails[0]?.text ?? "")?.[1] ?? "";
+const openSignInLink = (method: "GET" | "POST") => {
+  const code = /code=([\w-]{43})\s/.exec(deps.mails[0]?.text ?? "")?.[1] ?? "";
   const fields = new URLSearchParams({ code });
-  return enterCode(world)(aVisit({ method, path: "/sign-in/code", query: fields, form: fields }));
+  return enterCode(deps)(
+    aPageRequest({ method, path: "/sign-in/code", query: fields, form: fields }),
+  );
 };
 
-it("the first administrator of an empty system is let in by a mailed link, once, in any browser", async () => {
+it("signs the first administrator in through a single-use emailed link, in any browser", async () => {
   await appoint("first@vca.example");
   expect(await administrators()).toEqual(["first@vca.example"]);
-  expect(world.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
-  const looked = await follow("GET");
-  expect([looked.status, looked.cookies]).toEqual([200, undefined]);
-  const entered = await follow("POST");
+  expect(deps.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
+  const page = await openSignInLink("GET");
+  expect([page.status, page.cookies]).toEqual([200, undefined]);
+  const entered = await openSignInLink("POST");
   expect([entered.status, entered.headers?.["location"]]).toEqual([303, "/registry"]);
-  expect((await follow("POST")).status).toBe(422);
+  expect((await openSignInLink("POST")).status).toBe(422);
 });
 
-it("whoever was named is mailed again, also after the link has expired, until somebody has come in by it", async () => {
+it("emails the named administrator again, even after the link expires, until the first sign-in", async () => {
   await appoint("first@vca.example");
-  world.setNow("2022-10-20T03:00:00.000Z");
-  expect((await follow("POST")).status).toBe(422);
-  world.mails.length = 0;
+  deps.setNow("2022-10-20T03:00:00.000Z");
+  expect((await openSignInLink("POST")).status).toBe(422);
+  deps.mails.length = 0;
   await appoint("second@vca.example");
-  expect(world.mails).toEqual([]);
+  expect(deps.mails).toEqual([]);
   await appoint("first@vca.example");
-  expect(world.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
-  expect((await follow("POST")).status).toBe(303);
+  expect(deps.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
+  expect((await openSignInLink("POST")).status).toBe(303);
   await appoint("first@vca.example");
-  expect(world.mails).toHaveLength(1);
+  expect(deps.mails).toHaveLength(1);
   expect(await administrators()).toEqual(["first@vca.example"]);
 });
 
-it("naming one again, or another one, gives nobody power, not even when the first has left", async () => {
+it("grants nothing when a first administrator is named again, even after the first has left", async () => {
   await appoint("first@vca.example");
-  await follow("POST");
-  const log = await world.seatChanges.log();
+  await openSignInLink("POST");
+  const log = await deps.seatChanges.listEvents();
   await appoint("first@vca.example");
   await appoint("second@vca.example");
-  expect(await world.seatChanges.log()).toEqual(log);
-  const [seat] = await world.registry.seatsAt("lien-minh-htx-viet-nam");
-  await world.registry.load(
-    RegistryFile.parse({ ...nobody, roles: [{ ...seat, until: "2022-10-10" }] }),
+  expect(await deps.seatChanges.listEvents()).toEqual(log);
+  const [seat] = await deps.registry.listSeatsByOrganisation("lien-minh-htx-viet-nam");
+  await deps.registry.importFile(
+    RegistryFile.parse({ ...registryWithoutPeople, roles: [{ ...seat, until: "2022-10-10" }] }),
   );
-  world.setNow("2022-10-12T03:00:00.000Z");
+  deps.setNow("2022-10-12T03:00:00.000Z");
   await appoint("second@vca.example");
   expect(await administrators()).toEqual([]);
-  expect(world.mails).toHaveLength(1);
+  expect(deps.mails).toHaveLength(1);
 });
 
-it("the log of seats tells who it was, as of any seat that a file fills", async () => {
+it("records the first administrator in the seat log, like any seat loaded from a file", async () => {
   await appoint("first@vca.example");
-  const log = await world.seatChanges.log();
+  const log = await deps.seatChanges.listEvents();
   expect(log.at(-1)).toMatchObject({
     kind: "loaded",
     facts: { seats: expect.stringContaining("first@vca.example") as string },

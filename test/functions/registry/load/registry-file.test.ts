@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { Season } from "../../../../schemas/registry.ts";
-import { invented } from "../../../support/invented.ts";
+import { sampleRegistry } from "../../../support/invented.ts";
 
-const [season] = invented.seasons;
+const [season] = sampleRegistry.seasons;
 const mistyped = { ...season!, awards: ["FLAG_VCA", "MERIT_CHIAR"] };
 
 it("a registry file with a mistyped award is refused, and the award is named", () => {
@@ -13,6 +13,6 @@ it("a registry file with a mistyped award is refused, and the award is named", (
   ]);
 });
 
-it("a season that was loaded with one before is still read", () => {
+it("a season already stored with a mistyped award still parses", () => {
   expect(Season.parse(mistyped).awards).toContain("MERIT_CHIAR");
 });

@@ -2,31 +2,31 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { asOneVisit } from "../../../../functions/platform/once.ts";
+import { withRequestCache } from "../../../../functions/platform/once.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
-import { product } from "../../../../infra/local/product.ts";
+import { localConfig } from "../../../../infra/local/product.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
-import { visitBy } from "../../../support/a-request.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { nearMeter } from "../../../support/read-meter.ts";
-import { storedWorld } from "../../../support/stored-fixture.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { inProcessReadMeter } from "../../../support/read-meter.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
 
-let world: Awaited<ReturnType<typeof storedWorld>>;
-const meter = nearMeter();
+let deps: Awaited<ReturnType<typeof storedFixture>>;
+const meter = inProcessReadMeter();
 
-/** Every tenth asks in Kon Tum, all others elsewhere. */
-const asking = Array.from({ length: 300 }, (_, at) => ({
-  name: `HTX ${at}`,
-  province: at % 10 === 5 ? "Kon Tum" : "Gia Lai",
+/** Every tenth applicant is in Kon Tum, the others in Gia Lai. */
+const applicants = Array.from({ length: 300 }, (_, index) => ({
+  name: `HTX ${index}`,
+  province: index % 10 === 5 ? "Kon Tum" : "Gia Lai",
 }));
 const namesIn = (province: string) =>
-  asking.filter((one) => one.province === province).map(({ name }) => name);
+  applicants.filter((one) => one.province === province).map(({ name }) => name);
 
 beforeAll(async () => {
-  world = await storedWorld(undefined, meter.through);
-  for (const [number, { name, province }] of asking.entries()) {
+  deps = await storedFixture(undefined, meter.through);
+  for (const [number, { name, province }] of applicants.entries()) {
     const at = new Date(Date.parse("2022-10-01T01:00:00.000Z") + number * 60_000).toISOString();
-    await world.registry.join({
+    await deps.registry.saveJoinRequest({
       id: `o-${number}`,
       kind: "cooperative",
       name,
@@ -45,19 +45,19 @@ beforeAll(async () => {
     });
   }
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const look = async (who: string, query: string) => {
-  const visit = visitBy(signedIn(who), { query: new URLSearchParams(query) });
-  const { body } = await asOneVisit(() => listOrganisations(world)(visit));
+const loadRequestsSection = async (who: string, query: string) => {
+  const request = aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) });
+  const { body } = await withRequestCache(() => listOrganisations(deps)(request));
   return parse(String(body)).querySelector("section[aria-labelledby=asking]");
 };
 
-/** Everybody who waits, as somebody finds them from one page to the next. */
-const seenBy = async (who: string) => {
+/** Returns the names of all pending applicants that `who` sees, across all pages. */
+const applicantsSeenBy = async (who: string) => {
   const seen: string[] = [];
   for (let query: string | undefined = ""; query !== undefined;) {
-    const section = await look(who, query);
+    const section = await loadRequestsSection(who, query);
     seen.push(...(section?.querySelectorAll("tbody th").map((name) => name.textContent) ?? []));
     const next = section
       ?.querySelectorAll("a")
@@ -67,32 +67,32 @@ const seenBy = async (who: string) => {
   return seen;
 };
 
-it("a keeper finds everybody who waits in the own province, and the desk all, the longest first", async () => {
-  expect(await seenBy("lan")).toEqual(namesIn("Kon Tum"));
-  expect(await seenBy("desk")).toEqual(asking.map(({ name }) => name));
+it("shows a reviewer the province's join requests and the desk all of them, oldest first", async () => {
+  expect(await applicantsSeenBy("lan")).toEqual(namesIn("Kon Tum"));
+  expect(await applicantsSeenBy("desk")).toEqual(applicants.map(({ name }) => name));
 });
 
-it("a keeper reads nothing of those who wait elsewhere, and the desk a part at a time", async () => {
+it("reads no other province's requests for a reviewer, and one page at a time for the desk", async () => {
   for (const who of ["lan", "desk"])
-    expect((await meter.measure(() => look(who, ""))).items).toBeLessThanOrEqual(50);
+    expect((await meter.measure(() => loadRequestsSection(who, ""))).items).toBeLessThanOrEqual(50);
 });
 
-it("whoever waits goes with the province into the one in its place", async () => {
-  const [first] = (await world.registry.asking(["Kon Tum"])).items;
-  await world.registry.follow([{ ...first!, province: "Gia Lai" }]);
-  expect((await seenBy("lan"))[0]).toBe(namesIn("Kon Tum")[1]);
-  await world.registry.follow([first!]);
-  expect(await seenBy("lan")).toEqual(namesIn("Kon Tum"));
+it("moves a pending request to the successor province", async () => {
+  const [first] = (await deps.registry.listUnansweredJoinRequests(["Kon Tum"])).items;
+  await deps.registry.saveMergerEffects([{ ...first!, province: "Gia Lai" }]);
+  expect((await applicantsSeenBy("lan"))[0]).toBe(namesIn("Kon Tum")[1]);
+  await deps.registry.saveMergerEffects([first!]);
+  expect(await applicantsSeenBy("lan")).toEqual(namesIn("Kon Tum"));
 });
 
-it("whoever asked before provinces had lists of their own is found after the next loading", async () => {
-  const table = dynamoWorkTable(product.tables.work);
-  const place = { placePK: "BEFORE", placeSK: "BEFORE" };
+it("finds requests that predate the per-province index after the next registry load", async () => {
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const oldIndexKeys = { placePK: "BEFORE", placeSK: "BEFORE" };
   await table.write([
     { remove: keys.registryLayout() },
-    { at: keys.organisation("o-5"), set: place },
+    { at: keys.organisation("o-5"), set: oldIndexKeys },
   ]);
-  expect(await seenBy("lan")).not.toContain("HTX 5");
-  await world.registry.load(RegistryFile.parse({}));
-  expect(await seenBy("lan")).toEqual(namesIn("Kon Tum"));
+  expect(await applicantsSeenBy("lan")).not.toContain("HTX 5");
+  await deps.registry.importFile(RegistryFile.parse({}));
+  expect(await applicantsSeenBy("lan")).toEqual(namesIn("Kon Tum"));
 });

@@ -1,151 +1,166 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts";
-import { keepPasskeys } from "../../../../functions/registry/passkeys/keep-passkeys.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import { managePasskeys } from "../../../../functions/registry/passkeys/keep-passkeys.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-fixture.ts";
-import { changing } from "../a-registry.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
+import { seatChangeDriver } from "../a-registry.ts";
 
-let world: Awaited<ReturnType<typeof storedWorld>>;
+let deps: Awaited<ReturnType<typeof storedFixture>>;
 
-const chairman = signedIn("chu-tich");
+const chairman = signedInAs("chu-tich");
 const post = (fields: Record<string, string>, session = "cookie") =>
-  keepPasskeys(world)(
-    visitBy(chairman, { method: "POST", cookies: { session }, form: new URLSearchParams(fields) }),
+  managePasskeys(deps)(
+    aSignedInRequest(chairman, {
+      method: "POST",
+      cookies: { session },
+      form: new URLSearchParams(fields),
+    }),
   );
-/** What the page asks passkeys to answer now. */
-const challenge = async () => {
-  const page = await keepPasskeys(world)(visitBy(chairman, { cookies: { session: "cookie" } }));
+/** Returns the WebAuthn challenge of the currently rendered page. */
+const loadChallenge = async () => {
+  const page = await managePasskeys(deps)(
+    aSignedInRequest(chairman, { cookies: { session: "cookie" } }),
+  );
   const made = parse(String(page.body)).querySelector("input[name=made]");
   return made?.getAttribute("data-challenge") ?? "";
 };
-const own = async () => (await world.passkeys.of("chu-tich")).map(({ name }) => name);
-const added = async (name: string, old?: ReturnType<typeof anAuthenticator>) => {
+const passkeyNames = async () =>
+  (await deps.passkeys.listByPerson("chu-tich")).map(({ name }) => name);
+const addPasskey = async (name: string, existing?: ReturnType<typeof anAuthenticator>) => {
   const phone = anAuthenticator();
-  const asked = await challenge();
-  const proof = old ? { proof: old.answers(asked) } : {};
-  await post({ act: "add", name, made: phone.makes(asked), ...proof });
+  const challenge = await loadChallenge();
+  const proof = existing ? { proof: existing.authenticate(challenge) } : {};
+  await post({ act: "add", name, made: phone.register(challenge), ...proof });
   return phone;
 };
 
 beforeEach(async () => {
-  world = await storedWorld();
+  deps = await storedFixture();
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
-describe("the own passkeys", () => {
-  it("take a first one that was made for this page and site, and say so by mail", async () => {
-    const asked = await challenge();
+describe("managing one's own passkeys", () => {
+  it("accepts a first passkey only for this challenge and origin, and confirms by email", async () => {
+    const asked = await loadChallenge();
     const phone = anAuthenticator();
     for (const made of [
       "",
       "{}",
-      phone.makes("another challenge"),
-      phone.makes(asked, "https://suy-ton.example"),
-      phone.answers(asked),
-      anAuthenticator("https://elsewhere.example").makes(asked),
+      phone.register("another challenge"),
+      phone.register(asked, "https://suy-ton.example"),
+      phone.authenticate(asked),
+      anAuthenticator("https://elsewhere.example").register(asked),
     ]) {
       expect((await post({ act: "add", name: "Điện thoại", made })).status).toBe(409);
     }
-    expect((await post({ act: "add", name: " ", made: phone.makes(asked) })).status).toBe(422);
-    const made = phone.makes(asked);
+    expect((await post({ act: "add", name: " ", made: phone.register(asked) })).status).toBe(422);
+    const made = phone.register(asked);
     expect((await post({ act: "add", name: "Điện thoại", made })).status).toBe(303);
-    expect(await own()).toEqual(["Điện thoại"]);
-    // The same answer again: the list is another one by now.
+    expect(await passkeyNames()).toEqual(["Điện thoại"]);
+    // A replay fails because the challenge changes with the list of passkeys.
     expect((await post({ act: "add", name: "Lần hai", made })).status).toBe(409);
-    // A thief who reads the mails could have added it: the administrators hear of it too.
-    expect(world.mails.map(({ to, kind }) => [to.personId, kind])).toEqual([
+    // An attacker with mailbox access could have added it, so the administrators are notified too.
+    expect(deps.mails.map(({ to, kind }) => [to.personId, kind])).toEqual([
       ["chu-tich", "passkeys-changed"],
       ["admin", "passkeys-changed"],
     ]);
-    expect(world.mails[0]?.text).toContain("https://suyton.example/passkeys");
+    expect(deps.mails[0]?.text).toContain("https://suyton.example/passkeys");
   });
 
-  it("are told of to the chairman and the council’s chair when the only administrator adds the first", async () => {
+  it("notifies the chairman and the council’s chair when the only administrator adds a first passkey", async () => {
     const admin = { cookies: { session: "cookie" } };
-    const page = parse(String((await keepPasskeys(world)(visitBy(signedIn("admin"), admin))).body));
+    const page = parse(
+      String((await managePasskeys(deps)(aSignedInRequest(signedInAs("admin"), admin))).body),
+    );
     const asked = page.querySelector("input[name=made]")?.getAttribute("data-challenge") ?? "";
-    const form = { act: "add", name: "Điện thoại", made: anAuthenticator().makes(asked) };
-    const reply = await keepPasskeys(world)(
-      visitBy(signedIn("admin"), {
+    const form = { act: "add", name: "Điện thoại", made: anAuthenticator().register(asked) };
+    const reply = await managePasskeys(deps)(
+      aSignedInRequest(signedInAs("admin"), {
         ...admin,
         method: "POST",
         form: new URLSearchParams(form),
       }),
     );
     expect(reply.status).toBe(303);
-    expect(world.mails.map(({ to }) => to.personId)).toEqual(["admin", "chu-tich", "council-1"]);
+    expect(deps.mails.map(({ to }) => to.personId)).toEqual(["admin", "chu-tich", "council-1"]);
   });
 
-  it("take a second one only with the first: a thief with the mailbox has none", async () => {
-    const first = await added("Điện thoại");
-    await added("Của kẻ trộm");
-    await added("Của kẻ trộm", anAuthenticator());
-    expect(await own()).toEqual(["Điện thoại"]);
-    await added("Máy tính", first);
-    expect(await own()).toHaveLength(2);
+  it("requires the first passkey to add a second, so mailbox access is not enough", async () => {
+    const first = await addPasskey("Điện thoại");
+    await addPasskey("Của kẻ trộm");
+    await addPasskey("Của kẻ trộm", anAuthenticator());
+    expect(await passkeyNames()).toEqual(["Điện thoại"]);
+    await addPasskey("Máy tính", first);
+    expect(await passkeyNames()).toHaveLength(2);
   });
 
-  it("lose one only with another one", async () => {
-    const first = await added("Điện thoại");
-    const gone = { act: "remove", id: first.id };
-    expect((await post({ ...gone, proof: first.answers(await challenge()) })).status).toBe(409);
-    const second = await added("Máy tính", first);
-    expect((await post({ ...gone, proof: first.answers(await challenge()) })).status).toBe(409);
-    expect((await post(gone)).status).toBe(409);
-    expect(await own()).toHaveLength(2);
-    expect((await post({ ...gone, proof: second.answers(await challenge()) })).status).toBe(303);
-    expect(await own()).toEqual(["Máy tính"]);
+  it("requires another passkey to remove one", async () => {
+    const first = await addPasskey("Điện thoại");
+    const removal = { act: "remove", id: first.id };
+    expect(
+      (await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status,
+    ).toBe(409);
+    const second = await addPasskey("Máy tính", first);
+    expect(
+      (await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status,
+    ).toBe(409);
+    expect((await post(removal)).status).toBe(409);
+    expect(await passkeyNames()).toHaveLength(2);
+    expect(
+      (await post({ ...removal, proof: second.authenticate(await loadChallenge()) })).status,
+    ).toBe(303);
+    expect(await passkeyNames()).toEqual(["Máy tính"]);
   });
 
-  it("are removed, when all are lost, with a second person's word", async () => {
-    await added("Điện thoại");
-    const { answer, asked, look } = changing(world);
+  it("removes all lost passkeys with a second person's approval", async () => {
+    await addPasskey("Điện thoại");
+    const { answer, approversAsked, openProposal } = seatChangeDriver(deps);
     expect((await post({ act: "ask", reason: "Mất điện thoại." })).status).toBe(303);
-    expect(asked()).toEqual(["admin"]);
-    expect(await own()).toHaveLength(1);
-    expect(String((await look("admin")).body)).toContain("Gỡ khóa truy cập bị mất");
-    world.setNow("2022-10-11T03:00:00.000Z");
+    expect(approversAsked()).toEqual(["admin"]);
+    expect(await passkeyNames()).toHaveLength(1);
+    expect(String((await openProposal("admin")).body)).toContain("Gỡ khóa truy cập bị mất");
+    deps.setNow("2022-10-11T03:00:00.000Z");
     await answer("admin", "agreed");
-    expect(await own()).toEqual([]);
-    expect((await world.seatChanges.log()).at(-1)?.kind).toBe("passkeys-removed");
-    const log = String((await showSeatLog(world)(visitBy(signedIn("admin")))).body);
+    expect(await passkeyNames()).toEqual([]);
+    expect((await deps.seatChanges.listEvents()).at(-1)?.kind).toBe("passkeys-removed");
+    const log = String((await showSeatLog(deps)(aSignedInRequest(signedInAs("admin")))).body);
     expect(log).toContain("Xin gỡ khóa truy cập bị mất");
     expect(log).not.toMatch(/Đề nghị thay người|→/u);
-    // Sent again later, it leaves the new one alone.
-    world.setNow("2022-10-12T03:00:00.000Z");
-    await added("Điện thoại mới");
+    // Replaying the approval later does not remove the new passkey.
+    deps.setNow("2022-10-12T03:00:00.000Z");
+    await addPasskey("Điện thoại mới");
     await answer("admin", "agreed");
-    expect(await own()).toEqual(["Điện thoại mới"]);
+    expect(await passkeyNames()).toEqual(["Điện thoại mới"]);
   });
 
-  it("stay when the second person says no, and the mail speaks of them, not of the role", async () => {
-    await added("Điện thoại");
+  it("keeps the passkeys when the approver refuses, and the email refers to passkeys, not the role", async () => {
+    await addPasskey("Điện thoại");
     await post({ act: "ask", reason: "Mất điện thoại." });
-    await changing(world).answer("admin", "refused");
-    expect(await own()).toHaveLength(1);
-    const told = world.mails.findLast(({ kind }) => kind === "seat-refused")!;
-    expect(told.to.personId).toBe("chu-tich");
-    expect(told.subject).toContain("gỡ khóa truy cập");
-    expect(told.text).not.toContain("thay người");
+    await seatChangeDriver(deps).answer("admin", "refused");
+    expect(await passkeyNames()).toHaveLength(1);
+    const refusalMail = deps.mails.findLast(({ kind }) => kind === "seat-refused")!;
+    expect(refusalMail.to.personId).toBe("chu-tich");
+    expect(refusalMail.subject).toContain("gỡ khóa truy cập");
+    expect(refusalMail.text).not.toContain("thay người");
   });
 });
 
-describe("the word of somebody who has a passkey", () => {
-  it("counts with it only, and for the proposal that was shown", async () => {
-    const phone = await added("Điện thoại");
-    const seats = changing(world);
+describe("an approval by a person who has a passkey", () => {
+  it("requires a passkey assertion for the proposal that was shown", async () => {
+    const phone = await addPasskey("Điện thoại");
+    const seats = seatChangeDriver(deps);
     const next = { from: "chu-tich", name: "Ai", email: "ai@elsewhere.example", signsAs: "own" };
-    await seats.propose(signedIn("admin"), "chairman", next);
-    const page = parse(String((await seats.look("chu-tich")).body));
+    await seats.propose(signedInAs("admin"), "chairman", next);
+    const page = parse(String((await seats.openProposal("chu-tich")).body));
     const asked = page.querySelector("input[name=proof]")?.getAttribute("data-challenge") ?? "";
     expect((await seats.answer("chu-tich", "agreed")).status).toBe(409);
-    const other = { proof: phone.answers("another proposal") };
+    const other = { proof: phone.authenticate("another proposal") };
     expect((await seats.answer("chu-tich", "agreed", other)).status).toBe(409);
     expect(await seats.holders("chairman")).toEqual(["chu-tich"]);
-    await seats.answer("chu-tich", "agreed", { proof: phone.answers(asked) });
+    await seats.answer("chu-tich", "agreed", { proof: phone.authenticate(asked) });
     expect(await seats.holders("chairman")).not.toEqual(["chu-tich"]);
   });
 });

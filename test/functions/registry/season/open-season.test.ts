@@ -1,75 +1,75 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openSeason } from "../../../../functions/registry/season/open-season.ts";
-import { visitBy } from "../../../support/a-request.ts";
-import { invented, signedIn } from "../../../support/invented.ts";
-import { storedWorld } from "../../../support/stored-fixture.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
 
-let world: Awaited<ReturnType<typeof storedWorld>>;
+let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeAll(async () => {
-  world = await storedWorld();
+  deps = await storedFixture();
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const visit = (fields?: URLSearchParams, who = "desk", like = "nam-2022") =>
-  openSeason(world)(
-    visitBy(signedIn(who), {
+const requestForm = (fields?: URLSearchParams, who = "desk", like = "nam-2022") =>
+  openSeason(deps)(
+    aSignedInRequest(signedInAs(who), {
       method: fields ? "POST" : "GET",
       query: new URLSearchParams({ like }),
       ...(fields && { form: fields }),
     }),
   );
 
-/** Like which season the form is filled in for whoever names none. */
-const likeNow = async () => {
-  const { headers } = await openSeason(world)(visitBy(signedIn("desk")));
+/** Returns the id of the season that prefills the form when the URL names none. */
+const defaultTemplateId = async () => {
+  const { headers } = await openSeason(deps)(aSignedInRequest(signedInAs("desk")));
   return new URL(headers?.["location"] ?? "", "https://a.example").searchParams.get("like") ?? "";
 };
 
-/** What a browser would post of the form as it is shown, with some fields typed over. */
-const filled = async (over: Record<string, string> = {}, like?: string) => {
-  const form = parse(String((await visit(undefined, "desk", like)).body)).querySelector(
+/** Returns the rendered form's fields as a browser would post them, with overrides applied. */
+const loadFormFields = async (overrides: Record<string, string> = {}, like?: string) => {
+  const form = parse(String((await requestForm(undefined, "desk", like)).body)).querySelector(
     "form.confirm",
   );
   const fields = new URLSearchParams();
   for (const input of form?.querySelectorAll("input") ?? []) {
     const [name = "", type] = [input.getAttribute("name"), input.getAttribute("type")];
     const chosen = (type !== "radio" && type !== "checkbox") || input.hasAttribute("checked");
-    if (chosen) fields.append(name, over[name] ?? input.getAttribute("value") ?? "");
+    if (chosen) fields.append(name, overrides[name] ?? input.getAttribute("value") ?? "");
   }
   return fields;
 };
 
 describe("opening a season", () => {
-  it("is filled in like the last annual one, whatever came in between", async () => {
-    expect(String((await visit(undefined, "desk", await likeNow())).body)).toContain(
-      "theo đợt “Năm 2022”",
-    );
+  it("is prefilled from the latest annual season, ignoring other kinds", async () => {
+    expect(
+      String((await requestForm(undefined, "desk", await defaultTemplateId())).body),
+    ).toContain("theo đợt “Năm 2022”");
   });
 
-  it("opens one season for whoever goes back and presses again, also the first", async () => {
-    const before = world;
-    world = await storedWorld({ ...invented, seasons: [], campaigns: [] });
+  it("opens only one season when the user goes back and resubmits, even for the first season", async () => {
+    const before = deps;
+    deps = await storedFixture({ ...sampleRegistry, seasons: [], campaigns: [] });
     try {
-      for (const opened of [1, 2]) {
-        const like = await likeNow();
-        const first = await visit(await filled({}, like));
-        // The browser asks for the address anew, and shows what it answers now.
-        const again = await visit(await filled({}, like));
+      for (const seasonCount of [1, 2]) {
+        const like = await defaultTemplateId();
+        const first = await requestForm(await loadFormFields({}, like));
+        // The browser reloads the URL and shows the current form.
+        const again = await requestForm(await loadFormFields({}, like));
         expect([first.status, again]).toEqual([303, first]);
-        expect(await world.registry.seasons()).toHaveLength(opened);
+        expect(await deps.registry.listSeasons()).toHaveLength(seasonCount);
       }
     } finally {
-      await world.close();
-      world = before;
+      await deps.close();
+      deps = before;
     }
   });
 
-  it("takes the last one a year later by one click, and a second click opens no other", async () => {
-    const fields = await filled({ published: "10" });
-    expect((await visit(fields)).status).toBe(303);
-    expect((await visit(fields)).status).toBe(303);
-    expect(await world.registry.season("nam-2023")).toMatchObject({
+  it("copies the last season one year later in one click, and is idempotent", async () => {
+    const fields = await loadFormFields({ published: "10" });
+    expect((await requestForm(fields)).status).toBe(303);
+    expect((await requestForm(fields)).status).toBe(303);
+    expect(await deps.registry.findSeason("nam-2023")).toMatchObject({
       name: "Năm 2023",
       year: 2023,
       opens: "2023-01-01",
@@ -79,10 +79,10 @@ describe("opening a season", () => {
       awards: ["FLAG_VCA", "MERIT_CHAIR", "MEDAL_COOP"],
       daysPublished: 10,
     });
-    expect((await world.registry.seasons()).filter(({ year }) => year === 2023)).toHaveLength(1);
+    expect((await deps.registry.listSeasons()).filter(({ year }) => year === 2023)).toHaveLength(1);
   });
 
-  it("says at its field what does not fit, and keeps what was typed", async () => {
+  it("shows field errors and preserves the form input", async () => {
     const cases = [
       [{ name: "Năm 2022" }, "Đã có đợt xét tên này"],
       [{ name: "Muộn", closes: "2022-01-01" }, "phải sau ngày bắt đầu"],
@@ -92,29 +92,33 @@ describe("opening a season", () => {
       [{ name: "Muộn", published: "0" }, "từ 1 đến 30"],
       [{ name: "Muộn", opens: "2022-12-01" }, "trước khi năm công tác được xét bắt đầu"],
     ] as const;
-    for (const [over, said] of cases) {
-      const reply = await visit(await filled(over));
+    for (const [overrides, message] of cases) {
+      const reply = await requestForm(await loadFormFields(overrides));
       expect(reply.status).toBe(422);
-      expect(String(reply.body)).toContain(said);
-      expect(String(reply.body)).toContain(`value="${over.name}"`);
+      expect(String(reply.body)).toContain(message);
+      expect(String(reply.body)).toContain(`value="${overrides.name}"`);
     }
   });
 
-  it("begins a campaign with it where none goes on", async () => {
-    const fields = await filled({ name: "Năm 2026", opens: "2026-01-01", closes: "2026-12-01" });
+  it("creates a campaign too when none is in force", async () => {
+    const fields = await loadFormFields({
+      name: "Năm 2026",
+      opens: "2026-01-01",
+      closes: "2026-12-01",
+    });
     fields.set("campaign", "new");
-    expect((await visit(fields)).status).toBe(422);
+    expect((await requestForm(fields)).status).toBe(422);
     fields.set("campaignName", "Hợp tác xã đổi mới");
     fields.set("campaignFrom", "2026-01-01");
     fields.set("campaignUntil", "2030-12-31");
-    expect((await visit(fields)).status).toBe(303);
-    expect(await world.registry.campaign("hop-tac-xa-doi-moi")).toMatchObject({
+    expect((await requestForm(fields)).status).toBe(303);
+    expect(await deps.registry.findCampaign("hop-tac-xa-doi-moi")).toMatchObject({
       until: "2030-12-31",
     });
   });
 
-  it("offers the campaign of a year again with the season of the next", async () => {
-    await world.registry.keep(
+  it("offers a new yearly campaign with the next year's season", async () => {
+    await deps.registry.saveEdit(
       {
         seasons: [
           {
@@ -140,19 +144,19 @@ describe("opening a season", () => {
       },
       { kind: "added", actor: { kind: "system" }, facts: {} },
     );
-    const fields = await filled({}, "thi-dua-2030");
-    // The name of the one that ended would bring its days back.
+    const fields = await loadFormFields({}, "thi-dua-2030");
+    // Reusing the name of the ended campaign would restore its dates.
     fields.set("campaignName", "Phong trào 2030");
-    expect((await visit(fields)).status).toBe(422);
+    expect((await requestForm(fields)).status).toBe(422);
     fields.set("campaignName", "Phong trào 2031");
-    expect((await visit(fields)).status).toBe(303);
-    expect(await world.registry.campaign("phong-trao-2031")).toMatchObject({
+    expect((await requestForm(fields)).status).toBe(303);
+    expect(await deps.registry.findCampaign("phong-trao-2031")).toMatchObject({
       from: "2031-01-01",
       until: "2032-02-28",
     });
   });
 
   it("is for the desk and administrators", async () => {
-    await expect(visit(undefined, "lan")).rejects.toMatchObject({ name: "Forbidden" });
+    await expect(requestForm(undefined, "lan")).rejects.toMatchObject({ name: "Forbidden" });
   });
 });

@@ -1,61 +1,65 @@
-import { readTable } from "../../../../functions/adapters/spreadsheets/read-table.ts";
+import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import {
   sheetColumns,
   type SheetColumn,
 } from "../../../../functions/registry/sheet/read-sheet.rules.ts";
-import { sheetTexts } from "../../../../functions/registry/sheet/sheet.messages.ts";
-import { takeSheet } from "../../../../functions/registry/sheet/take-sheet.ts";
-import { writeSheet } from "../../../../functions/registry/sheet/write-sheet.ts";
-import type { World } from "../../../../functions/ports/deps.ts";
-import { visitBy } from "../../../support/a-request.ts";
-import { signedIn } from "../../../support/invented.ts";
+import { cooperativeSheetText } from "../../../../functions/registry/sheet/sheet.messages.ts";
+import { uploadSheet } from "../../../../functions/registry/sheet/take-sheet.ts";
+import { commitSheet } from "../../../../functions/registry/sheet/write-sheet.ts";
+import type { Deps } from "../../../../functions/ports/deps.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { signedInAs } from "../../../support/invented.ts";
 
-/** A row of the list; what is left out is an empty cell. */
-export type ListRow = Partial<Record<SheetColumn, string | number>>;
+/** A row of the cooperatives spreadsheet. Omitted fields become empty cells. */
+export type RegistrySheetRow = Partial<Record<SheetColumn, string | number>>;
 
-/** The list of cooperatives in the hands of somebody with a spreadsheet program. */
-export const listsOf = (stored: Omit<World, "makeWorkbook" | "readTable">) => {
-  const world = { ...stored, makeWorkbook: writeWorkbook, readTable };
-  const written = (rows: readonly ListRow[]): Promise<Uint8Array> =>
+/**
+ * Returns helpers that download, upload and commit the cooperatives spreadsheet as a user would.
+ */
+export const registrySheetDriver = (stored: Omit<Deps, "makeWorkbook" | "readTable">) => {
+  const deps = { ...stored, makeWorkbook: writeWorkbook, readTable: readSpreadsheet };
+  const buildWorkbook = (rows: readonly RegistrySheetRow[]): Promise<Uint8Array> =>
     writeWorkbook({
       sheets: [
         {
           name: "Danh sách",
           notes: [],
-          columns: sheetColumns.map((column) => sheetTexts.heads[column]),
+          columns: sheetColumns.map((column) => cooperativeSheetText.heads[column]),
           rows: rows.map((row) => sheetColumns.map((column) => row[column] ?? null)),
         },
       ],
     });
-  const visit = (who: string, path: string, query = "") =>
-    visitBy(signedIn(who), { path, query: new URLSearchParams(query) });
+  const buildRequest = (who: string, path: string, query = "") =>
+    aSignedInRequest(signedInAs(who), { path, query: new URLSearchParams(query) });
   return {
-    written,
-    /** The page on which lists go out and come in. */
-    page: (who: string) => takeSheet(world)(visit(who, "/registry/sheet")),
-    /** The rows below the heads of a list as it is downloaded. */
+    buildWorkbook,
+    /** Opens the download and upload page. */
+    page: (who: string) => uploadSheet(deps)(buildRequest(who, "/registry/sheet")),
+    /** Downloads the spreadsheet and returns its rows without the header. */
     download: async (who: string, query = "") => {
-      const reply = await takeSheet(world)(visit(who, `/registry/sheet.xlsx?${query}`, query));
-      const table = await readTable(Buffer.from(reply.body));
+      const reply = await uploadSheet(deps)(
+        buildRequest(who, `/registry/sheet.xlsx?${query}`, query),
+      );
+      const table = await readSpreadsheet(Buffer.from(reply.body));
       if (table.outcome !== "read") throw new Error(table.outcome);
       const [, ...rows] = table.rows;
-      return rows.map(({ cells }): ListRow =>
+      return rows.map(({ cells }): RegistrySheetRow =>
         Object.fromEntries(
-          sheetColumns.flatMap((column, at) =>
-            cells[at] === undefined ? [] : [[column, cells[at]]],
+          sheetColumns.flatMap((column, index) =>
+            cells[index] === undefined ? [] : [[column, cells[index]]],
           ),
         ),
       );
     },
-    /** Sends a file; answers where it is looked over, or the page that says what is wrong. */
-    send: async (who: string, file: readonly ListRow[] | Uint8Array) => {
-      const bytes = file instanceof Uint8Array ? file : await written(file);
+    /** Uploads a file. Returns the path of its preview, or the page with the errors. */
+    upload: async (who: string, file: readonly RegistrySheetRow[] | Uint8Array) => {
+      const bytes = file instanceof Uint8Array ? file : await buildWorkbook(file);
       const fields = new URLSearchParams();
-      const reply = await takeSheet(world)({
-        ...visit(who, "/registry/sheet"),
+      const reply = await uploadSheet(deps)({
+        ...buildRequest(who, "/registry/sheet"),
         method: "POST",
-        uploaded: () => Promise.resolve({ outcome: "read", bytes, fields }),
+        readUpload: () => Promise.resolve({ outcome: "read", bytes, fields }),
       });
       return {
         path: reply.headers?.["location"] ?? "",
@@ -63,10 +67,10 @@ export const listsOf = (stored: Omit<World, "makeWorkbook" | "readTable">) => {
         page: String(reply.body),
       };
     },
-    /** Looks a list over, or writes it when a reason is given. */
-    look: async (who: string, path: string, reason?: string) => {
-      const reply = await writeSheet(world)({
-        ...visit(who, path),
+    /** Previews an uploaded sheet, or commits it when `reason` is given. */
+    review: async (who: string, path: string, reason?: string) => {
+      const reply = await commitSheet(deps)({
+        ...buildRequest(who, path),
         params: { sheet: path.split("/").at(-1) ?? "" },
         ...(reason !== undefined && { method: "POST", form: new URLSearchParams({ reason }) }),
       });

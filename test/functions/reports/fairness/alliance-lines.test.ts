@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { allianceLines } from "../../../../functions/reports/fairness/provinces.rules.ts";
+import { resolveAllianceLineages } from "../../../../functions/reports/fairness/provinces.rules.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 
 const { organisations } = RegistryFile.parse(
@@ -9,23 +9,23 @@ const { organisations } = RegistryFile.parse(
   ),
 );
 const alliances = organisations.filter(({ kind }) => kind === "provincial-alliance");
-const before = allianceLines(alliances, "2025-06-30");
-const after = allianceLines(alliances, "2025-07-01");
+const before = resolveAllianceLineages(alliances, "2025-06-30");
+const after = resolveAllianceLineages(alliances, "2025-07-01");
 const lineOf = (province: string) => after.lines.find((line) => line.province === province);
 
-describe("the provinces of the registry", () => {
-  it("are 63 until 30/6/2025 and 34 from the next day", () => {
+describe("provincial alliances across the 2025 merger", () => {
+  it("number 63 until 30 June 2025 and 34 from the next day", () => {
     expect(before.lines).toHaveLength(63);
     expect(after.lines).toHaveLength(34);
     expect(before.lines.every(({ joined }) => joined.length === 0)).toBe(true);
   });
 
-  it("all have become one of the 34", () => {
-    const become = alliances.map(({ id }) => after.become(id));
+  it("each map to one of the 34 successors", () => {
+    const become = alliances.map(({ id }) => after.currentIdOf(id));
     expect(new Set(become)).toEqual(new Set(after.lines.map(({ id }) => id)));
   });
 
-  it("tell what they took in", () => {
+  it("list the provinces they absorbed", () => {
     expect(lineOf("Lâm Đồng")?.joined).toEqual(["Bình Thuận", "Đắk Nông"]);
     expect(lineOf("Gia Lai")?.joined).toEqual(["Bình Định"]);
     expect(lineOf("Quảng Ngãi")?.joined).toEqual(["Kon Tum"]);
@@ -40,16 +40,16 @@ describe("the provinces of the registry", () => {
     ["Bình Định", 2025, "Gia Lai"],
     ["Đắk Nông", 2022, "Lâm Đồng"],
     ["Cao Bằng", 2022, "Cao Bằng"],
-  ])("are found from %s in %i", (province, year, today) => {
+  ])("resolve from the province name %s in %i", (province, year, today) => {
     expect(after.ofProvince(province, year)).toBe(lineOf(today)?.id);
   });
 
-  it("know nothing of a province that never was, nor of an alliance that is none", () => {
+  it("resolve to nothing for an unknown province or a non-alliance id", () => {
     expect(after.ofProvince("Sài Gòn", 2022)).toBeUndefined();
-    expect(after.become("htx-po-ko")).toBeUndefined();
+    expect(after.currentIdOf("htx-po-ko")).toBeUndefined();
   });
 
-  it("end where somebody wrote a circle into the registry", () => {
+  it("resolve to nothing when predecessors form a cycle", () => {
     const [one, two] = ["one", "two"].map((id) => ({
       id,
       kind: "provincial-alliance" as const,
@@ -60,6 +60,6 @@ describe("the provinces of the registry", () => {
       until: "2001-01-01",
       predecessors: [id === "one" ? "two" : "one"],
     }));
-    expect(allianceLines([one!, two!], "2022-01-01").become("one")).toBeUndefined();
+    expect(resolveAllianceLineages([one!, two!], "2022-01-01").currentIdOf("one")).toBeUndefined();
   });
 });

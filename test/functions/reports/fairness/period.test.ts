@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
-  periodQuery,
-  readPeriod,
-  yearsOf,
+  fairnessPeriodQuery,
+  parseFairnessPeriod,
+  yearsInPeriod,
 } from "../../../../functions/reports/fairness/period.rules.ts";
 
-const read = (query: string) => readPeriod(new URLSearchParams(query), 2026);
+const read = (query: string) => parseFairnessPeriod(new URLSearchParams(query), 2026);
 
 describe("the period of a report", () => {
   it.each([
@@ -16,14 +16,14 @@ describe("the period of a report", () => {
     ["to=2016", { from: 2015, to: 2016, shortened: false }],
     ["from=1066&to=9999", { from: 2022, to: 2026 }],
     ["from=__proto__&to=2024.5&award=constructor", { from: 2022, to: 2026, award: "FLAG_VCA" }],
-  ])("%j", (query, period) => {
+  ])("parses %j", (query, period) => {
     expect(read(query)).toMatchObject(period);
   });
 
-  it("is about all awards when that is chosen, and its address says the same again", () => {
+  it("covers all awards when selected, and round-trips through the query string", () => {
     const all = read("award=all&from=2021&to=2022");
     expect(all.award).toBeUndefined();
-    expect(read(periodQuery(all))).toEqual(all);
-    expect(yearsOf(all)).toEqual([2021, 2022]);
+    expect(read(fairnessPeriodQuery(all))).toEqual(all);
+    expect(yearsInPeriod(all)).toEqual([2021, 2022]);
   });
 });

@@ -1,19 +1,25 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { rotation, type Win } from "../../../../functions/reports/fairness/rotation.rules.ts";
+import {
+  computeRotation,
+  type AwardWin,
+} from "../../../../functions/reports/fairness/rotation.rules.ts";
 
-/** `a.b` is: a won in the first year, nobody in the second, b in the third. */
-const winsOf = (years: string, first = 2018): Win[] =>
+/**
+ * Parses winners by year. "a . b" means that a won in the first year, no one in the second and b in
+ * the third.
+ */
+const winsOf = (years: string, first = 2018): AwardWin[] =>
   years
     .split(" ")
     .flatMap((winners, at) =>
       Array.from(winners.replace(".", ""), (member) => ({ year: first + at, member })),
     );
 const years = (text: string, first = 2018) => text.split(" ").map((_, at) => first + at);
-const count = (members: string, wins: string) =>
-  rotation(Array.from(members), years(wins), winsOf(wins));
+const rotationFor = (members: string, wins: string) =>
+  computeRotation(Array.from(members), years(wins), winsOf(wins));
 
-describe("taking turns", () => {
+describe("rotation of awards among members", () => {
   it.each([
     ["one after the other", "abc", "a b c", { count: 2, of: 2, strict: true }],
     ["a second turn in another order", "abc", "a b c c a b", { count: 5, of: 5, strict: true }],
@@ -36,11 +42,11 @@ describe("taking turns", () => {
     ["alone in a cluster", "a", "a a a", { count: 2, of: 2, strict: undefined }],
     ["everyone every year", "ab", "ab ab ab", { count: 2, of: 2, strict: true }],
   ])("%s", (_, members, wins, turns) => {
-    expect(count(members, wins).turns).toEqual(turns);
+    expect(rotationFor(members, wins).turns).toEqual(turns);
   });
 });
 
-describe("rested and running", () => {
+describe("rest periods and winning streaks", () => {
   it.each([
     ["a b c d", { count: 3, of: 3 }, { years: 1, members: ["a", "b", "c", "d"] }],
     ["a a a b", { count: 1, of: 3 }, { years: 3, members: ["a"] }],
@@ -50,11 +56,15 @@ describe("rested and running", () => {
     ["ab ab c", { count: 1, of: 3 }, { years: 2, members: ["a", "b"] }],
     [". .", { count: 0, of: 0 }, { years: 0, members: [] }],
   ])("%s", (wins, rested, longestRun) => {
-    expect(count("abcd", wins)).toMatchObject({ rested, longestRun });
+    expect(rotationFor("abcd", wins)).toMatchObject({ rested, longestRun });
   });
 
-  it("compares with the years before the period and counts none of them", () => {
-    const found = rotation(["a", "b"], [2020], [...winsOf("a", 2019), ...winsOf("ab", 2020)]);
+  it("uses years before the period for comparison without counting them", () => {
+    const found = computeRotation(
+      ["a", "b"],
+      [2020],
+      [...winsOf("a", 2019), ...winsOf("ab", 2020)],
+    );
     expect(found).toMatchObject({ awards: 2, rested: { count: 1, of: 2 } });
     expect(found.rows).toEqual([
       { member: "a", counts: [1] },
@@ -65,7 +75,7 @@ describe("rested and running", () => {
 
 const members = ["a", "b", "c", "d"];
 const period = [2018, 2019, 2020, 2021, 2022];
-const someWins = fc.array(
+const arbitraryWins = fc.array(
   fc.record({
     year: fc.integer({ min: 2014, max: 2023 }),
     member: fc.constantFrom(...members, "stranger"),
@@ -73,34 +83,36 @@ const someWins = fc.array(
   { maxLength: 30 },
 );
 
-describe("whatever happened", () => {
-  it("comes out the same in whatever order it was read", () => {
+describe("for any history of wins", () => {
+  it("the result does not depend on input order", () => {
     fc.assert(
       fc.property(
-        someWins.chain((wins) =>
+        arbitraryWins.chain((wins) =>
           fc.tuple(
             fc.constant(wins),
             fc.shuffledSubarray(wins, { minLength: wins.length, maxLength: wins.length }),
           ),
         ),
         ([wins, shuffled]) => {
-          expect(rotation(members, period, shuffled)).toEqual(rotation(members, period, wins));
+          expect(computeRotation(members, period, shuffled)).toEqual(
+            computeRotation(members, period, wins),
+          );
         },
       ),
     );
   });
 
-  it("adds up, and renaming the members renames the answer", () => {
+  it("the totals are consistent and do not depend on member names", () => {
     fc.assert(
-      fc.property(someWins, (wins) => {
-        const found = rotation(members, period, wins);
+      fc.property(arbitraryWins, (wins) => {
+        const found = computeRotation(members, period, wins);
         const cells = found.rows.flatMap(({ counts }) => counts);
         expect(cells.reduce((sum, one) => sum + one, 0)).toBe(found.awards);
         expect(found.rested.count).toBeLessThanOrEqual(found.rested.of);
         expect(found.rested.of).toBeLessThanOrEqual(found.awards);
         expect(found.turns.count).toBeLessThanOrEqual(found.turns.of);
         expect(found.longestRun.years).toBeLessThanOrEqual(period.length);
-        const renamed = rotation(
+        const renamed = computeRotation(
           members.map((member) => `${member}'`),
           period,
           wins.map(({ year, member }) => ({ year, member: `${member}'` })),

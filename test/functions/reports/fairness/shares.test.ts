@@ -1,14 +1,24 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { awardHistory, standing } from "../../../../schemas/rules/award-history.rules.ts";
-import { provinces } from "../../../../functions/reports/fairness/provinces.rules.ts";
-import { exceeds, percentOf, shares } from "../../../../functions/reports/fairness/shares.rules.ts";
-import { sumsChanged, sumsOf } from "../../../../schemas/rules/fairness-sums.rules.ts";
+import {
+  selectNomineeAwards,
+  classifyNominee,
+} from "../../../../schemas/rules/award-history.rules.ts";
+import { groupProvincesByResult } from "../../../../functions/reports/fairness/provinces.rules.ts";
+import {
+  exceedsShare,
+  toRoundedPercent,
+  computeShares,
+} from "../../../../functions/reports/fairness/shares.rules.ts";
+import {
+  nominationSumDeltas,
+  aggregateNominations,
+} from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { cooperativeShare } from "../../../../schemas/catalogue/fairness-rules.ts";
-import type { Ending, Nominated } from "../../../../schemas/nomination.ts";
+import type { NominationEnding, ReportedNomination } from "../../../../schemas/nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 
-describe("whole percent", () => {
+describe("rounded percentages", () => {
   it.each([
     [0, 0, undefined, undefined],
     [7, 10, 70, false],
@@ -20,21 +30,25 @@ describe("whole percent", () => {
     [1, 201, 0, false],
     [3, 3, 100, true],
   ])("%i of %i is %s, more than 70 %%: %s", (count, of, percent, more) => {
-    expect(percentOf({ count, of })).toBe(percent);
-    expect(exceeds({ count, of }, cooperativeShare)).toBe(more);
+    expect(toRoundedPercent({ count, of })).toBe(percent);
+    expect(exceedsShare({ count, of }, cooperativeShare)).toBe(more);
   });
 });
 
-const someone = fc.record({
+const arbitraryNominee = fc.record({
   firstTime: fc.boolean(),
   cooperative: fc.boolean(),
-  ending: fc.constantFrom<Ending | undefined>(undefined, "decided", "rejected"),
+  ending: fc.constantFrom<NominationEnding | undefined>(undefined, "decided", "rejected"),
   allianceId: fc.constantFrom("lm-kon-tum", "lm-gia-lai"),
 });
 
-type Someone = NonNullable<Nominated["standing"]> & Pick<Nominated, "allianceId" | "ending">;
+type NomineeTraits = NonNullable<ReportedNomination["standing"]> &
+  Pick<ReportedNomination, "allianceId" | "ending">;
 
-const sent = ({ firstTime, cooperative, ending, allianceId }: Someone, at: number): Nominated => ({
+const sent = (
+  { firstTime, cooperative, ending, allianceId }: NomineeTraits,
+  at: number,
+): ReportedNomination => ({
   id: anId("n", at),
   seasonId: "nam-2022",
   award: "FLAG_VCA",
@@ -46,13 +60,13 @@ const sent = ({ firstTime, cooperative, ending, allianceId }: Someone, at: numbe
 });
 
 describe("shares", () => {
-  it("of the chosen and of the others add up to those of all", () => {
+  it("match direct counts of the nominated and the chosen", () => {
     fc.assert(
-      fc.property(fc.array(someone), (all) => {
+      fc.property(fc.array(arbitraryNominee), (all) => {
         const nominated = all.map(sent);
-        const whole = shares(sumsOf(nominated));
+        const whole = computeShares(aggregateNominations(nominated));
         const chosen = nominated.filter(({ ending }) => ending === "decided");
-        const count = (of: readonly Nominated[], what: "cooperative" | "firstTime") => ({
+        const count = (of: readonly ReportedNomination[], what: "cooperative" | "firstTime") => ({
           count: of.filter(({ standing }) => standing?.[what]).length,
           of: of.length,
         });
@@ -66,15 +80,18 @@ describe("shares", () => {
     );
   });
 
-  it("come out the same when sums follow each change, as when all is counted at the end", () => {
+  it("are the same whether totals are updated incrementally or computed once", () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(someone, someone)), (all) => {
+      fc.property(fc.array(fc.tuple(arbitraryNominee, arbitraryNominee)), (all) => {
         const changes = all.flatMap(([before, after], at) => {
           const first = sent(before, at);
-          return [...sumsChanged(undefined, first), ...sumsChanged(first, sent(after, at))];
+          return [
+            ...nominationSumDeltas(undefined, first),
+            ...nominationSumDeltas(first, sent(after, at)),
+          ];
         });
         const end = all.map(([, after], at) => sent(after, at));
-        expect(shares(changes)).toEqual(shares(sumsOf(end)));
+        expect(computeShares(changes)).toEqual(computeShares(aggregateNominations(end)));
       }),
     );
   });
@@ -87,7 +104,7 @@ const award = (year: number, nominee = "HTX Pô Kô", code = "MERIT_BCH") => ({
   year,
 });
 
-describe("the first time", () => {
+describe("first-time status given the award history", () => {
   const unit = { kind: "collective" as const, name: "HTX Pô Kô" };
   const person = { kind: "individual" as const, name: "Y Lan" };
   it.each([
@@ -100,12 +117,12 @@ describe("the first time", () => {
     ["one of the unit, for its person", person, [award(2020)], true],
     ["one of this person, typed otherwise", person, [award(2020, "y lan ", "MEDAL_COOP")], false],
   ])("%s", (_, nominee, awards, first) => {
-    const history = awardHistory(nominee, awards, ["HTX Pô Kô"]);
-    expect(standing(history, 2022, undefined).firstTime).toBe(first);
+    const history = selectNomineeAwards(nominee, awards, ["HTX Pô Kô"]);
+    expect(classifyNominee(history, 2022, undefined).firstTime).toBe(first);
   });
 });
 
-describe("a cooperative", () => {
+describe("cooperative status", () => {
   it.each([
     ["cooperative", true],
     ["cooperative-union", true],
@@ -113,8 +130,8 @@ describe("a cooperative", () => {
     ["provincial-alliance", false],
     ["unit", false],
     ["national-alliance", false],
-  ] as const)("is a %s: %s", (kind, cooperative) => {
-    expect(standing([], 2022, { kind }).cooperative).toBe(cooperative);
+  ] as const)("for kind %s is %s", (kind, cooperative) => {
+    expect(classifyNominee([], 2022, { kind }).cooperative).toBe(cooperative);
   });
 });
 
@@ -122,8 +139,8 @@ describe("provinces", () => {
   const lines = ["a", "b", "c", "d"].map((id) => ({ id, province: id.toUpperCase(), joined: [] }));
   const sent = (member: string | undefined, ended = 1) => ({ member, nominated: 1, ended });
 
-  it("are sorted by what became of them", () => {
-    const found = provinces(
+  it("are grouped into never chosen, never nominated and others", () => {
+    const found = groupProvincesByResult(
       lines,
       [sent("a"), sent("b"), sent("b", 0), sent("c", 0), sent(undefined)],
       [{ member: "a" }],

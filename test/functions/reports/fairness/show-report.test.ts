@@ -1,48 +1,55 @@
 import { read, utils } from "@e965/xlsx";
 import { describe, expect, it } from "vitest";
 import { Forbidden } from "../../../../functions/platform/pure/errors.ts";
-import { fairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
-import { readPeriod } from "../../../../functions/reports/fairness/period.rules.ts";
-import { gatherFairness, showReport } from "../../../../functions/reports/fairness/show-report.ts";
+import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
+import { parseFairnessPeriod } from "../../../../functions/reports/fairness/period.rules.ts";
+import {
+  loadFairnessData,
+  showFairnessReport,
+} from "../../../../functions/reports/fairness/show-report.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
-import { aViewer, aVisit } from "../../../support/a-request.ts";
-import { pageOf } from "../../../support/page-reader.ts";
-import { fairnessWorld } from "./five-years-of-flags.ts";
+import { aViewer, aPageRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { fairnessFixture } from "./five-years-of-flags.ts";
 
-const asked = (
+const requestReport = (
   query = "from=2018&to=2022",
-  more: {
-    readonly world?: ReturnType<typeof fairnessWorld>;
+  options: {
+    readonly deps?: ReturnType<typeof fairnessFixture>;
     readonly role?: RoleName;
     readonly sheet?: boolean;
     readonly language?: Language;
   } = {},
 ) => {
-  const { world = fairnessWorld(), role = "desk", sheet = false, language = "vi" } = more;
+  const { deps = fairnessFixture(), role = "desk", sheet = false, language = "vi" } = options;
   const viewer = aViewer(role);
   const path = `/reports/fairness${sheet ? "/sheet.xlsx" : ""}?${query}`;
-  const visit = aVisit({ path, query: new URLSearchParams(query), language }, viewer);
-  return showReport(world)({ ...visit, viewer });
+  const request = aPageRequest({ path, query: new URLSearchParams(query), language }, viewer);
+  return showFairnessReport(deps)({ ...request, viewer });
 };
-const shown = async (...given: Parameters<typeof asked>) => pageOf(await asked(...given));
+const renderReport = async (...given: Parameters<typeof requestReport>) =>
+  parsePage(await requestReport(...given));
 
-describe("who may read it", () => {
-  it.each<RoleName>(["desk", "administrator", "council-chair", "chairman"])("%s", async (role) => {
-    expect((await asked("", { role })).status).toBe(200);
-  });
-  it.each<RoleName>(["officer", "reviewer", "cluster-voter", "council-member"])(
-    "not: %s",
+describe("access to the fairness report", () => {
+  it.each<RoleName>(["desk", "administrator", "council-chair", "chairman"])(
+    "allows %s",
     async (role) => {
-      await expect(asked("", { role })).rejects.toBeInstanceOf(Forbidden);
-      await expect(asked("", { role, sheet: true })).rejects.toBeInstanceOf(Forbidden);
+      expect((await requestReport("", { role })).status).toBe(200);
+    },
+  );
+  it.each<RoleName>(["officer", "reviewer", "cluster-voter", "council-member"])(
+    "forbids %s",
+    async (role) => {
+      await expect(requestReport("", { role })).rejects.toBeInstanceOf(Forbidden);
+      await expect(requestReport("", { role, sheet: true })).rejects.toBeInstanceOf(Forbidden);
     },
   );
 });
 
-describe("the report of five years", () => {
-  it("shows how flags went round in a cluster, and what that says", async () => {
-    const { text, html } = await shown();
+describe("a five-year report", () => {
+  it("shows how flags rotated within a cluster, with a summary", async () => {
+    const { text, html } = await renderReport();
     expect(text).toContain("Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên");
     expect(text).toContain(
       "4 trên 5 khen thưởng về tỉnh không có khen thưởng nào trong 3 năm trước đó.",
@@ -52,48 +59,48 @@ describe("the report of five years", () => {
     expect(html).toMatch(/<th scope="row">Gia Lai<\/th><td>0<\/td><td><strong class="won">1</);
   });
 
-  it("lays votes beside scores and tells no number of votes", async () => {
-    const { text, links } = await shown();
+  it("compares vote ranks with score ranks without revealing vote counts", async () => {
+    const { text, links } = await renderReport();
     expect(text).toContain(
       "Trong 6 cặp có điểm khác nhau, 3 cặp người điểm thấp hơn lại được nhiều phiếu hơn, 0 cặp bằng phiếu.",
     );
     expect(links.map(({ href }) => href)).toContain("/sessions/s-0000000000000001");
-    const row = /HTX Nam Yang.*?<\/tr>/su.exec((await shown()).html)?.[0] ?? "";
+    const row = /HTX Nam Yang.*?<\/tr>/su.exec((await renderReport()).html)?.[0] ?? "";
     expect(row.match(/class="number">(\d+)/g)).toEqual(
       [97, 1, 3, 2].map((figure) => `class="number">${figure}`),
     );
   });
 
-  it("counts the first time and cooperatives, with the source of the 70 %", async () => {
-    const { text } = await shown();
+  it("counts first-time nominees and cooperatives, and cites the source of the 70 % threshold", async () => {
+    const { text } = await renderReport();
     expect(text).toMatch(/Lần đầu được đề nghị – Trong hồ sơ đã nộp\s*3 trên 6\s*50 %/);
     expect(text).toMatch(/Lần đầu được đề nghị – Trong hồ sơ được khen\s*0 trên 2\s*0 %/);
     expect(text).toContain("2 trên 2 khen thưởng là của hợp tác xã: trên 70 %");
     expect(text).toContain("(chiếm trên 70% là khen thưởng cho các hợp tác xã)");
     expect(text).toContain("Mức ấy nói về mọi danh hiệu cộng lại");
-    expect((await shown("from=2018&to=2022&award=all")).text).not.toContain("Mức ấy nói về");
+    expect((await renderReport("from=2018&to=2022&award=all")).text).not.toContain("Mức ấy nói về");
   });
 
-  it("names provinces that never win and those that never take part", async () => {
-    const { headings, text } = await shown();
+  it("lists provinces that never won and those that never took part", async () => {
+    const { headings, text } = await renderReport();
     expect(headings).toContain("Nơi chưa được chọn");
     expect(text).toContain("1 tỉnh có hồ sơ đã xét xong nhưng chưa được khen");
     expect(text).toMatch(/Đắk Nông\s*2\s*2\s*0/);
-    // Cao Bằng's dossier is still on its way: neither never chosen nor absent.
+    // Cao Bằng's dossier is still in progress, so it belongs to neither group.
     expect(text).toContain("56 tỉnh không nộp hồ sơ nào và không có khen thưởng");
     expect(text).toContain("1 khen thưởng thuộc đơn vị không gắn với tỉnh nào");
   });
 
-  it("counts merged provinces for the new ones when the period reaches past 1/7/2025", async () => {
-    const world = fairnessWorld("2026-11-22T03:00:00.000Z");
-    const { text, html } = await shown("from=2018&to=2026", { world });
+  it("counts merged provinces under their successors when the period extends past 1 July 2025", async () => {
+    const deps = fairnessFixture("2026-11-22T03:00:00.000Z");
+    const { text, html } = await renderReport("from=2018&to=2026", { deps });
     expect(text).toContain("Tên tỉnh, thành phố lấy theo ngày 22/11/2026");
     expect(html).toMatch(/Quảng Ngãi<span class="facts">gồm cả Kon Tum/);
     expect(text).toContain("0 tỉnh có hồ sơ đã xét xong nhưng chưa được khen");
   });
 
-  it("gives every chart a name, and has no style or script in its markup", async () => {
-    const { html } = await shown();
+  it("labels every chart and uses no inline style or script", async () => {
+    const { html } = await renderReport();
     const charts = html.match(/<svg class="(bar-chart|two-places)"[^>]*>/g) ?? [];
     expect(charts.length).toBeGreaterThan(10);
     expect(charts.filter((chart) => !/role="img" aria-label="[^"]{3,}"/.test(chart))).toEqual([]);
@@ -101,27 +108,27 @@ describe("the report of five years", () => {
     expect(html).not.toContain('href="https://example.com"');
   });
 
-  it("prints what a report of 2021 printed, and adds it up as that report does", async () => {
-    expect((await shown()).text).toMatch(/Cộng\s*134\s*659\s*793/);
-    expect((await shown("from=2022&to=2022")).text).not.toContain("793");
+  it("quotes the published 2021 figures and their totals", async () => {
+    expect((await renderReport()).text).toMatch(/Cộng\s*134\s*659\s*793/);
+    expect((await renderReport("from=2022&to=2022")).text).not.toContain("793");
   });
 
-  it("says the same in English", async () => {
-    const { text } = await shown("from=2018&to=2022", { language: "en" });
+  it("renders in English", async () => {
+    const { text } = await renderReport("from=2018&to=2022", { language: "en" });
     expect(text).toContain("4 of 5 awards went to a province without any in the 3 years before.");
   });
 });
 
-describe("little to count", () => {
-  it("reads well where there is nothing", async () => {
-    const { text, statuses } = await shown("from=2016&to=2017");
+describe("sparse data", () => {
+  it("renders a period without data", async () => {
+    const { text, statuses } = await renderReport("from=2016&to=2017");
     expect(statuses.join(" ")).toContain("Giai đoạn này chưa có gì để đếm");
     expect(text).toContain("0 hồ sơ đã nộp và 0 khen thưởng đã ghi");
     expect(text).not.toMatch(/NaN|undefined|null/);
   });
 
-  it("reads well where there are awards of old and no dossiers", async () => {
-    const { text } = await shown("from=2018&to=2019");
+  it("renders a period with historical awards but no dossiers", async () => {
+    const { text } = await renderReport("from=2018&to=2019");
     expect(text).toContain("Chưa có hồ sơ nào được nộp trong giai đoạn này.");
     expect(text).toContain("Chưa đủ năm để nói có theo lượt hay không.");
     expect(text).toContain("Chưa có phiên nào đã công bố");
@@ -133,8 +140,8 @@ describe("little to count", () => {
     "from=2022&from=2018&to=&award=FLAG_VCA%20",
     "from=-1&to=1e3&award=__proto__",
     "=&&&from",
-  ])("takes %j for no choice at all", async (query) => {
-    const { status, labelled, html } = await shown(query);
+  ])("falls back to the defaults for %j", async (query) => {
+    const { status, labelled, html } = await renderReport(query);
     expect(status).toBe(200);
     expect(labelled("Danh hiệu")?.querySelector("[selected]")?.getAttribute("value")).toBe(
       "FLAG_VCA",
@@ -143,9 +150,9 @@ describe("little to count", () => {
   });
 });
 
-describe("the sheet", () => {
-  it("has every table, with Vietnamese letters, figures as figures and no formula", async () => {
-    const reply = await asked("from=2018&to=2022", { sheet: true });
+describe("the spreadsheet export", () => {
+  it("contains every table, with Vietnamese text, numeric cells and no formulas", async () => {
+    const reply = await requestReport("from=2018&to=2022", { sheet: true });
     expect(reply.headers?.["content-disposition"]).toBe(
       "attachment; filename*=UTF-8''bao-cao-cong-bang-2018-2022.xlsx",
     );
@@ -180,13 +187,13 @@ describe("the sheet", () => {
   });
 });
 
-it("counts the seasons of its years only, and comes out the same in any order", async () => {
-  const world = fairnessWorld();
-  const period = readPeriod(new URLSearchParams("from=2022&to=2022"), 2022);
-  const { nominated } = await gatherFairness(world)(period);
+it("counts only seasons in the period, regardless of input order", async () => {
+  const deps = fairnessFixture();
+  const period = parseFairnessPeriod(new URLSearchParams("from=2022&to=2022"), 2022);
+  const { nominated } = await loadFairnessData(deps)(period);
   expect(new Set(nominated.map(({ seasonId }) => seasonId))).toEqual(new Set(["co-2022"]));
-  const material = await gatherFairness(world)({ ...period, from: 2018 });
-  const turned = {
+  const material = await loadFairnessData(deps)({ ...period, from: 2018 });
+  const reversed = {
     ...material,
     alliances: material.alliances.toReversed(),
     clusters: material.clusters.toReversed(),
@@ -194,5 +201,5 @@ it("counts the seasons of its years only, and comes out the same in any order", 
     awards: material.awards.toReversed(),
     compared: material.compared.toReversed(),
   };
-  expect(fairnessReport(turned)).toEqual(fairnessReport(material));
+  expect(buildFairnessReport(reversed)).toEqual(buildFairnessReport(material));
 });

@@ -3,49 +3,51 @@ import { strFromU8, unzipSync } from "fflate";
 import { writeDocument } from "../../../../functions/adapters/office/write-document.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { showResults } from "../../../../functions/reports/results/show-results.ts";
-import { divisionOf2021 } from "../../../../infra/local/season/clusters.ts";
-import { type Planned, planSeason } from "../../../../infra/local/season/plan-season.ts";
-import { seasonRegistry } from "../../../../infra/local/season/season-registry.ts";
-import { grantedFigures } from "../../../../schemas/catalogue/granted-figures.ts";
+import { loadGroupsOf2021 } from "../../../../infra/local/season/clusters.ts";
+import { type PlannedNomination, planSeason } from "../../../../infra/local/season/plan-season.ts";
+import { buildSeasonRegistry } from "../../../../infra/local/season/season-registry.ts";
+import { publishedAwardCounts } from "../../../../schemas/catalogue/granted-figures.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
-import { aViewer, visitBy } from "../../../support/a-request.ts";
+import { aViewer, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { type StoredWorld, storedWorld } from "../../../support/stored-fixture.ts";
+import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
 
-const division = divisionOf2021("2021-04-05");
-const plan = planSeason(grantedFigures[0]!.granted, division);
+const division = loadGroupsOf2021("2021-04-05");
+const plan = planSeason(publishedAwardCounts[0]!.granted, division);
 
-/** A registry as it was in 2021, with those who were honoured in its first half and a round for single deeds. */
-export const worldOf2021 = async (): Promise<StoredWorld> => {
+/**
+ * Builds stored deps with the 2021 registry, the awardees of its first half and an ad hoc season.
+ */
+export const fixtureFor2021 = async (): Promise<StoredFixture> => {
   const known = RegistryFile.parse(
     JSON.parse(
       readFileSync(new URL("../../../../schemas/data/registry.json", import.meta.url), "utf8"),
     ),
   );
-  const own = RegistryFile.parse(seasonRegistry(plan, division));
+  const own = RegistryFile.parse(buildSeasonRegistry(plan, division));
   const [round] = own.seasons;
   const adHoc = { ...round!, id: "dot-xuat", name: "Phòng, chống dịch", kind: "ad-hoc" as const };
-  const world = await storedWorld({
+  const deps = await storedFixture({
     ...own,
     campaigns: known.campaigns,
     organisations: [...known.organisations, ...own.organisations],
     seasons: [...own.seasons, { ...adHoc, awards: ["MERIT_CHAIR"] }],
   });
-  world.setNow("2021-06-18T02:00:00.000Z");
-  return world;
+  deps.setNow("2021-06-18T02:00:00.000Z");
+  return deps;
 };
 
-/** All who were honoured in that half year. */
+/** All awardees of the first half of 2021. */
 export const { nominations } = plan;
 
-/** Gives a decision on these its number on a day, as the step does that issues it. */
+/** Saves a decision for the awardees and numbers it on `date`, as the issuing step does. */
 export const grant = async (
-  world: StoredWorld,
-  honoured: readonly Planned[],
-  { date, ...more }: Pick<Decision, "id"> & { readonly date: string } & Partial<Decision>,
+  deps: StoredFixture,
+  honoured: readonly PlannedNomination[],
+  { date, ...overrides }: Pick<Decision, "id"> & { readonly date: string } & Partial<Decision>,
 ): Promise<Decision> => {
   const [first] = honoured;
   const decision: Decision = {
@@ -54,35 +56,35 @@ export const grant = async (
     year: 2021,
     state: "approved",
     resumed: true,
-    openedAt: world.clock.now(),
+    openedAt: deps.clock.now(),
     version: 0,
-    awardees: honoured.map(({ house, name, person }, at) => ({
+    awardees: honoured.map(({ nominator, name, person }, at) => ({
       nominationId: anId("n", at + 1),
-      nominee: { kind: person ? "individual" : "collective", name, organisationId: house.id },
-      organisationName: house.name,
-      province: house.province,
+      nominee: { kind: person ? "individual" : "collective", name, organisationId: nominator.id },
+      organisationName: nominator.name,
+      province: nominator.province,
     })),
-    ...more,
+    ...overrides,
   };
-  return world.decisions.number(await world.decisions.save(decision), date);
+  return deps.decisions.assignNumber(await deps.decisions.save(decision), date);
 };
 
-/** One decision for each award of a round, however long its list. */
-export const grantAll = async (world: StoredWorld, date: string): Promise<void> => {
+/** Issues one decision per season and award, whatever the number of awardees. */
+export const grantAll = async (deps: StoredFixture, date: string): Promise<void> => {
   const lists = Map.groupBy(nominations, ({ roundId, award }) => `${roundId} ${award}`);
   for (const [at, honoured] of [...lists.values()].entries())
-    await grant(world, honoured, { id: anId("d", at + 1), date });
+    await grant(deps, honoured, { id: anId("d", at + 1), date });
 };
 
-/** What somebody gets who asks for the report, or a file of it. */
-export const asked = (
-  world: StoredWorld,
+/** Requests the results report, or one of its files, in a given role. */
+export const requestResults = (
+  deps: StoredFixture,
   query: string,
-  more: { readonly file?: string; readonly role?: RoleName; readonly language?: Language } = {},
+  options: { readonly file?: string; readonly role?: RoleName; readonly language?: Language } = {},
 ) => {
-  const { file, role = "desk", language = "vi" } = more;
-  return showResults({ ...world, makeDocument: writeDocument, makeWorkbook: writeWorkbook })(
-    visitBy(aViewer(role), {
+  const { file, role = "desk", language = "vi" } = options;
+  return showResults({ ...deps, makeDocument: writeDocument, makeWorkbook: writeWorkbook })(
+    aSignedInRequest(aViewer(role), {
       query: new URLSearchParams(query),
       language,
       params: file === undefined ? {} : { file },
@@ -90,12 +92,12 @@ export const asked = (
   );
 };
 
-/** The paragraphs of the Word file, those in tables too. */
-export const paragraphs = async (world: StoredWorld, query: string): Promise<string[]> => {
-  const { body } = await asked(world, query, { file: "report.docx" });
+/** Returns the paragraphs of the Word export, including those in tables. */
+export const readDocxParagraphs = async (deps: StoredFixture, query: string): Promise<string[]> => {
+  const { body } = await requestResults(deps, query, { file: "report.docx" });
   if (typeof body === "string") throw new Error("no file");
   const text = strFromU8(unzipSync(body)["word/document.xml"]!);
   return [...text.matchAll(/<w:p>.*?<\/w:p>/gsu)].map(([paragraph]) =>
-    [...paragraph.matchAll(/<w:t [^>]*>([^<]*)</gu)].map(([, said]) => said).join(""),
+    [...paragraph.matchAll(/<w:t [^>]*>([^<]*)</gu)].map(([, runText]) => runText).join(""),
   );
 };

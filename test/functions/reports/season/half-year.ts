@@ -1,14 +1,14 @@
-import { divisionOf2021 } from "../../../../infra/local/season/clusters.ts";
-import { planSeason, type Planned } from "../../../../infra/local/season/plan-season.ts";
-import { dayOf } from "../../../../schemas/values/dates.ts";
+import { loadGroupsOf2021 } from "../../../../infra/local/season/clusters.ts";
+import { planSeason, type PlannedNomination } from "../../../../infra/local/season/plan-season.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { isWorkingDay } from "../../../../schemas/values/working-days.ts";
-import type { Past } from "../../../../functions/reports/season/forecast.rules.ts";
-import { grantedFigures } from "../../../../schemas/catalogue/granted-figures.ts";
-import { stageOf, type StageName } from "../../../../schemas/catalogue/stages.ts";
+import type { StageHistory } from "../../../../functions/reports/season/forecast.rules.ts";
+import { publishedAwardCounts } from "../../../../schemas/catalogue/granted-figures.ts";
+import { getStageRule, type StageName } from "../../../../schemas/catalogue/stages.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import type { Waiting } from "../../../../schemas/stage.ts";
+import type { WaitingCount } from "../../../../schemas/stage.ts";
 
-/** A wait of a nomination, by the numbers of working days. */
+/** One nomination's wait at one stage. Days are indexes into `workingDays`. */
 type Wait = {
   readonly awaited: StageName;
   readonly placeId: string;
@@ -22,38 +22,38 @@ const national = "lien-minh-htx-viet-nam";
 
 /** The working days of 2021. */
 const workingDays: readonly LocalDate[] = Array.from({ length: 365 }, (_, at) =>
-  dayOf(new Date(Date.UTC(2021, 0, 1 + at, 5)).toISOString()),
+  toLocalDate(new Date(Date.UTC(2021, 0, 1 + at, 5)).toISOString()),
 ).filter(isWorkingDay);
 
 /**
- * The 793 nominations of the first half of 2021 with invented times, since the source has none. Every place has habits
- * of its own: it sits down on some days, more often or less, takes so many dossiers, the oldest first, and some are
- * away for weeks.
+ * Simulates the 793 nominations of the first half of 2021, since the source gives no timings. Each
+ * office has its own working frequency and batch size and takes the oldest dossiers first. Some are
+ * absent for weeks.
  */
-export const halfYear = (seed: number) => {
-  const chance = randomOf(seed);
-  const oneOf = <Thing>(things: readonly Thing[]): Thing =>
-    things[Math.floor(chance() * things.length)]!;
-  const division = divisionOf2021("2021-04-05");
-  const plan = planSeason(grantedFigures[0]!.granted, division);
+export const simulateHalfYear = (seed: number) => {
+  const random = seededRandom(seed);
+  const oneOf = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
+  const division = loadGroupsOf2021("2021-04-05");
+  const plan = planSeason(publishedAwardCounts[0]!.granted, division);
   const alliances = new Map(
     division.clusters.flatMap(({ members }) => members).map(({ province, id }) => [province, id]),
   );
   const waits: Wait[] = [];
   const last = 118; // The end of June.
 
-  const routeOf = ({ house, award }: Planned): StageName[] => [
-    ...(house.kind === "cooperative" ? (["province-review"] as const) : []),
-    ...(award === "FLAG_VCA" && house.kind !== "unit" ? (["cluster-vote"] as const) : []),
+  const routeOf = ({ nominator, award }: PlannedNomination): StageName[] => [
+    ...(nominator.kind === "cooperative" ? (["province-review"] as const) : []),
+    ...(award === "FLAG_VCA" && nominator.kind !== "unit" ? (["cluster-vote"] as const) : []),
     "appraisal",
     "council-vote",
     "decision",
   ];
   let queue = plan.nominations.map((one) => ({
     route: routeOf(one),
-    allianceId: one.house.kind === "unit" ? national : (alliances.get(one.house.province) ?? ""),
+    allianceId:
+      one.nominator.kind === "unit" ? national : (alliances.get(one.nominator.province) ?? ""),
     at: 0,
-    opened: Math.floor(chance() * 105),
+    opened: Math.floor(random() * 105),
   }));
 
   const rhythms = new Map<string, { every: number; takes: number; away: number }>();
@@ -63,7 +63,7 @@ export const halfYear = (seed: number) => {
     const known = rhythms.get(key) ?? {
       every: oneOf(isNational ? [2, 4, 6, 8] : [1, 1, 2, 2, 3, 4, 6, 8]),
       takes: isNational ? 200 : oneOf([1, 3, 10]),
-      away: chance() < 0.15 ? Math.floor(chance() * last) : -100,
+      away: random() < 0.15 ? Math.floor(random() * last) : -100,
     };
     rhythms.set(key, known);
     return known;
@@ -81,11 +81,11 @@ export const halfYear = (seed: number) => {
     for (const [key, waiting] of here) {
       const [stage, placeId] = key.split(" ") as [StageName, string];
       const { every, takes, away } = rhythmOf(stage, placeId);
-      if (chance() * every >= 1 || (day >= away && day < away + 12)) continue;
+      if (random() * every >= 1 || (day >= away && day < away + 12)) continue;
       const taken = waiting.toSorted((one, two) => one.opened - two.opened).slice(0, takes);
       for (const one of taken) {
         const { opened, allianceId } = one;
-        const due = opened + stageOf(stage).workingDays;
+        const due = opened + getStageRule(stage).workingDays;
         waits.push({ awaited: stage, placeId, allianceId, opened, due, answered: day });
         [one.at, one.opened] = [one.at + 1, day];
       }
@@ -93,11 +93,11 @@ export const halfYear = (seed: number) => {
     queue = queue.filter(({ route, at }) => at < route.length);
   }
 
-  /** What was known on a day, and what became of it. */
+  /** Returns the history known on a day, and the open waits with their eventual outcomes. */
   const knownOn = (day: number) => {
     const past = waits
       .filter(({ answered }) => answered <= day)
-      .map(({ awaited: stage, allianceId, due, answered }): Past => ({
+      .map(({ awaited: stage, allianceId, due, answered }): StageHistory => ({
         stage,
         allianceId,
         advanced: 1,
@@ -110,7 +110,7 @@ export const halfYear = (seed: number) => {
     return {
       past,
       today: workingDays[day]!,
-      waiting: open.map((one): Waiting & { readonly late: boolean } => ({
+      waiting: open.map((one): WaitingCount & { readonly late: boolean } => ({
         seasonId: "2021",
         awaited: one.awaited,
         placeId: one.placeId,
@@ -121,12 +121,12 @@ export const halfYear = (seed: number) => {
       })),
     };
   };
-  /** All of it but its last third. */
+  /** Hides the last third of the period. */
   return knownOn(Math.floor((last * 2) / 3));
 };
 
-/** Mulberry32: the same numbers for the same seed. */
-const randomOf = (seed: number) => {
+/** Mulberry32, a seeded pseudo-random number generator. */
+const seededRandom = (seed: number) => {
   let state = seed;
   return () => {
     state = (state + 0x6d2b79f5) | 0;

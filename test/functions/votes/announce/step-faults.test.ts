@@ -1,77 +1,81 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { healNomination } from "../../../../functions/desk/heal-nomination.ts";
+import { reconcileNomination } from "../../../../functions/desk/heal-nomination.ts";
 import { announceResult } from "../../../../functions/votes/announce/announce-result.ts";
 import { tallySession } from "../../../../functions/votes/count/tally-session.ts";
 import { inviteVoters } from "../../../../functions/votes/open/invite-voters.ts";
-import { linkVisit } from "../../../support/a-request.ts";
+import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/faulty.ts";
-import { agreeTo, voteWorld } from "../vote-fixture.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
-let last = 0;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+let lastSessionNumber = 0;
 
-// A world for each step: opening a session looks at all that a season had before.
+// A new fixture per test, because opening a session reads all earlier sessions of the season.
 beforeEach(async () => {
-  // Places enough for all that are ever nominated here.
-  world = await voteWorld({ flagsPerCluster: 900 });
+  // Enough places for every nominee created here.
+  deps = await voteFixture({ flagsPerCluster: 900 });
 });
-afterEach(() => world.close());
+afterEach(() => deps.close());
 
 const input = (number: number) => ({ sessionId: anId("s", number), round: 1 });
 
-/** A session over two nominees of its own, from Kon Tum and Gia Lai. */
-const opened = async () => {
-  world.setNow("2022-10-10T01:00:00.000Z");
-  last += 1;
-  const ids = [2 * last, 2 * last + 1] as const;
-  await world.nominate(ids[0], "kon-tum");
-  await world.nominate(ids[1], "gia-lai");
-  const { outcome } = await world.open(last, { nominations: ids.map((id) => anId("n", id)) });
+/** Opens a session with two new nominees, from Kon Tum and Gia Lai. */
+const openNextSession = async () => {
+  deps.setNow("2022-10-10T01:00:00.000Z");
+  lastSessionNumber += 1;
+  const ids = [2 * lastSessionNumber, 2 * lastSessionNumber + 1] as const;
+  await deps.nominate(ids[0], "kon-tum");
+  await deps.nominate(ids[1], "gia-lai");
+  const { outcome } = await deps.open(lastSessionNumber, {
+    nominations: ids.map((id) => anId("n", id)),
+  });
   expect(outcome).toBe("opened");
-  return last;
+  return lastSessionNumber;
 };
 
-const invited = async () => {
-  const number = await opened();
-  await world.steps.invite({ ...input(number), taskToken: `first of ${number}` });
+const openAndInvite = async () => {
+  const number = await openNextSession();
+  await deps.steps.invite({ ...input(number), taskToken: `first of ${number}` });
   return number;
 };
 
-/** Four of five have voted: Gia Lai's nominee has all who may, Kon Tum's is one vote short. */
-const voted = async () => {
-  const number = await invited();
+/**
+ * Casts four of five ballots: Gia Lai's nominee gets all of them, and Kon Tum's is one vote short.
+ */
+const openAndVote = async () => {
+  const number = await openAndInvite();
   const [konTum, giaLai] = [2 * number, 2 * number + 1];
   for (const voter of ["an-dak-lak", "an-dak-nong"])
-    expect((await world.cast(voter, agreeTo(konTum, giaLai))).status).toBe(303);
+    expect((await deps.cast(voter, agreeTo(konTum, giaLai))).status).toBe(303);
   const against = { ...agreeTo(giaLai), [`choice-${anId("n", konTum)}`]: "disagree" };
-  expect((await world.cast("an-lam-dong", against)).status).toBe(303);
-  expect((await world.cast("an-kon-tum", agreeTo(giaLai))).status).toBe(303);
-  world.setNow("2022-10-16T10:00:00.000Z");
+  expect((await deps.cast("an-lam-dong", against)).status).toBe(303);
+  expect((await deps.cast("an-kon-tum", agreeTo(giaLai))).status).toBe(303);
+  deps.setNow("2022-10-16T10:00:00.000Z");
   return number;
 };
 
-const counted = async () => {
-  const number = await voted();
-  await world.steps.tally(input(number));
+const openAndCount = async () => {
+  const number = await openAndVote();
+  await deps.steps.tally(input(number));
   return number;
 };
 
-describe("a step of a session, whatever call fails once, before or after its work", () => {
-  it("invites everybody to one box under one key, by links that work", async () => {
+describe("session steps, when any one call fails before or after taking effect", () => {
+  it("invite every member to one ballot box, under one key, with working links", async () => {
     const faults = await withEveryFault(
-      world,
-      opened,
+      deps,
+      openNextSession,
       (faulty, number) =>
         inviteVoters(faulty)({ ...input(number), taskToken: `newest of ${number}` }),
       async (number) => {
-        const session = await world.session(number);
+        const session = await deps.loadSession(number);
         expect(session.keys).toHaveLength(1);
         expect(session.taskToken).toBe(`newest of ${number}`);
-        const box = await world.ballotBoxes.find(session.id, 1);
+        const box = await deps.ballotBoxes.find(session.id, 1);
         expect(box).toMatchObject({ state: "open", members: 5, cast: 0 });
         for (const { personId } of session.electorate) {
-          const { status } = await world.vote(linkVisit(world.ballotToken(personId)));
+          const { status } = await deps.ballotRoute(aBallotRequest(deps.ballotToken(personId)));
           expect(status).toBe(200);
         }
       },
@@ -79,13 +83,13 @@ describe("a step of a session, whatever call fails once, before or after its wor
     expect(faults).toBeGreaterThan(20);
   }, 300_000);
 
-  it("counts to one result, which a recount and a repeat leave as it is", async () => {
+  it("produce one result that a repeated tally does not change", async () => {
     const faults = await withEveryFault(
-      world,
-      voted,
+      deps,
+      openAndVote,
       (faulty, number) => tallySession(faulty)(input(number)),
       async (number) => {
-        const session = await world.session(number);
+        const session = await deps.loadSession(number);
         expect(session).toMatchObject({ state: "counted", round: 1 });
         expect(session.results).toHaveLength(1);
         expect(session.results[0]).toMatchObject({
@@ -95,32 +99,32 @@ describe("a step of a session, whatever call fails once, before or after its wor
             { outcome: "chosen", agree: 4 },
           ],
         });
-        expect(await world.steps.tally(input(number))).toEqual({ outcome: "final" });
-        expect(await world.session(number)).toEqual(session);
+        expect(await deps.steps.tally(input(number))).toEqual({ outcome: "final" });
+        expect(await deps.loadSession(number)).toEqual(session);
       },
     );
     expect(faults).toBeGreaterThan(12);
   }, 300_000);
 
-  it("gives every nomination its result once", async () => {
+  it("record each nomination's result once", async () => {
     const faults = await withEveryFault(
-      world,
-      counted,
+      deps,
+      openAndCount,
       (faulty, number) => announceResult(faulty)({ sessionId: anId("s", number) }),
       async (number) => {
-        expect(await world.session(number)).toMatchObject({ state: "announced" });
+        expect(await deps.loadSession(number)).toMatchObject({ state: "announced" });
         for (const [id, kind] of [
           [2 * number, "not-chosen"],
           [2 * number + 1, "voted"],
         ] as const) {
-          const { nominations } = world;
-          const events = await nominations.events(anId("n", id));
-          expect(events.map((one) => one.kind)).toEqual([kind]);
-          // What could not be passed on is passed on by the sweep.
+          const { nominations } = deps;
+          const events = await nominations.listEvents(anId("n", id));
+          expect(events.map((event) => event.kind)).toEqual([kind]);
+          // The recovery sweep delivers any result that the step could not.
           const nomination = (await nominations.find(anId("n", id)))!;
-          const stage = await nominations.stage(nomination.id, nomination.visit);
-          await healNomination(world)({ nomination, stage, gaveUp: true });
-          expect(world.resumed.map(({ token }) => token)).toContain(`token of ${nomination.id}`);
+          const stage = await nominations.findStage(nomination.id, nomination.visit);
+          await reconcileNomination(deps)({ nomination, stage, hasFailed: true });
+          expect(deps.resumed.map(({ token }) => token)).toContain(`token of ${nomination.id}`);
         }
       },
     );

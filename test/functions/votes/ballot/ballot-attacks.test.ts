@@ -1,55 +1,62 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { canonical } from "../../../../schemas/values/audit-chain.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
-import { product } from "../../../../infra/local/product.ts";
-import { linkVisit } from "../../../support/a-request.ts";
+import { localConfig } from "../../../../infra/local/product.ts";
+import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-fixture.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const sessionId = anId("s", 1);
-let world: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 
 beforeAll(async () => {
-  world = await voteWorld();
-  await world.nominate(1, "kon-tum");
-  await world.nominate(2, "gia-lai");
-  await world.nominate(3, "dak-lak");
-  await world.open(1);
-  await world.steps.invite({ sessionId, round: 1, taskToken: "one" });
+  deps = await voteFixture();
+  await deps.nominate(1, "kon-tum");
+  await deps.nominate(2, "gia-lai");
+  await deps.nominate(3, "dak-lak");
+  await deps.open(1);
+  await deps.steps.invite({ sessionId, round: 1, taskToken: "one" });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const fields = (more: Record<string, string> = {}) => ({
+const fields = (overrides: Record<string, string> = {}) => ({
   step: "cast",
   ...agreeTo(1, 2),
   [`choice-${id(3)}`]: "disagree",
-  ...more,
+  ...overrides,
 });
 
-const everything = async () => {
+const snapshotBallotTable = async () => {
   const { Items } = await new DynamoDBClient({}).send(
     new ScanCommand({ TableName: "suy-ton-ballots", ConsistentRead: true }),
   );
-  return canonical(Items); // The database gives attributes in any order.
+  return canonicalJson(Items); // DynamoDB returns attributes in no fixed order.
 };
 
-/** What an attempt of Đắk Nông's voter, who is recused from nobody, comes to. */
+/**
+ * Posts as Đắk Nông's voter, who has no recusals, and reports the response and whether the ballot
+ * table changed.
+ */
 const attempt = async (posted: Record<string, string> | [string, string][]) => {
-  const before = await everything();
-  const { status, body } = await world.vote(linkVisit(world.ballotToken("an-dak-nong"), posted));
-  return { status, body: String(body), unchanged: (await everything()) === before };
+  const before = await snapshotBallotTable();
+  const { status, body } = await deps.ballotRoute(
+    aBallotRequest(deps.ballotToken("an-dak-nong"), posted),
+  );
+  return { status, body: String(body), unchanged: (await snapshotBallotTable()) === before };
 };
 
-describe("a ballot that is posted", () => {
-  it("records nothing when its page is only looked at", async () => {
-    const before = await everything();
+describe("posting a ballot", () => {
+  it("records nothing on a GET of the ballot page", async () => {
+    const before = await snapshotBallotTable();
     for (let times = 1; times <= 3; times += 1) {
-      expect((await world.vote(linkVisit(world.ballotToken("an-dak-nong")))).status).toBe(200);
+      expect((await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong")))).status).toBe(
+        200,
+      );
     }
-    expect(await everything()).toBe(before);
+    expect(await snapshotBallotTable()).toBe(before);
   });
 
   it.each<[string, Record<string, string> | [string, string][], number]>([
@@ -71,25 +78,25 @@ describe("a ballot that is posted", () => {
     ],
     ["with an act that is not offered", fields({ step: "Cast" }), 400],
     ["with no field at all", {}, 400],
-  ])("changes nothing %s, and comes back with what was typed", async (_what, posted, status) => {
-    const came = await attempt(posted);
-    expect(came).toMatchObject({ status, unchanged: true });
+  ])("records nothing %s, and redisplays the input", async (_what, posted, status) => {
+    const response = await attempt(posted);
+    expect(response).toMatchObject({ status, unchanged: true });
     const agreed = new RegExp(`name="choice-${id(2)}" value="agree" checked`);
-    const typed = new URLSearchParams(posted).get(`choice-${id(2)}`) === "agree";
-    expect(agreed.test(came.body)).toBe(typed);
+    const wasAgreed = new URLSearchParams(posted).get(`choice-${id(2)}`) === "agree";
+    expect(agreed.test(response.body)).toBe(wasAgreed);
   });
 
-  it("is not counted for a nominee from whom the voter is recused", async () => {
-    const before = await everything();
-    const token = world.ballotToken("an-dak-lak");
-    const page = String((await world.vote(linkVisit(token))).body);
+  it("rejects an answer for a nominee from whom the voter is recused", async () => {
+    const before = await snapshotBallotTable();
+    const token = deps.ballotToken("an-dak-lak");
+    const page = String((await deps.ballotRoute(aBallotRequest(token))).body);
     expect(page).not.toContain(`name="choice-${id(3)}"`);
     expect(page).toContain("Ông/bà không bỏ phiếu cho đối tượng này");
-    expect((await world.vote(linkVisit(token, fields()))).status).toBe(400);
-    expect(await everything()).toBe(before);
+    expect((await deps.ballotRoute(aBallotRequest(token, fields()))).status).toBe(400);
+    expect(await snapshotBallotTable()).toBe(before);
   });
 
-  it("shows what will be cast first, and casts only what was reviewed", async () => {
+  it("shows a review page before casting and keeps the answers for editing", async () => {
     const { status, body, unchanged } = await attempt(
       fields({
         step: "review",
@@ -105,84 +112,91 @@ describe("a ballot that is posted", () => {
     );
   });
 
-  it("has a receipt that is mailed again, not shown to whoever got the link, and kept nowhere", async () => {
-    const token = world.ballotToken("an-lam-dong");
-    const cutOff = { ...world.mailer, sendWritten: () => Promise.resolve(false) };
-    const cast = await castBallot({ ...world, mailer: cutOff })(linkVisit(token, fields()));
-    const here = `/ballot/${token}`;
-    expect(cast).toMatchObject({ status: 303, headers: { location: `${here}?receipt=failed` } });
-    const receipt = world.ballotSealer.receipt(sessionId, 1, token);
+  it("resends the receipt by email, never shows it on the page and never stores it", async () => {
+    const token = deps.ballotToken("an-lam-dong");
+    const failingMailer = { ...deps.mailer, sendQueued: () => Promise.resolve(false) };
+    const cast = await castBallot({ ...deps, mailer: failingMailer })(
+      aBallotRequest(token, fields()),
+    );
+    const ballotPath = `/ballot/${token}`;
+    expect(cast).toMatchObject({
+      status: 303,
+      headers: { location: `${ballotPath}?receipt=failed` },
+    });
+    const receipt = deps.ballotSealer.deriveReceipt(sessionId, 1, token);
     const answers = [
-      await world.vote(linkVisit(token)),
-      await world.vote(linkVisit(token, fields())),
-      await world.vote(linkVisit(token, { step: "receipt" })),
-      await world.vote(linkVisit(token, { step: "receipt" })),
-      await world.vote(linkVisit(world.ballotToken("an-dak-nong"))),
+      await deps.ballotRoute(aBallotRequest(token)),
+      await deps.ballotRoute(aBallotRequest(token, fields())),
+      await deps.ballotRoute(aBallotRequest(token, { step: "receipt" })),
+      await deps.ballotRoute(aBallotRequest(token, { step: "receipt" })),
+      await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong"))),
     ];
     for (const { body } of answers) expect(String(body)).not.toContain(receipt);
-    expect(answers[3]?.headers).toMatchObject({ location: `${here}?receipt=sent` });
-    const mailed = world.mails.filter(({ text }) => text.includes(receipt));
+    expect(answers[3]?.headers).toMatchObject({ location: `${ballotPath}?receipt=sent` });
+    const mailed = deps.mails.filter(({ text }) => text.includes(receipt));
     expect(mailed.map(({ to }) => to.personId)).toEqual(["an-lam-dong"]);
 
-    const { Items: kept = [] } = await new DynamoDBClient({}).send(
-      new ScanCommand({ TableName: product.tables.work, ConsistentRead: true }),
+    const { Items: storedItems = [] } = await new DynamoDBClient({}).send(
+      new ScanCommand({ TableName: localConfig.tables.work, ConsistentRead: true }),
     );
-    const mail = kept.find(({ PK }) => PK?.S?.startsWith("MAIL#ballot-receipt"));
+    const mail = storedItems.find(({ PK }) => PK?.S?.startsWith("MAIL#ballot-receipt"));
     expect(mail?.["state"]?.S).toBe("pending");
     expect(mail?.["waiting"]?.M?.["text"]?.S).toContain("mở lại đường dẫn bỏ phiếu");
-    expect(JSON.stringify(kept)).not.toContain(receipt);
+    expect(JSON.stringify(storedItems)).not.toContain(receipt);
   });
 
-  it("stands as it was cast first, whatever the same link sends later", async () => {
-    const token = world.ballotToken("an-lam-dong");
-    const late = await world.vote(linkVisit(token, fields({ [`choice-${id(1)}`]: "disagree" })));
+  it("keeps the first ballot when the same link posts again", async () => {
+    const token = deps.ballotToken("an-lam-dong");
+    const late = await deps.ballotRoute(
+      aBallotRequest(token, fields({ [`choice-${id(1)}`]: "disagree" })),
+    );
     expect([late.status, String(late.body)]).toEqual([
       409,
       expect.stringContaining("Ông/bà đã bỏ phiếu trong phiên này"),
     ]);
   });
 
-  it("counts once when it is posted twice; the second is told what stands", async () => {
+  it("counts a double submission once and tells the second that the voter has voted", async () => {
     const [first, second] = await Promise.all([attempt(fields()), attempt(fields())]);
     expect([first.status, second.status].sort()).toEqual([303, 409]);
-    const told = first.status === 409 ? first.body : second.body;
-    expect(told).toContain("Ông/bà đã bỏ phiếu trong phiên này");
-    expect(told).toContain("Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất");
+    const conflictBody = first.status === 409 ? first.body : second.body;
+    expect(conflictBody).toContain("Ông/bà đã bỏ phiếu trong phiên này");
+    expect(conflictBody).toContain("Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất");
     expect((await attempt(fields())).status).toBe(409);
-    expect(await world.ballotBoxes.find(sessionId, 1)).toMatchObject({ cast: 2 });
+    expect(await deps.ballotBoxes.find(sessionId, 1)).toMatchObject({ cast: 2 });
   });
 
-  it("is refused at the second of closing", async () => {
-    world.setNow("2022-10-16T10:00:00.000Z");
-    const late = await world.cast("an-gia-lai", { ...agreeTo(1), [`choice-${id(3)}`]: "abstain" });
+  it("is rejected at the closing time", async () => {
+    deps.setNow("2022-10-16T10:00:00.000Z");
+    const late = await deps.cast("an-gia-lai", { ...agreeTo(1), [`choice-${id(3)}`]: "abstain" });
     expect(late.status).toBe(409);
     expect(late.body).toContain("Phiên đã đóng");
-    world.setNow("2022-10-10T01:00:00.000Z");
+    deps.setNow("2022-10-10T01:00:00.000Z");
   });
 });
 
 describe("a ballot link", () => {
-  it("is not found with one letter changed", async () => {
-    const token = world.ballotToken("an-gia-lai");
+  it("is not found with one character changed", async () => {
+    const token = deps.ballotToken("an-gia-lai");
     const other = (token.startsWith("A") ? "B" : "A") + token.slice(1);
-    await expect(world.vote(linkVisit(other))).rejects.toThrow(NotFound);
+    await expect(deps.ballotRoute(aBallotRequest(other))).rejects.toThrow(NotFound);
   });
 
-  it("stops working when the role passes to somebody else, and says so", async () => {
-    const { registry } = world;
-    const token = world.ballotToken("an-gia-lai");
-    const [holder] = await registry.holdersOf(
+  it("stops working after a role handover and explains why", async () => {
+    const { registry } = deps;
+    const token = deps.ballotToken("an-gia-lai");
+    const [holder] = await registry.listSeatHolders(
       { role: "cluster-voter", organisationId: "lm-gia-lai" },
       "2022-10-10",
     );
     const { role } = holder!;
-    const heir = { id: "binh", name: "Bình", email: "binh@gia-lai.example" };
-    await registry.handOver(
+    const successor = { id: "binh", name: "Bình", email: "binh@gia-lai.example" };
+    await registry.handOverSeat(
       { ...role, until: "2022-10-09" },
-      { ...role, personId: heir.id, from: "2022-10-10" },
-      heir,
+      { ...role, personId: successor.id, from: "2022-10-10" },
+      successor,
     );
-    const { status, body } = await world.vote(linkVisit(token, fields()));
+    const { status, body } = await deps.ballotRoute(aBallotRequest(token, fields()));
     expect(status).toBe(410);
     expect(body).toContain("Vai trò này đã được chuyển cho người khác");
   });

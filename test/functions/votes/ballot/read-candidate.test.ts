@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Altered, NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { dossierHash } from "../../../../functions/nominations/submit/submission.rules.ts";
-import { readCandidate } from "../../../../functions/votes/ballot/read-candidate.ts";
+import { hashDossier } from "../../../../functions/nominations/submit/submission.rules.ts";
+import { showCandidateDossier } from "../../../../functions/votes/ballot/read-candidate.ts";
 import type { AcceptedFile } from "../../../../schemas/dossier.ts";
-import { linkVisit } from "../../../support/a-request.ts";
+import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { aWorld } from "../../../support/a-fixture.ts";
-import { voteWorld } from "../vote-fixture.ts";
+import { stubDeps } from "../../../support/a-fixture.ts";
+import { voteFixture } from "../vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 const id = anId("n", 1);
 
 const aFile = (number: number, name: string): AcceptedFile => ({
@@ -29,8 +29,8 @@ const aFile = (number: number, name: string): AcceptedFile => ({
 });
 
 beforeAll(async () => {
-  world = await voteWorld();
-  const before = await world.nominate(1, "kon-tum");
+  deps = await voteFixture();
+  const before = await deps.nominate(1, "kon-tum");
   const files = [aFile(1, "bao-cao.pdf"), aFile(2, "ban-moi.pdf")];
   const content = {
     nominationId: id,
@@ -39,8 +39,8 @@ beforeAll(async () => {
     achievements: "Doanh thu tăng 20%",
     earlierAwards: "",
   };
-  const hash = dossierHash({ ...content, files: files.slice(0, 1) }, world.digester);
-  await world.nominations.save({
+  const hash = hashDossier({ ...content, files: files.slice(0, 1) }, deps.digester);
+  await deps.nominations.save({
     before,
     after: { ...before, dossierHash: hash },
     events: [
@@ -54,7 +54,7 @@ beforeAll(async () => {
     files,
     dossier: { ...content, hash, fileIds: [anId("f", 1)], submittedAt: before.createdAt },
   });
-  await world.registry.keepPledge(
+  await deps.registry.savePledge(
     {
       campaignId: "phong-trao",
       year: 2022,
@@ -68,21 +68,21 @@ beforeAll(async () => {
     },
     undefined,
   );
-  await world.open(1);
-  await world.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
+  await deps.open(1);
+  await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
 const read = (params: Record<string, string>) =>
-  readCandidate(
-    aWorld({
-      ...world,
-      files: { viewUrl: (file) => Promise.resolve(`https://store/${file.versionId}`) },
+  showCandidateDossier(
+    stubDeps({
+      ...deps,
+      files: { createViewUrl: (file) => Promise.resolve(`https://store/${file.versionId}`) },
     }),
-  )({ ...linkVisit(world.ballotToken("an-gia-lai")), params });
+  )({ ...aBallotRequest(deps.ballotToken("an-gia-lai")), params });
 
-describe("a nominee's dossier behind a ballot link", () => {
-  it("is the version that the list was fixed with, with its awards on record", async () => {
+describe("a nominee's dossier opened through a ballot link", () => {
+  it("shows the version listed in the session, with past awards", async () => {
     const { status, body } = await read({ id });
     expect(status).toBe(200);
     expect(body).toContain("Doanh thu tăng 20%");
@@ -93,16 +93,16 @@ describe("a nominee's dossier behind a ballot link", () => {
     expect(body).toContain("Quá hạn, cơ quan chưa trả lời");
   });
 
-  it("opens a file of that version at the store, and no other", async () => {
+  it("redirects to a file of that version and rejects other files", async () => {
     const opened = await read({ id, file: anId("f", 1) });
     expect([opened.status, opened.headers?.["location"]]).toEqual([303, "https://store/version 1"]);
     await expect(read({ id, file: anId("f", 2) })).rejects.toThrow(NotFound);
   });
 
-  it("shows no file once one of them was exchanged in the record", async () => {
-    const nomination = (await world.nominations.find(id))!;
+  it("serves no file after a file record was tampered with", async () => {
+    const nomination = (await deps.nominations.find(id))!;
     const save = (file: AcceptedFile) =>
-      world.nominations.save({ before: nomination, after: nomination, events: [], files: [file] });
+      deps.nominations.save({ before: nomination, after: nomination, events: [], files: [file] });
     await save({ ...aFile(1, "bao-cao.pdf"), sha256: "b".repeat(64) });
     await expect(read({ id, file: anId("f", 1) })).rejects.toThrow(Altered);
   });

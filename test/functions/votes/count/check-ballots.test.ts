@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
-  wrongWith,
+  findBoxProblem,
   type OpenedBox,
 } from "../../../../functions/votes/count/check-ballots.rules.ts";
 import type { Ballot } from "../../../../schemas/session.ts";
@@ -19,7 +19,7 @@ const ballot = (receipt: string, ...agreed: number[]): Ballot => ({
     choice: agreed.includes(number) ? "agree" : "abstain",
   })),
 });
-const box = (over: Partial<OpenedBox> = {}, cast = 2): OpenedBox => ({
+const box = (overrides: Partial<OpenedBox> = {}, cast = 2): OpenedBox => ({
   box: {
     sessionId: session.id,
     round: 1,
@@ -30,12 +30,12 @@ const box = (over: Partial<OpenedBox> = {}, cast = 2): OpenedBox => ({
   },
   markers: ["voter-1", "voter-2"],
   ballots: [ballot("A", 1), ballot("B", 2)],
-  ...over,
+  ...overrides,
 });
 
-describe("a recount of a box", () => {
-  it("finds nothing wrong with a sound one", () => {
-    expect(wrongWith(session, 1, box())).toBeUndefined();
+describe("ballot box validation before a count", () => {
+  it("accepts a consistent box", () => {
+    expect(findBoxProblem(session, 1, box())).toBeUndefined();
   });
 
   it.each<[string, OpenedBox]>([
@@ -85,7 +85,7 @@ describe("a recount of a box", () => {
         3,
       ),
     ],
-  ])("says so when %s", (_what, opened) => {
-    expect(wrongWith(session, 1, opened)).toBeDefined();
+  ])("reports a problem when %s", (_what, opened) => {
+    expect(findBoxProblem(session, 1, opened)).toBeDefined();
   });
 });

@@ -1,19 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { ruleFor } from "../../../../functions/votes/applicable-rule.rules.ts";
-import { placesLeft } from "../../../../functions/votes/open/places.rules.ts";
-import { finalResults, lastTie } from "../../../../functions/votes/results.rules.ts";
-import { placesOf, poolsOf } from "../../../../schemas/rules/rounds.rules.ts";
-import { readChairChoice } from "../../../../functions/votes/tie/chair.rules.ts";
+import { resolveVoteRule } from "../../../../functions/votes/applicable-rule.rules.ts";
+import { remainingFlagPlaces } from "../../../../functions/votes/open/places.rules.ts";
+import { finalResults, findFinalTie } from "../../../../functions/votes/results.rules.ts";
+import { freePlacesInRound, roundPlacePools } from "../../../../schemas/rules/rounds.rules.ts";
+import { parseTieBreakForm } from "../../../../functions/votes/tie/chair.rules.ts";
 import type { Session } from "../../../../schemas/session.ts";
 import type { VoteRule } from "../../../../schemas/vote-rule.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
 
-const rule = ruleFor({ body: "cluster" }, "FLAG_VCA", "2022-10-10", []);
-const count = (changes: Partial<VoteRule>, more: Partial<Session>, votes: readonly Vote[]) =>
-  aSessionWithResults(aSession({}, { rules: { FLAG_VCA: { ...rule, ...changes } }, ...more }), [
-    { votes },
-  ]);
+const rule = resolveVoteRule({ body: "cluster" }, "FLAG_VCA", "2022-10-10", []);
+const count = (changes: Partial<VoteRule>, overrides: Partial<Session>, votes: readonly Vote[]) =>
+  aSessionWithResults(
+    aSession({}, { rules: { FLAG_VCA: { ...rule, ...changes } }, ...overrides }),
+    [{ votes }],
+  );
 const yes = "agree";
 const no = "disagree";
 
@@ -34,7 +35,7 @@ describe("six members, one recused and one absent, of whom three agree", () => {
 it.each([
   ["by-score", ["chosen", "not-chosen"]],
   ["votes-only", ["second-round", "second-round"]],
-] as const)("equal votes are ranked %s", (ties, outcomes) => {
+] as const)("ranks equal votes %s", (ties, outcomes) => {
   const candidates = [aCandidate(1, { appraisedScore: 95 }), aCandidate(2, { appraisedScore: 90 })];
   const session = count({ ties }, { candidates, flagPlaces: 1 }, Array<Vote>(5).fill([yes, yes]));
   expect(finalResults(session).map(({ outcome }) => outcome)).toEqual(outcomes);
@@ -52,7 +53,7 @@ describe("one place for an alliance and two for cooperatives", () => {
   const withLastBallot = (last: Vote, changes: Partial<VoteRule> = {}) =>
     count(changes, divided, [...Array<Vote>(4).fill([yes, yes, yes, yes, yes]), last]);
 
-  it("ranks each kind by itself", () => {
+  it("ranks each kind separately", () => {
     const results = finalResults(withLastBallot([yes, no, yes, yes, no]));
     expect(results.map(({ rank, why }) => [rank, why])).toEqual([
       [1, "passed"],
@@ -65,29 +66,31 @@ describe("one place for an alliance and two for cooperatives", () => {
 
   it("does not offer one kind's free place in the other kind's second round", () => {
     const session = count({}, divided, Array<Vote>(5).fill([no, no, yes, yes, yes]));
-    expect(placesOf(session, 2)).toBe(2);
+    expect(freePlacesInRound(session, 2)).toBe(2);
   });
 
   it("makes the chair settle each kind's tie within its own places", () => {
     const session = withLastBallot([yes, yes, yes, yes, yes], { rounds: 1 });
-    expect(lastTie(session)?.places).toBe(3);
+    expect(findFinalTie(session)?.places).toBe(3);
     const offered = divided.candidates.map(({ nominationId }) => nominationId);
     const choose = (...numbers: number[]) =>
-      readChairChoice(
-        { offered, places: 3, pools: poolsOf(session, 2) },
+      parseTieBreakForm(
+        { offered, places: 3, pools: roundPlacePools(session, 2) },
         { chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" },
       );
     expect(choose(1, 2, 3)).toEqual({ outcome: "incomplete", errors: ["kinds"] });
     expect(choose(2, 3, 5).outcome).toBe("complete");
   });
 
-  it("takes off what earlier sessions gave, and never exceeds the season's number", () => {
+  it("subtracts places awarded by earlier sessions and never exceeds the season's quota", () => {
     const quota = { seasonPlaces: 3, byKind: placesByKind, allianceIds: ["htx-1", "htx-2"] };
     const earlier = count({}, divided, Array<Vote>(5).fill([yes, no, yes, no, no]));
-    expect(placesLeft({ ...quota, earlier: [earlier] })).toEqual({
+    expect(remainingFlagPlaces({ ...quota, earlier: [earlier] })).toEqual({
       flagPlaces: 1,
       placesByKind: { alliance: 0, cooperative: 1 },
     });
-    expect(placesLeft({ ...quota, seasonPlaces: 2, earlier: [] })).toEqual({ flagPlaces: 2 });
+    expect(remainingFlagPlaces({ ...quota, seasonPlaces: 2, earlier: [] })).toEqual({
+      flagPlaces: 2,
+    });
   });
 });

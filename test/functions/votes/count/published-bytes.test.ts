@@ -1,91 +1,100 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { digest } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import { entryCode } from "../../../../functions/adapters/crypto/seal-ballot.ts";
+import { deriveEntryCode } from "../../../../functions/adapters/crypto/seal-ballot.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
-import { fairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
-import { ReportFairnessPage } from "../../../../functions/reports/fairness/report-fairness.page.tsx";
-import { reportWorkbook } from "../../../../functions/reports/fairness/report-workbook.rules.ts";
-import { votesAndScores } from "../../../../schemas/rules/votes-and-scores.rules.ts";
+import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
+import { FairnessReportPage } from "../../../../functions/reports/fairness/report-fairness.page.tsx";
+import { buildFairnessWorkbook } from "../../../../functions/reports/fairness/report-workbook.rules.ts";
+import { compareVotesWithScores } from "../../../../schemas/rules/votes-and-scores.rules.ts";
 import { SessionPage } from "../../../../functions/votes/follow/session.page.tsx";
-import { ReceiptStandingPage } from "../../../../functions/votes/receipts/receipts.page.tsx";
-import { receiptStanding } from "../../../../functions/votes/receipts/receipts.rules.ts";
+import { ReceiptStatusPage } from "../../../../functions/votes/receipts/receipts.page.tsx";
+import { getReceiptStatus } from "../../../../functions/votes/receipts/receipts.rules.ts";
 import type { Ballot, Session } from "../../../../schemas/session.ts";
-import { announcedInOrder, asCast } from "../announced-in-order.ts";
+import { announceInOrder, sampleCastOrder } from "../announced-in-order.ts";
 
-const frame = { language: "vi" as const, path: "/", nonce: "nonce", mock: true };
+const pageContext = { language: "vi" as const, path: "/", csrfToken: "nonce", mock: true };
 const reader = { person: { id: "desk", name: "Bàn", email: "desk@vca.example" }, seats: [] };
 const period = { from: 2022, to: 2022, shortened: false };
 const today = "2022-12-31";
 
-const sheetAndPage = async (session: Session) => {
-  const report = fairnessReport({
+const fairnessOutputs = async (session: Session) => {
+  const report = buildFairnessReport({
     period,
     today,
     alliances: [],
     clusters: [],
     nominated: [],
     awards: [],
-    compared: votesAndScores(session),
-    unread: false,
+    compared: compareVotesWithScores(session),
+    sessionsOmitted: false,
   });
   expect(report.comparisons.length).toBeGreaterThan(0);
-  const page = ReportFairnessPage({ frame: { ...frame, viewer: reader }, report, years: [2022] });
-  return [await writeWorkbook(reportWorkbook(report, today, "vi")), String(await page)] as const;
+  const page = FairnessReportPage({
+    pageContext: { ...pageContext, viewer: reader },
+    report,
+    years: [2022],
+  });
+  return [
+    await writeWorkbook(buildFairnessWorkbook(report, today, "vi")),
+    String(await page),
+  ] as const;
 };
 
 const receiptPages = (session: Session) =>
   Promise.all(
-    [...asCast.ballots.map(({ receipt }) => receipt)].sort().map(async (receipt) => {
-      const found = receiptStanding(session, [1], (id) => entryCode(receipt, id));
-      if (found.standing === "unknown") throw new Error("no standing");
-      return String(await ReceiptStandingPage({ frame, session, found }));
+    [...sampleCastOrder.ballots.map(({ receipt }) => receipt)].sort().map(async (receipt) => {
+      const result = getReceiptStatus(session, [1], (id) => deriveEntryCode(receipt, id));
+      if (result.status === "unknown") throw new Error("no standing");
+      return String(await ReceiptStatusPage({ pageContext, session, result }));
     }),
   );
 
-// A sheet's file says when it was made, which is when somebody asks for it.
+// Freezes the clock, because a workbook records its creation time.
 beforeAll(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse(`${today}T00:00:00Z`) }));
 afterAll(() => void vi.useRealTimers());
 
-/** Everything that anybody can read of an announced session, as the bytes that go out. */
-const published = async (cast: readonly Ballot[], markers: readonly string[]) => {
-  const { announced, minutes } = await announcedInOrder(cast, markers);
+/** Returns the digests of everything published for an announced session. */
+const publishedDigests = async (cast: readonly Ballot[], markers: readonly string[]) => {
+  const { announced, minutes } = await announceInOrder(cast, markers);
   const page = SessionPage({
-    frame: { ...frame, viewer: reader },
+    pageContext: { ...pageContext, viewer: reader },
     session: announced,
     seasonName: "Năm 2022",
     openedBy: "Bàn",
     box: undefined,
-    shown: "announced",
+    displayState: "announced",
   });
-  const [sheet, fairness] = await sheetAndPage(announced);
-  const sums = [
+  const [sheet, fairness] = await fairnessOutputs(announced);
+  const outputs = [
     await drawMinutes(minutes),
     sheet,
     String(await page),
     fairness,
     ...(await receiptPages(announced)),
   ];
-  return sums.map((bytes) => digest(Buffer.from(bytes).toString("base64")));
+  return outputs.map((bytes) => sha256Hex(Buffer.from(bytes).toString("base64")));
 };
 
-const turned = <Thing>(things: readonly Thing[], by: number): Thing[] => [
-  ...things.slice(by),
-  ...things.slice(0, by),
+const rotate = <T>(items: readonly T[], offset: number): T[] => [
+  ...items.slice(offset),
+  ...items.slice(0, offset),
 ];
 
-it("publishes the same bytes of minutes, pages and sheet in whatever order ballots were cast", async () => {
-  const { ballots, markers } = asCast;
-  const usual = await published(ballots, markers);
-  expect(usual).toHaveLength(4 + ballots.length);
-  expect(new Set(usual).size).toBe(usual.length);
-  for (const by of [1, 2, 4]) {
-    expect(await published(turned(ballots, by), turned(markers, by + 1))).toEqual(usual);
+it("publishes identical minutes, pages and workbook regardless of casting order", async () => {
+  const { ballots, markers } = sampleCastOrder;
+  const baseline = await publishedDigests(ballots, markers);
+  expect(baseline).toHaveLength(4 + ballots.length);
+  expect(new Set(baseline).size).toBe(baseline.length);
+  for (const offset of [1, 2, 4]) {
+    expect(await publishedDigests(rotate(ballots, offset), rotate(markers, offset + 1))).toEqual(
+      baseline,
+    );
   }
-  expect(await published([...ballots].reverse(), [...markers].reverse())).toEqual(usual);
-  // One other answer shows in what is published: the comparison is not of empty pages.
+  expect(await publishedDigests([...ballots].reverse(), [...markers].reverse())).toEqual(baseline);
+  // Control: changing one answer changes the output, so the comparison is meaningful.
   const [first, ...rest] = ballots;
   const changed = { ...first!, answers: [{ ...first!.answers[0]!, choice: "disagree" as const }] };
-  const other = await published([changed, ...rest], markers);
-  expect([0, 2].map((at) => other[at] === usual[at])).toEqual([false, false]);
+  const other = await publishedDigests([changed, ...rest], markers);
+  expect([0, 2].map((index) => other[index] === baseline[index])).toEqual([false, false]);
 }, 60_000);

@@ -1,32 +1,37 @@
 import { describe, expect, it } from "vitest";
-import { tally } from "../../../../functions/votes/count/tally.rules.ts";
-import type { Choice, Session } from "../../../../schemas/session.ts";
+import { tallyRound } from "../../../../functions/votes/count/tally.rules.ts";
+import type { VoteChoice, Session } from "../../../../schemas/session.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 
 const day = "2022-10-16";
-const letters: Record<string, Choice> = { y: "agree", n: "disagree", r: "return", a: "abstain" };
+const letters: Record<string, VoteChoice> = {
+  y: "agree",
+  n: "disagree",
+  r: "return",
+  a: "abstain",
+};
 
-/** One ballot for each string: its letters answer the nominees in order; `-` leaves one out. */
-const ballots = (...written: string[]) =>
-  written.map((word) => ({
-    answers: Array.from(word).flatMap((letter, at) => {
+/** Builds one ballot per string. Each letter answers one nominee, in order; `-` skips a nominee. */
+const ballots = (...patterns: string[]) =>
+  patterns.map((pattern) => ({
+    answers: Array.from(pattern).flatMap((letter, index) => {
       const choice = letters[letter];
-      return choice ? [{ nominationId: anId("n", at + 1), choice }] : [];
+      return choice ? [{ nominationId: anId("n", index + 1), choice }] : [];
     }),
   }));
 
 const count = (
   session: Session,
-  written: string[],
+  patterns: string[],
   round = 1,
   gone: string[] = [],
   frozen: string[] = [],
 ) =>
-  tally({
+  tallyRound({
     session,
     round,
     day,
-    ballots: ballots(...written),
+    ballots: ballots(...patterns),
     gone: new Set(gone),
     frozen: new Set(frozen),
   });
@@ -35,15 +40,17 @@ const outcomes = (...args: Parameters<typeof count>) =>
   count(...args).candidates.map(({ outcome, why }) => `${outcome}: ${why}`);
 
 const merit = (number: number) => aCandidate(number, { award: "MERIT_BCH" });
-const one = (voters: number) => aSession({ voters }, { candidates: [merit(1)] });
+const singleNomineeSession = (voters: number) => aSession({ voters }, { candidates: [merit(1)] });
 
-describe("a count", () => {
+describe("tally", () => {
   it("passes a nominee on strictly more than half of all members, absent ones included", () => {
-    expect(outcomes(one(6), ["y", "y", "y", "n"])).toEqual(["not-chosen: below-threshold"]);
-    expect(outcomes(one(6), ["y", "y", "y", "y"])).toEqual(["chosen: passed"]);
+    expect(outcomes(singleNomineeSession(6), ["y", "y", "y", "n"])).toEqual([
+      "not-chosen: below-threshold",
+    ]);
+    expect(outcomes(singleNomineeSession(6), ["y", "y", "y", "y"])).toEqual(["chosen: passed"]);
   });
 
-  it("shows the arithmetic, a recused member having left the basis", () => {
+  it("reports the counts and excludes a recused member from the basis", () => {
     const electorate = [aVoter(1, [1]), aVoter(2), aVoter(3), aVoter(4), aVoter(5), aVoter(6)];
     const session = aSession({}, { electorate, candidates: [aCandidate(1), merit(2)] });
     const [flag] = count(session, ["-y", "yy", "yy", "yy", "yn"]).candidates;
@@ -59,8 +66,8 @@ describe("a count", () => {
     });
   });
 
-  it("gives nobody anything when all abstain", () => {
-    expect(count(one(3), ["a", "a", "a"])).toMatchObject({
+  it("chooses no nominee when all members abstain", () => {
+    expect(count(singleNomineeSession(3), ["a", "a", "a"])).toMatchObject({
       present: 3,
       quorate: true,
       candidates: [{ abstain: 3, unanimous: true, outcome: "not-chosen", why: "below-threshold" }],
@@ -68,13 +75,15 @@ describe("a count", () => {
   });
 
   it("leaves everything waiting when the quorum is missed by one", () => {
-    const short = count(one(15), Array<string>(9).fill("y"));
+    const short = count(singleNomineeSession(15), Array<string>(9).fill("y"));
     expect(short).toMatchObject({ quorum: 10, present: 9, quorate: false });
     expect(short.candidates).toMatchObject([{ outcome: "waiting", why: "no-quorum" }]);
-    expect(outcomes(one(15), Array<string>(10).fill("y"))).toEqual(["chosen: passed"]);
+    expect(outcomes(singleNomineeSession(15), Array<string>(10).fill("y"))).toEqual([
+      "chosen: passed",
+    ]);
   });
 
-  it("leaves a nominee waiting on whom nobody may vote", () => {
+  it("leaves a nominee waiting when every member is recused", () => {
     const electorate = [aVoter(1, [1]), aVoter(2, [1]), aVoter(3, [1])];
     const session = aSession({}, { electorate, candidates: [merit(1), merit(2)] });
     expect(outcomes(session, ["-y", "-y", "-y"])).toEqual([
@@ -86,24 +95,30 @@ describe("a count", () => {
     expect(outcomes(all, [])).toEqual(["waiting: nobody-may-vote"]);
   });
 
-  it("takes a member who is recused from every nominee out of the quorum", () => {
+  it("excludes from the quorum a member who is recused from every nominee", () => {
     const electorate = [aVoter(1, [1]), aVoter(2), aVoter(3), aVoter(4)];
     const session = aSession({}, { electorate, candidates: [merit(1)] });
     expect(count(session, ["y", "y"])).toMatchObject({ members: 4, mayVote: 3, quorate: true });
   });
 
   it("lets an electorate of one decide", () => {
-    expect(outcomes(one(1), ["y"])).toEqual(["chosen: passed"]);
-    expect(outcomes(one(1), ["r"])).toEqual(["returned: asked-to-supplement"]);
+    expect(outcomes(singleNomineeSession(1), ["y"])).toEqual(["chosen: passed"]);
+    expect(outcomes(singleNomineeSession(1), ["r"])).toEqual(["returned: asked-to-supplement"]);
   });
 
-  it("returns a nominee that failed when a third of the basis asked for it", () => {
-    expect(outcomes(one(6), ["r", "r", "n", "n"])).toEqual(["returned: asked-to-supplement"]);
-    expect(outcomes(one(6), ["r", "n", "n", "n"])).toEqual(["not-chosen: below-threshold"]);
-    expect(outcomes(one(6), ["r", "r", "y", "y", "y", "y"])).toEqual(["chosen: passed"]);
+  it("returns a failed nominee when a third of the basis asked for a supplement", () => {
+    expect(outcomes(singleNomineeSession(6), ["r", "r", "n", "n"])).toEqual([
+      "returned: asked-to-supplement",
+    ]);
+    expect(outcomes(singleNomineeSession(6), ["r", "n", "n", "n"])).toEqual([
+      "not-chosen: below-threshold",
+    ]);
+    expect(outcomes(singleNomineeSession(6), ["r", "r", "y", "y", "y", "y"])).toEqual([
+      "chosen: passed",
+    ]);
   });
 
-  it("does not count a nominee that was withdrawn meanwhile, nor give it a place", () => {
+  it("gives no place to a nominee withdrawn during the vote", () => {
     const session = aSession({ voters: 5, nominees: 2 }, { flagPlaces: 1 });
     const all = Array<string>(5).fill("yy");
     expect(outcomes(session, all, 1, [anId("n", 1)])).toEqual([
@@ -119,26 +134,28 @@ describe("a count", () => {
     ["lacks a quorum", ["yy"], "waiting: no-quorum"],
   ])(
     "decides nothing about a frozen nominee that %s, and gives it no place",
-    (_when, written, other) => {
+    (_when, patterns, other) => {
       const session = aSession({ voters: 5, nominees: 2 }, { flagPlaces: 1 });
-      const counted = count(session, written, 1, [], [anId("n", 1)]);
-      const told = counted.candidates.map(({ outcome, why }) => `${outcome}: ${why}`);
-      expect(told).toEqual(["waiting: frozen", other]);
+      const counted = count(session, patterns, 1, [], [anId("n", 1)]);
+      const actual = counted.candidates.map(({ outcome, why }) => `${outcome}: ${why}`);
+      expect(actual).toEqual(["waiting: frozen", other]);
       expect(counted.candidates[0]).not.toHaveProperty("rank");
     },
   );
 
-  it("counts whoever withdrew as withdrawn, though frozen", () => {
+  it("treats a nominee who is both withdrawn and frozen as withdrawn", () => {
     const both = [anId("n", 1)];
-    expect(outcomes(one(3), ["y", "y", "y"], 1, both, both)).toEqual(["not-chosen: withdrawn"]);
+    expect(outcomes(singleNomineeSession(3), ["y", "y", "y"], 1, both, both)).toEqual([
+      "not-chosen: withdrawn",
+    ]);
   });
 });
 
 describe("places for flags", () => {
   const three = aSession({ voters: 10, nominees: 3 }, { flagPlaces: 2 });
-  const nine = (word: string) => Array<string>(9).fill(word);
+  const nine = (pattern: string) => Array<string>(9).fill(pattern);
 
-  it("go by agreeing votes", () => {
+  it("are ranked by agreeing votes", () => {
     const counted = count(three, [...nine("yyy"), "yny"]);
     expect(counted.candidates.map(({ rank, why }) => [rank, why])).toEqual([
       [1, "passed"],
@@ -147,10 +164,12 @@ describe("places for flags", () => {
     ]);
   });
 
-  it("go by the appraised score where votes are equal", () => {
+  it("are ranked by appraised score when votes are equal", () => {
     const scored = {
       ...three,
-      candidates: [90, 95, 91].map((appraisedScore, at) => aCandidate(at + 1, { appraisedScore })),
+      candidates: [90, 95, 91].map((appraisedScore, index) =>
+        aCandidate(index + 1, { appraisedScore }),
+      ),
     };
     expect(outcomes(scored, nine("yyy"))).toEqual([
       "not-chosen: beyond-quota",
@@ -159,7 +178,7 @@ describe("places for flags", () => {
     ]);
   });
 
-  it("are not given to those who tie for the last one, who meet again", () => {
+  it("go to a second round when nominees tie for the last one", () => {
     const first = count(three, [...nine("yyy"), "ynn"]);
     expect(first.candidates.map(({ outcome }) => outcome)).toEqual([
       "chosen",

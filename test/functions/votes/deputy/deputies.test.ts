@@ -1,93 +1,103 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recountSession } from "../../../../functions/audit/verify-nominations.ts";
 import { nameDeputyRoute } from "../../../../functions/votes/deputy/name-deputy.ts";
-import { linkVisit } from "../../../support/a-request.ts";
+import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { agreeTo, voteWorld } from "../vote-fixture.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 const id = (number: number) => anId("n", number);
-const who = { name: "Lê Văn Thay", position: "Phó Chủ tịch LMHTX", email: "Thay@kon-tum.example" };
+const deputyForm = {
+  name: "Lê Văn Thay",
+  position: "Phó Chủ tịch LMHTX",
+  email: "Thay@kon-tum.example",
+};
 
-/** The member's page for naming a deputy, asked or posted to. */
+/** Requests or posts to the page where a member names a deputy. */
 const deputyPage = (personId: string, fields?: Record<string, string>) => {
-  const visit = linkVisit(world.ballotToken(personId), fields);
-  const path = `${visit.frame.path}/deputy`;
-  return nameDeputyRoute(world)({ ...visit, frame: { ...visit.frame, path } });
+  const request = aBallotRequest(deps.ballotToken(personId), fields);
+  const path = `${request.pageContext.path}/deputy`;
+  return nameDeputyRoute(deps)({ ...request, pageContext: { ...request.pageContext, path } });
 };
 
 const deputyTokens = (email: string) =>
-  world.mails
+  deps.mails
     .filter(({ kind, to }) => kind === "deputy-asked" && to.email === email)
     .map(({ text }) => /\/ballot\/([\w-]{43})/.exec(text)?.[1] ?? "");
 
 const castBy = (token: string, answers: Record<string, string>) =>
-  world.vote(linkVisit(token, { step: "cast", ...answers }));
+  deps.ballotRoute(aBallotRequest(token, { step: "cast", ...answers }));
 
 beforeAll(async () => {
-  world = await voteWorld();
-  for (const [at, province] of ["kon-tum", "gia-lai", "dak-lak"].entries()) {
-    await world.nominate(at + 1, province);
+  deps = await voteFixture();
+  for (const [index, province] of ["kon-tum", "gia-lai", "dak-lak"].entries()) {
+    await deps.nominate(index + 1, province);
   }
-  await world.open(1);
-  await world.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
+  await deps.open(1);
+  await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
 describe("naming a deputy", () => {
-  it("is offered on the member's ballot, shown for review, and writes nothing before", async () => {
-    const ballot = await world.vote(linkVisit(world.ballotToken("an-kon-tum")));
-    expect(ballot.body).toContain(`/ballot/${world.ballotToken("an-kon-tum")}/deputy`);
+  it("is offered on the member's ballot, with a review step that writes nothing", async () => {
+    const ballot = await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-kon-tum")));
+    expect(ballot.body).toContain(`/ballot/${deps.ballotToken("an-kon-tum")}/deputy`);
     expect((await deputyPage("an-kon-tum")).body).toContain("Cử người bỏ phiếu thay");
-    const review = await deputyPage("an-kon-tum", { step: "review", ...who });
-    expect([review.status, String(review.body)]).toEqual([200, expect.stringContaining(who.name)]);
-    expect((await world.seating.all(anId("s", 1), 1)).mandates).toEqual([]);
+    const review = await deputyPage("an-kon-tum", { step: "review", ...deputyForm });
+    expect([review.status, String(review.body)]).toEqual([
+      200,
+      expect.stringContaining(deputyForm.name),
+    ]);
+    expect((await deps.seating.listAll(anId("s", 1), 1)).mandates).toEqual([]);
   });
 
   it.each([
-    [{ ...who, name: " " }, 422, "Cần họ và tên người thay"],
-    [{ ...who, email: "thay@" }, 422, "Cần địa chỉ thư đầy đủ"],
-    [{ ...who, email: "an@kon-tum.example" }, 422, "địa chỉ của chính ông/bà"],
-    [{ ...who, email: "AN@gia-lai.example" }, 422, "là thành viên bỏ phiếu của phiên"],
-    [{ ...who, step: "Name" }, 400, "chưa có gì được ghi"],
+    [{ ...deputyForm, name: " " }, 422, "Cần họ và tên người thay"],
+    [{ ...deputyForm, email: "thay@" }, 422, "Cần địa chỉ thư đầy đủ"],
+    [{ ...deputyForm, email: "an@kon-tum.example" }, 422, "địa chỉ của chính ông/bà"],
+    [{ ...deputyForm, email: "AN@gia-lai.example" }, 422, "là thành viên bỏ phiếu của phiên"],
+    [{ ...deputyForm, step: "Name" }, 400, "chưa có gì được ghi"],
     [{ step: "name" }, 422, "Cần chức vụ và đơn vị"],
-  ])("comes back with what was typed when it does not fit: %j", async (fields, status, said) => {
+  ])("redisplays the form for invalid input: %j", async (fields, status, expectedText) => {
     const reply = await deputyPage("an-kon-tum", { step: "name", ...fields });
     expect(reply.status).toBe(status);
-    expect(reply.body).toContain(said);
+    expect(reply.body).toContain(expectedText);
     if ("position" in fields) expect(reply.body).toContain(fields.position);
-    expect((await world.seating.all(anId("s", 1), 1)).mandates).toEqual([]);
+    expect((await deps.seating.listAll(anId("s", 1), 1)).mandates).toEqual([]);
   });
 
-  it("happens once however often it is sent, and mails both once", async () => {
+  it("is idempotent and emails the member and the deputy once", async () => {
     for (let times = 1; times <= 3; times += 1) {
-      const reply = await deputyPage("an-kon-tum", { step: "name", ...who });
+      const reply = await deputyPage("an-kon-tum", { step: "name", ...deputyForm });
       expect([reply.status, reply.headers?.["location"]]).toEqual([
         303,
-        `/ballot/${world.ballotToken("an-kon-tum")}/deputy`,
+        `/ballot/${deps.ballotToken("an-kon-tum")}/deputy`,
       ]);
     }
     expect(deputyTokens("thay@kon-tum.example")).toHaveLength(1);
-    expect(world.mails.filter(({ kind }) => kind === "deputy-named")).toHaveLength(1);
+    expect(deps.mails.filter(({ kind }) => kind === "deputy-named")).toHaveLength(1);
     const other = await deputyPage("an-kon-tum", {
       step: "name",
-      ...who,
+      ...deputyForm,
       email: "khac@kon-tum.example",
     });
-    expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining(who.name)]);
+    expect([other.status, String(other.body)]).toEqual([
+      409,
+      expect.stringContaining(deputyForm.name),
+    ]);
   });
 
-  it("leaves the member's own link without a vote, and says who votes", async () => {
-    const page = await world.vote(linkVisit(world.ballotToken("an-kon-tum")));
+  it("blocks voting through the member's link and shows who votes instead", async () => {
+    const page = await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-kon-tum")));
     expect(page.body).toContain("Ông/bà đã cử người thay");
-    expect(page.body).toContain(who.name);
-    const cast = await world.cast("an-kon-tum", agreeTo(2, 3));
+    expect(page.body).toContain(deputyForm.name);
+    const cast = await deps.cast("an-kon-tum", agreeTo(2, 3));
     expect(cast.status).toBe(409);
-    expect(await world.ballotBoxes.tookPart(anId("s", 1), 1)).toEqual([]);
+    expect(await deps.ballotBoxes.listMarkers(anId("s", 1), 1)).toEqual([]);
   });
 
-  it("gives one deputy to one member", async () => {
-    const reply = await deputyPage("an-dak-nong", { step: "name", ...who });
+  it("rejects a deputy who already represents another member", async () => {
+    const reply = await deputyPage("an-dak-nong", { step: "name", ...deputyForm });
     expect([reply.status, String(reply.body)]).toEqual([
       422,
       expect.stringContaining("đã bỏ phiếu thay một thành viên khác"),
@@ -95,10 +105,10 @@ describe("naming a deputy", () => {
   });
 });
 
-describe("taking it back", () => {
-  it("gives the member the vote, and voids the deputy's link", async () => {
+describe("revoking a mandate", () => {
+  it("returns the vote to the member and invalidates the deputy's link", async () => {
     const [first = ""] = deputyTokens("thay@kon-tum.example");
-    const mandate = await world.seating.deputy(anId("s", 1), 1, "an-kon-tum");
+    const mandate = await deps.seating.findMandate(anId("s", 1), 1, "an-kon-tum");
     const unticked = await deputyPage("an-kon-tum", { mandate: mandate!.id });
     expect([unticked.status, unticked.body]).toEqual([
       422,
@@ -109,20 +119,20 @@ describe("taking it back", () => {
     const reply = await deputyPage("an-kon-tum", { step: "take-back", mandate: mandate!.id });
     expect([reply.status, reply.headers?.["location"]]).toEqual([
       303,
-      `/ballot/${world.ballotToken("an-kon-tum")}`,
+      `/ballot/${deps.ballotToken("an-kon-tum")}`,
     ]);
     const again = await deputyPage("an-kon-tum", { step: "take-back", mandate: mandate!.id });
     expect(again.status).toBe(303);
-    const dead = await castBy(first, agreeTo(2, 3));
-    expect([dead.status, String(dead.body)]).toEqual([
+    const revokedReply = await castBy(first, agreeTo(2, 3));
+    expect([revokedReply.status, String(revokedReply.body)]).toEqual([
       410,
       expect.stringContaining("không còn được cử bỏ phiếu thay"),
     ]);
-    expect(world.mails.filter(({ kind }) => kind === "mandate-ended")).toHaveLength(1);
+    expect(deps.mails.filter(({ kind }) => kind === "mandate-ended")).toHaveLength(1);
   });
 
-  it("lets the same deputy be named anew, by a new link", async () => {
-    await deputyPage("an-kon-tum", { step: "name", ...who });
+  it("lets the same deputy be named again, with a new link", async () => {
+    await deputyPage("an-kon-tum", { step: "name", ...deputyForm });
     const [first, second] = deputyTokens("thay@kon-tum.example");
     expect(second).toMatch(/^[\w-]{43}$/);
     expect(second).not.toBe(first);
@@ -130,9 +140,9 @@ describe("taking it back", () => {
 });
 
 describe("the deputy's ballot", () => {
-  it("is the member's, recused from what either of them is", async () => {
-    // A reviewer of Đắk Lắk stands in for Đắk Nông: of a registered person the seats count.
-    await world.registry.load({
+  it("counts as the member's and applies the recusals of both", async () => {
+    // A reviewer of Đắk Lắk deputises for Đắk Nông. A registered deputy's own seats add recusals.
+    await deps.registry.importFile({
       organisations: [],
       clusters: [],
       campaigns: [],
@@ -148,9 +158,9 @@ describe("the deputy's ballot", () => {
         },
       ],
     });
-    await deputyPage("an-dak-nong", { step: "name", ...who, email: "em@dak-lak.example" });
+    await deputyPage("an-dak-nong", { step: "name", ...deputyForm, email: "em@dak-lak.example" });
     const [token = ""] = deputyTokens("em@dak-lak.example");
-    const ballot = String((await world.vote(linkVisit(token))).body);
+    const ballot = String((await deps.ballotRoute(aBallotRequest(token))).body);
     expect(ballot).toContain("Ông/bà bỏ phiếu thay An dak-nong");
     expect(ballot).not.toContain(`choice-${id(3)}`);
     expect(ballot).not.toContain("/deputy");
@@ -159,10 +169,10 @@ describe("the deputy's ballot", () => {
     expect((await castBy(token, agreeTo(1, 2))).status).toBe(409);
   });
 
-  it("tells the member that it was cast, and cannot be taken back", async () => {
-    const page = await world.vote(linkVisit(world.ballotToken("an-dak-nong")));
+  it("is shown to the member as cast, after which the mandate cannot be revoked", async () => {
+    const page = await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong")));
     expect(page.body).toContain("Người thay ông/bà đã bỏ phiếu");
-    const mandate = await world.seating.deputy(anId("s", 1), 1, "an-dak-nong");
+    const mandate = await deps.seating.findMandate(anId("s", 1), 1, "an-dak-nong");
     const reply = await deputyPage("an-dak-nong", { step: "take-back", mandate: mandate!.id });
     expect([reply.status, String(reply.body)]).toEqual([
       409,
@@ -170,14 +180,14 @@ describe("the deputy's ballot", () => {
     ]);
   });
 
-  it("goes to the deputy's address with its receipt", () => {
-    const receipt = world.mails.find(({ kind }) => kind === "ballot-receipt");
+  it("has its receipt emailed to the deputy", () => {
+    const receipt = deps.mails.find(({ kind }) => kind === "ballot-receipt");
     expect(receipt?.to.email).toBe("em@dak-lak.example");
   });
 });
 
 describe("the count", () => {
-  it("takes the union of recusals into basis and proof, and keeps who stood in for whom", async () => {
+  it("applies the combined recusals to the basis and the audit, and records who deputised for whom", async () => {
     await castBy(deputyTokens("thay@kon-tum.example").at(-1) ?? "", {
       ...agreeTo(2),
       [`choice-${id(3)}`]: "disagree",
@@ -187,17 +197,17 @@ describe("the count", () => {
       ["an-dak-lak", [1]],
       ["an-lam-dong", [1, 2]],
     ] as const) {
-      const all = [1, 2, 3].filter((one) => !voter.endsWith(provinceOf(one)));
+      const all = [1, 2, 3].filter((nominee) => !voter.endsWith(provinceOf(nominee)));
       const answers = Object.fromEntries(
-        all.map((one) => [
-          `choice-${id(one)}`,
-          numbers.some((n) => n === one) ? "agree" : "abstain",
+        all.map((nominee) => [
+          `choice-${id(nominee)}`,
+          numbers.some((n) => n === nominee) ? "agree" : "abstain",
         ]),
       );
-      expect((await world.cast(voter, answers)).status).toBe(303);
+      expect((await deps.cast(voter, answers)).status).toBe(303);
     }
-    await world.steps.tally({ sessionId: anId("s", 1), round: 1 });
-    const session = await world.session(1);
+    await deps.steps.tally({ sessionId: anId("s", 1), round: 1 });
+    const session = await deps.loadSession(1);
     const [result] = session.results;
     expect(result?.candidates.map(({ recused, basis }) => [recused, basis])).toEqual([
       [1, 4],
@@ -205,14 +215,14 @@ describe("the count", () => {
       [2, 3],
     ]);
     expect(result?.mandates?.map(({ memberId, name }) => [memberId, name])).toEqual([
-      ["an-dak-nong", who.name],
-      ["an-kon-tum", who.name],
+      ["an-dak-nong", deputyForm.name],
+      ["an-kon-tum", deputyForm.name],
     ]);
     expect(result?.tookPart?.filter(({ how }) => how).map(({ personId }) => personId)).toEqual([
       "an-dak-nong",
       "an-kon-tum",
     ]);
-    const { checks } = await recountSession(world)(session.id, []);
+    const { checks } = await recountSession(deps)(session.id, []);
     expect(checks.slice(0, -1).flatMap(({ differences }) => differences)).toEqual([]);
   });
 });

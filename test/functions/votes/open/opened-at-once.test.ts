@@ -1,59 +1,66 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import { voteWorld } from "../vote-fixture.ts";
+import { voteFixture } from "../vote-fixture.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
 beforeAll(async () => {
-  world = await voteWorld({ flagsPerCluster: 5 });
+  deps = await voteFixture({ flagsPerCluster: 5 });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-const waits = async (...numbers: number[]) => {
+const nominateAll = async (...numbers: number[]) => {
   const provinces = ["kon-tum", "gia-lai", "dak-lak"];
-  for (const [at, number] of numbers.entries()) await world.nominate(number, provinces[at]!);
+  for (const [index, number] of numbers.entries()) await deps.nominate(number, provinces[index]!);
 };
-const over = (...numbers: number[]) => ({ nominations: numbers.map((one) => anId("n", one)) });
-const under = async () => (await world.sessions.unfinished()).map(({ id }) => id);
+const withNominees = (...numbers: number[]) => ({
+  nominations: numbers.map((entry) => anId("n", entry)),
+});
+const unfinishedIds = async () => (await deps.sessions.listUnfinished()).map(({ id }) => id);
 
-describe("sessions that are opened at one moment", () => {
-  it("are one session over the same nominees, by the same form or others, and everybody is led to it", async () => {
-    await waits(1, 2);
-    const opened = await Promise.all([1, 1, 2, 3].map((number) => world.open(number, over(1, 2))));
-    const [id] = await under();
-    expect(await under()).toEqual([id]);
-    expect(opened.map((one) => "session" in one && one.session.id)).toEqual([id, id, id, id]);
+describe("sessions opened concurrently", () => {
+  it("collapse into one session for the same nominees, which every caller receives", async () => {
+    await nominateAll(1, 2);
+    const opened = await Promise.all(
+      [1, 1, 2, 3].map((number) => deps.open(number, withNominees(1, 2))),
+    );
+    const [id] = await unfinishedIds();
+    expect(await unfinishedIds()).toEqual([id]);
+    expect(opened.map((entry) => "session" in entry && entry.session.id)).toEqual([id, id, id, id]);
     expect(opened.map(({ outcome }) => outcome)).toContain("elsewhere");
   });
 
-  it("have no nominee in common, and no more flags between them than are left", async () => {
-    await waits(3, 4, 5);
-    const shared = await Promise.all([world.open(4, over(3, 4)), world.open(5, over(4, 5))]);
+  it("share no nominee and never exceed the remaining flags", async () => {
+    await nominateAll(3, 4, 5);
+    const shared = await Promise.all([
+      deps.open(4, withNominees(3, 4)),
+      deps.open(5, withNominees(4, 5)),
+    ]);
     expect(shared.map(({ outcome }) => outcome).sort()).toEqual(["opened", "refused"]);
-    // Five flags, of which the two sessions may give four.
-    await waits(6, 7);
-    const last = await Promise.all([world.open(6, over(6)), world.open(7, over(7))]);
+    // Five flags, of which the two open sessions reserve four.
+    await nominateAll(6, 7);
+    const last = await Promise.all([deps.open(6, withNominees(6)), deps.open(7, withNominees(7))]);
     expect(last.map(({ outcome }) => outcome).sort()).toEqual(["opened", "refused"]);
     const refused = last.find(({ outcome }) => outcome === "refused");
     expect(refused).toMatchObject({ errors: [{ problem: "no-places" }] });
   });
 
-  /** Opens a session whose nominee changes after the list was read, before the session is written. */
+  /** Opens a session while its nominee changes between reading the list and writing the session. */
   const openWhile = async (number: number, change: Partial<Nomination>) => {
     const merit = { award: "MERIT_CHAIR" } as const;
-    await world.nominate(number, "kon-tum", merit);
-    const { open } = world.sessions;
+    await deps.nominate(number, "kon-tum", merit);
+    const { create } = deps.sessions;
     let changed = false;
-    const changing: typeof open = async (...asked) => {
-      const before = (await world.nominations.find(anId("n", number)))!;
+    const changing: typeof create = async (...args) => {
+      const before = (await deps.nominations.find(anId("n", number)))!;
       const after = { ...before, ...change };
-      if (!changed) await world.nominations.save({ before, after, events: [] });
+      if (!changed) await deps.nominations.save({ before, after, events: [] });
       changed = true;
-      return open(...asked);
+      return create(...args);
     };
-    Object.assign(world.sessions, { open: changing });
-    const opened = await world.open(number, over(number));
-    Object.assign(world.sessions, { open });
+    Object.assign(deps.sessions, { open: changing });
+    const opened = await deps.open(number, withNominees(number));
+    Object.assign(deps.sessions, { open: create });
     return opened;
   };
 
@@ -69,14 +76,14 @@ describe("sessions that are opened at one moment", () => {
     ["withdrawn", { state: "closed", ending: "withdrawn" }, "not-waiting"],
     ["frozen", { frozen }, "left-out"],
   ] as const)(
-    "are not opened with a nominee who is %s at that moment",
+    "are not opened with a nominee who is %s concurrently",
     async (why, change, problem) => {
       const opened = await openWhile(why === "frozen" ? 11 : 12, change);
       expect(opened).toMatchObject({ outcome: "refused", errors: [{ problem }] });
     },
   );
 
-  it("are opened with a nominee of whom only something else changed", async () => {
+  it("are opened despite an unrelated concurrent change to a nominee", async () => {
     const due = "2022-11-02T16:59:59.999Z";
     expect(await openWhile(13, { due })).toMatchObject({ outcome: "opened" });
   });

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import {
-  whyNotListed,
-  type ListFacts,
+  findIneligibilityReason,
+  type EligibilityFacts,
 } from "../../../../functions/votes/open/why-not-listed.rules.ts";
 import { sessionRule } from "../../../../functions/votes/applicable-rule.rules.ts";
 import { aCandidate, aVoter } from "../../../support/a-session.ts";
 
-const members = (all: number, recused: number) =>
-  Array.from({ length: all }, (_, at) => aVoter(at, at < recused ? [1] : []));
+const members = (count: number, recused: number) =>
+  Array.from({ length: count }, (_, index) => aVoter(index, index < recused ? [1] : []));
 const rule = sessionRule({}, "FLAG_VCA", "2022-10-16");
 const strict = { ...rule, basis: "all-members" } as const;
-const facts: ListFacts = {
+const facts: EligibilityFacts = {
   candidate: aCandidate(1),
   frozen: undefined,
   campaign: { from: "2021-01-01", until: "2022-10-16" },
@@ -19,18 +19,18 @@ const facts: ListFacts = {
   day: "2022-10-16",
 };
 
-describe("a nomination that waits", () => {
+describe("a waiting nomination", () => {
   it.each([
-    ["with members enough", {}],
+    ["with enough members", {}],
     ["when just as many may vote as must agree", { electorate: members(5, 1), rule: strict }],
     ["when a third may not vote and they leave the basis", { electorate: members(15, 5) }],
     ["the day after it was published", { published: { until: "2022-10-15T16:59:59.999Z" } }],
-    ["when exactly the least number may vote", { electorate: members(4, 1) }],
-  ])("may be voted on %s", (_when, more: Partial<ListFacts>) => {
-    expect(whyNotListed({ ...facts, ...more })).toBeUndefined();
+    ["when exactly the minimum number may vote", { electorate: members(4, 1) }],
+  ])("may be voted on %s", (_when, overrides: Partial<EligibilityFacts>) => {
+    expect(findIneligibilityReason({ ...facts, ...overrides })).toBeUndefined();
   });
 
-  it.each<[string, Partial<ListFacts>, object]>([
+  it.each<[string, Partial<EligibilityFacts>, object]>([
     [
       "it is frozen, whatever else is wrong",
       { frozen: { at: "2022-10-05T03:00:00.000Z" }, campaign: undefined },
@@ -42,18 +42,18 @@ describe("a nomination that waits", () => {
       { kind: "campaign-expired", until: "2022-10-16" },
     ],
     [
-      "it is published on that day still",
+      "its public notice period has not ended",
       { published: { until: "2022-10-16T16:59:59.999Z" } },
       { kind: "published", until: "2022-10-16T16:59:59.999Z" },
     ],
     ["its campaign is not known", { campaign: undefined }, { kind: "campaign-expired" }],
     [
-      "too few may vote for a secret",
+      "too few may vote for the ballot to be secret",
       { electorate: members(5, 3) },
       { kind: "not-secret", mayVote: 2 },
     ],
     [
-      "it could not pass though everybody agreed",
+      "it could not pass even if all agreed",
       { electorate: members(5, 2), rule: strict },
       { kind: "out-of-reach", mayVote: 3, needed: 4 },
     ],
@@ -65,7 +65,7 @@ describe("a nomination that waits", () => {
       },
       { kind: "out-of-reach", mayVote: 7, needed: 8 },
     ],
-  ])("cannot be when %s", (_when, more, why) => {
-    expect(whyNotListed({ ...facts, ...more })).toEqual(why);
+  ])("cannot be listed when %s", (_when, overrides, why) => {
+    expect(findIneligibilityReason({ ...facts, ...overrides })).toEqual(why);
   });
 });

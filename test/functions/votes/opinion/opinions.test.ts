@@ -2,217 +2,245 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { showSession } from "../../../../functions/votes/follow/show-session.ts";
 import { recordReading } from "../../../../functions/votes/opinion/record-reading.ts";
-import type { Answer } from "../../../../schemas/session.ts";
-import { visitBy } from "../../../support/a-request.ts";
+import type { BallotAnswer } from "../../../../schemas/session.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedIn } from "../../../support/invented.ts";
-import { agreeTo, voteWorld } from "../vote-fixture.ts";
-import { paperDesk } from "./paper-desk.ts";
+import { signedInAs } from "../../../support/invented.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
+import { createOpinionFixture } from "./paper-desk.ts";
 
-let world: Awaited<ReturnType<typeof voteWorld>>;
-let papers: ReturnType<typeof paperDesk>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+let opinions: ReturnType<typeof createOpinionFixture>;
 const session = anId("s", 1);
 const leader = "an-lam-dong";
 const disagreeTo = (number: number) => ({ [`choice-${anId("n", number)}`]: "disagree" });
-const opinionOf = (member: string) => world.ballotBoxes.opinion(session, 1, member);
+const opinionOf = (member: string) => deps.ballotBoxes.findOpinion(session, 1, member);
 const mailsTo = (personId: string, kind: string) =>
-  world.mails.filter((mail) => mail.to.personId === personId && mail.kind === kind);
+  deps.mails.filter((mail) => mail.to.personId === personId && mail.kind === kind);
 
 beforeAll(async () => {
-  world = await voteWorld();
-  papers = paperDesk(world);
-  await world.nominate(1, "kon-tum");
-  await world.nominate(2, "gia-lai");
-  await world.open(1);
-  await world.steps.invite({ sessionId: session, round: 1, taskToken: "one" });
+  deps = await voteFixture();
+  opinions = createOpinionFixture(deps);
+  await deps.nominate(1, "kon-tum");
+  await deps.nominate(2, "gia-lai");
+  await deps.open(1);
+  await deps.steps.invite({ sessionId: session, round: 1, taskToken: "one" });
 });
-afterAll(() => world.close());
+afterAll(() => deps.close());
 
-describe("the scan of a paper", () => {
-  it("is asked for before the answers, and taken as a paper only", async () => {
-    const page = String((await papers.enter(leader, "an-kon-tum")).body);
+describe("the scan of a written opinion", () => {
+  it("is required before the answers, and a Word file is rejected", async () => {
+    const page = String((await opinions.entryPage(leader, "an-kon-tum")).body);
     expect(page).toContain("Gửi bản quét trước");
     expect(page).not.toContain("choice-");
     expect(page).toContain(`incoming/${session}/an-kon-tum/f-`);
     const refused = ["refused", "refused"];
-    expect(await papers.send("an-kon-tum", "y-kien.docx", { type: "docx" })).toEqual(refused);
-    const told = await papers.enter(leader, "an-kon-tum", undefined, { query: "had=0&look=1" });
-    expect(told.body).toContain("không phải bản quét tờ ý kiến đã ký");
-    expect(told.body).not.toContain("choice-");
+    expect(await opinions.uploadScan("an-kon-tum", "y-kien.docx", { type: "docx" })).toEqual(
+      refused,
+    );
+    const observed = await opinions.entryPage(leader, "an-kon-tum", undefined, {
+      query: "had=0&look=1",
+    });
+    expect(observed.body).toContain("không phải bản quét tờ ý kiến đã ký");
+    expect(observed.body).not.toContain("choice-");
   });
 
-  it("is looked for by the page itself while it is checked", async () => {
+  it("is polled by the page while it is being inspected", async () => {
     const query = "had=1&look=3";
-    const page = await papers.enter(leader, "an-kon-tum", undefined, { query });
+    const page = await opinions.entryPage(leader, "an-kon-tum", undefined, { query });
     expect(page.body).toContain("Đang kiểm tra bản quét");
     expect(page.body).toContain(`url=/sessions/${session}/opinions/an-kon-tum?had=1&amp;look=4`);
   });
 
-  it("is shown by its pinned version to whoever reads it, and kept for members only", async () => {
-    expect(await papers.send("an-kon-tum", "Ý kiến An.pdf")).toEqual(["accepted", "accepted"]);
-    const shown = await papers.enter(leader, "an-kon-tum", undefined, { scan: true });
+  it("is served at its pinned version, and accepted only for members", async () => {
+    expect(await opinions.uploadScan("an-kon-tum", "Ý kiến An.pdf")).toEqual([
+      "accepted",
+      "accepted",
+    ]);
+    const shown = await opinions.entryPage(leader, "an-kon-tum", undefined, { scan: true });
     expect(shown.status).toBe(303);
     expect(shown.headers?.["location"]).toContain("versionId=checked");
-    expect(await papers.send("council-2", "a.pdf")).toEqual(["ignored", "ignored"]);
+    expect(await opinions.uploadScan("council-2", "a.pdf")).toEqual(["ignored", "ignored"]);
   });
 });
 
-describe("a paper that one person has typed in", () => {
+describe("a written opinion after its first reading", () => {
   it.each([
     [{ step: "record" }, 422, "Chưa có ý kiến về HTX gia-lai"],
     [{ step: "record", [`choice-${anId("n", 2)}`]: "return" }, 422, "Cần ghi điều phải bổ sung"],
     [{ step: "cast", ...agreeTo(2) }, 400, "chưa có gì được ghi"],
     [{ step: "record", ...agreeTo(1, 2) }, 400, "chưa có gì được ghi"],
     [{ step: "record", scan: anId("f", 9), ...agreeTo(2) }, 422, "không còn là bản đã xem"],
-  ])("records nothing when it does not fit: %j", async (fields, status, said) => {
-    const scan = await papers.scanId("an-kon-tum");
-    const reply = await papers.enter(leader, "an-kon-tum", { scan, ...fields });
-    expect([reply.status, String(reply.body)]).toEqual([status, expect.stringContaining(said)]);
+  ])("records nothing for invalid input: %j", async (fields, status, expectedText) => {
+    const scan = await opinions.scanId("an-kon-tum");
+    const reply = await opinions.entryPage(leader, "an-kon-tum", { scan, ...fields });
+    expect([reply.status, String(reply.body)]).toEqual([
+      status,
+      expect.stringContaining(expectedText),
+    ]);
     expect(await opinionOf("an-kon-tum")).toBeUndefined();
   });
 
-  it("is no ballot, and tells the member at once, by a link that votes", async () => {
-    const sent = [1, 2, 3].map(() => papers.record(leader, "an-kon-tum", agreeTo(2)));
+  it("is not yet a ballot, and the member is emailed a working ballot link at once", async () => {
+    const sent = [1, 2, 3].map(() => opinions.submitReading(leader, "an-kon-tum", agreeTo(2)));
     expect((await Promise.all(sent)).map(({ status }) => status)).toEqual([303, 303, 303]);
-    expect(await world.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
-    const [told, ...more] = mailsTo("an-kon-tum", "opinion-entered");
-    expect(more).toEqual([]);
-    expect(told?.text.replaceAll(/\s+/g, " ")).toContain("An lam-dong đã nhập một tờ ý kiến");
-    expect(told?.text).toContain(`/ballot/${world.ballotToken("an-kon-tum")}`);
+    expect(await deps.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
+    const [observed, ...extraMails] = mailsTo("an-kon-tum", "opinion-entered");
+    expect(extraMails).toEqual([]);
+    expect(observed?.text.replaceAll(/\s+/g, " ")).toContain("An lam-dong đã nhập một tờ ý kiến");
+    expect(observed?.text).toContain(`/ballot/${deps.ballotToken("an-kon-tum")}`);
     expect(mailsTo("desk", "opinion-to-compare")).toHaveLength(1);
   });
 
-  it("lies in no table so that it can be read", async () => {
-    const kept = JSON.stringify(await opinionOf("an-kon-tum"));
-    expect(kept).toContain("an-lam-dong");
-    expect(kept).not.toMatch(/agree|choice/);
+  it("is not stored in plaintext", async () => {
+    const stored = JSON.stringify(await opinionOf("an-kon-tum"));
+    expect(stored).toContain("an-lam-dong");
+    expect(stored).not.toMatch(/agree|choice/);
   });
 
-  it("is for the other person to read, who is not shown the first reading", async () => {
-    const list = await papers.list("desk");
+  it("goes to the second reader, who cannot see the first reading", async () => {
+    const list = await opinions.list("desk");
     expect(list).toContain("An kon-tum");
     expect(list).not.toContain("An gia-lai");
-    const page = String((await papers.enter("desk", "an-kon-tum")).body);
+    const page = String((await opinions.entryPage("desk", "an-kon-tum")).body);
     expect(page).toContain(`name="choice-${anId("n", 2)}"`);
     expect(page).not.toContain("checked");
-    expect(String((await papers.enter(leader, "an-kon-tum")).body)).toContain("checked");
+    expect(String((await opinions.entryPage(leader, "an-kon-tum")).body)).toContain("checked");
     for (const other of ["an-gia-lai", "an-kon-tum", "council-2"]) {
-      await expect(papers.enter(other, "an-kon-tum")).rejects.toThrow(NotFound);
+      await expect(opinions.entryPage(other, "an-kon-tum")).rejects.toThrow(NotFound);
     }
   });
 
-  it("cannot be compared by whoever typed it in, nor by the desk's people of the cluster", async () => {
-    const deskSeat = signedIn("desk").seats;
-    const only = { organisations: [], clusters: [], campaigns: [], seasons: [], pastAwards: [] };
-    const also = (personId: string) => deskSeat.map((seat) => ({ ...seat, personId }));
-    await world.registry.load({ ...only, people: [], roles: [...also(leader), ...also("lan")] });
-    // The leader types in still; Lan, who reviews in Kon Tum, does not compare.
-    const again = await papers.record(leader, "an-kon-tum", agreeTo(2));
+  it("cannot be confirmed by its first reader or by desk staff from the cluster", async () => {
+    const deskSeat = signedInAs("desk").seats;
+    const emptyRegistry = {
+      organisations: [],
+      clusters: [],
+      campaigns: [],
+      seasons: [],
+      pastAwards: [],
+    };
+    const deskSeatsFor = (personId: string) => deskSeat.map((seat) => ({ ...seat, personId }));
+    await deps.registry.importFile({
+      ...emptyRegistry,
+      people: [],
+      roles: [...deskSeatsFor(leader), ...deskSeatsFor("lan")],
+    });
+    // The leader stays the first reader. Lan, a reviewer in Kon Tum, may not be the second.
+    const again = await opinions.submitReading(leader, "an-kon-tum", agreeTo(2));
     expect(again.status).toBe(303);
-    await expect(papers.record("lan", "an-kon-tum", agreeTo(2))).rejects.toThrow(NotFound);
-    // Nor may somebody who has come to the other side since.
-    const listed = await world.session(1);
+    await expect(opinions.submitReading("lan", "an-kon-tum", agreeTo(2))).rejects.toThrow(NotFound);
+    // Nor may a first reader who has since gained the second reader's role.
+    const listed = await deps.loadSession(1);
     const [member] = listed.electorate.filter(({ personId }) => personId === "an-kon-tum");
     const { scan } = (await opinionOf("an-kon-tum"))!;
-    const answers: Answer[] = [{ nominationId: anId("n", 2), choice: "agree" }];
-    const typed = { member: member!, scan, answers, by: leader, reader: "compares" } as const;
-    const twice = recordReading({ ...world, files: papers.files })(listed, typed);
+    const answers: BallotAnswer[] = [{ nominationId: anId("n", 2), choice: "agree" }];
+    const reading = { member: member!, scan, answers, by: leader, reader: "compares" } as const;
+    const twice = recordReading({ ...deps, files: opinions.files })(listed, reading);
     expect(await twice).toEqual({ outcome: "yourself" });
-    const twin = { id: "an-2", name: "AN LAM-DONG", email: "an@elsewhere.example" };
-    await world.registry.load({ ...only, people: [twin], roles: [] });
-    const by = recordReading({ ...world, files: papers.files })(listed, { ...typed, by: twin.id });
-    expect(await by).toEqual({ outcome: "yourself" });
+    const namesake = { id: "an-2", name: "AN LAM-DONG", email: "an@elsewhere.example" };
+    await deps.registry.importFile({ ...emptyRegistry, people: [namesake], roles: [] });
+    const byNamesake = recordReading({ ...deps, files: opinions.files })(listed, {
+      ...reading,
+      by: namesake.id,
+    });
+    expect(await byNamesake).toEqual({ outcome: "yourself" });
     expect(await opinionOf("an-kon-tum")).not.toHaveProperty("ready");
   });
 });
 
 describe("two readings", () => {
-  it("that differ are told to both, by nominee, and nothing is lost", async () => {
-    const reply = await papers.record("desk", "an-kon-tum", disagreeTo(2));
+  it("that differ are reported to both readers by nominee, and both are kept", async () => {
+    const reply = await opinions.submitReading("desk", "an-kon-tum", disagreeTo(2));
     expect([reply.status, String(reply.body)]).toEqual([
       422,
       expect.stringContaining("Người kia đọc ý kiến về HTX gia-lai khác"),
     ]);
     expect(reply.body).toMatch(/value="disagree" checked/);
-    const told = mailsTo(leader, "opinion-to-compare").at(-1);
-    expect(told?.text.replaceAll(/\s+/g, " ")).toContain("khác nhau ở: HTX gia-lai");
-    const page = String((await papers.enter(leader, "an-kon-tum")).body);
+    const observed = mailsTo(leader, "opinion-to-compare").at(-1);
+    expect(observed?.text.replaceAll(/\s+/g, " ")).toContain("khác nhau ở: HTX gia-lai");
+    const page = String((await opinions.entryPage(leader, "an-kon-tum")).body);
     expect(page).toContain("Hai người đọc khác nhau ở: HTX gia-lai");
     expect(page).toMatch(/value="agree" checked/);
     expect(await opinionOf("an-kon-tum")).not.toHaveProperty("ready");
   });
 
-  it("that are alike, whoever corrects a slip, stand until the closing", async () => {
-    expect((await papers.record(leader, "an-kon-tum", disagreeTo(2))).status).toBe(303);
+  it("that match after a correction are locked until closing", async () => {
+    expect((await opinions.submitReading(leader, "an-kon-tum", disagreeTo(2))).status).toBe(303);
     expect(await opinionOf("an-kon-tum")).toMatchObject({ ready: expect.any(String) });
     for (const reader of [leader, "desk"]) {
-      const late = await papers.record(reader, "an-kon-tum", agreeTo(2));
+      const late = await opinions.submitReading(reader, "an-kon-tum", agreeTo(2));
       expect([late.status, String(late.body)]).toEqual([
         409,
         expect.stringContaining("Hai người đã đọc giống nhau"),
       ]);
     }
-    expect(await world.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
+    expect(await deps.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
   });
 });
 
-describe("whoever runs a session", () => {
-  /** A page without what is each member's own, and without the keys and signatures of its upload form. */
-  const bare = (body: unknown, member: string) =>
+describe("a session's organiser", () => {
+  /** Strips the member's id and name and the signed upload form from a page. */
+  const anonymise = (body: unknown, member: string) =>
     String(body)
       .replaceAll(/<form[^>]*multipart[\s\S]*?<\/form>/g, "")
       .replaceAll(/f-\w{16}/g, "f-")
       .replaceAll(member, "X")
       .replaceAll(member.replace("an-", "An "), "X");
 
-  it("reads the same of a member who has voted and of one who has not, word by word", async () => {
-    await world.cast("an-dak-lak", agreeTo(1, 2));
-    const turnout = await world.ballotBoxes.find(session, 1);
-    const told = async (member: string) => {
-      await papers.send(member, "giấy.pdf");
+  it("sees identical pages for a member who has voted and one who has not", async () => {
+    await deps.cast("an-dak-lak", agreeTo(1, 2));
+    const turnout = await deps.ballotBoxes.find(session, 1);
+    const observed = async (member: string) => {
+      await opinions.uploadScan(member, "giấy.pdf");
       const replies = [
-        await papers.enter(leader, member),
-        await papers.record(leader, member, agreeTo(1, 2)),
-        await papers.enter(leader, member),
-        await papers.enter("desk", member),
-        await papers.record("desk", member, { ...agreeTo(1), ...disagreeTo(2) }),
-        await papers.record("desk", member, agreeTo(1, 2)),
-        await papers.record(leader, member, agreeTo(1, 2)),
-        await papers.enter(leader, member),
+        await opinions.entryPage(leader, member),
+        await opinions.submitReading(leader, member, agreeTo(1, 2)),
+        await opinions.entryPage(leader, member),
+        await opinions.entryPage("desk", member),
+        await opinions.submitReading("desk", member, { ...agreeTo(1), ...disagreeTo(2) }),
+        await opinions.submitReading("desk", member, agreeTo(1, 2)),
+        await opinions.submitReading(leader, member, agreeTo(1, 2)),
+        await opinions.entryPage(leader, member),
       ];
       return replies.map(({ status, headers, body }) => [
         status,
-        bare(headers?.["location"], member),
-        bare(body, member),
+        anonymise(headers?.["location"], member),
+        anonymise(body, member),
       ]);
     };
-    const [voted, not] = [await told("an-dak-lak"), await told("an-dak-nong")];
+    const [voted, notVoted] = [await observed("an-dak-lak"), await observed("an-dak-nong")];
     expect(voted.map(([status]) => status)).toEqual([200, 303, 200, 200, 422, 303, 409, 200]);
-    expect(voted).toEqual(not);
-    expect(await world.ballotBoxes.find(session, 1)).toEqual(turnout);
-    // Each is told by mails of the same kind and subjects; only the member reads which it is.
-    const [one, other] = ["an-dak-lak", "an-dak-nong"].map((to) => mailsTo(to, "opinion-entered"));
-    // Whoever has voted need not vote again because of a forged paper, and should report it all the same.
-    for (const told of [one, other])
-      expect(told?.at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain("không gửi tờ ý kiến nào, xin");
-    expect(one?.some(({ text }) => text.includes("ý kiến này vào hòm"))).toBe(false);
-    expect(one?.map(({ subject }) => subject)).toEqual(other?.map(({ subject }) => subject));
-    expect(one?.map(({ text }) => text.includes("/ballot/"))).toEqual([false, false]);
+    expect(voted).toEqual(notVoted);
+    expect(await deps.ballotBoxes.find(session, 1)).toEqual(turnout);
+    // Both members get emails of the same kind and subject; only the body differs.
+    const [voterMails, other] = ["an-dak-lak", "an-dak-nong"].map((to) =>
+      mailsTo(to, "opinion-entered"),
+    );
+    // A member who has voted need not vote again over a forged opinion, but is still asked to
+    // report it.
+    for (const observed of [voterMails, other])
+      expect(observed?.at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(
+        "không gửi tờ ý kiến nào, xin",
+      );
+    expect(voterMails?.some(({ text }) => text.includes("ý kiến này vào hòm"))).toBe(false);
+    expect(voterMails?.map(({ subject }) => subject)).toEqual(other?.map(({ subject }) => subject));
+    expect(voterMails?.map(({ text }) => text.includes("/ballot/"))).toEqual([false, false]);
     expect(other?.map(({ text }) => text.includes("/ballot/"))).toEqual([true, true]);
   });
 
-  it("is seen by everybody of the session to have typed in what others compare", async () => {
-    const visit = visitBy(signedIn("an-gia-lai"), { params: { id: session } });
-    const page = String((await showSession(world)(visit)).body);
+  it("is named to all members as the first reader, alongside the second", async () => {
+    const request = aSignedInRequest(signedInAs("an-gia-lai"), { params: { id: session } });
+    const page = String((await showSession(deps)(request)).body);
     expect(page).toContain("3 được nhập, người nhập: An lam-dong");
     expect(page).toContain("3 được người thứ hai đọc giống như vậy: Nguyễn Thị Sổ");
     expect(page).not.toContain("An dak-nong");
   });
 
-  it("cannot type anything in when the member would have no time to answer it", async () => {
-    world.setNow("2022-10-16T08:30:00.000Z");
-    await papers.send("an-gia-lai", "muộn.pdf");
-    const late = await papers.record(leader, "an-gia-lai", agreeTo(1));
+  it("cannot enter an opinion too late for the member to respond", async () => {
+    deps.setNow("2022-10-16T08:30:00.000Z");
+    await opinions.uploadScan("an-gia-lai", "muộn.pdf");
+    const late = await opinions.submitReading(leader, "an-gia-lai", agreeTo(1));
     expect([late.status, String(late.body)]).toEqual([
       409,
       expect.stringContaining("Thành viên phải có ít nhất 2 giờ"),

@@ -4,65 +4,73 @@ import { checkFile } from "../../../../functions/nominations/uploads/check-file.
 import { enterOpinionRoute } from "../../../../functions/votes/opinion/enter-opinion.ts";
 import { listOpinions } from "../../../../functions/votes/opinion/list-opinions.ts";
 import { showOwnOpinion } from "../../../../functions/votes/opinion/show-own-opinion.ts";
-import type { DossierFiles } from "../../../../functions/ports/files.ts";
-import type { Inspection } from "../../../../schemas/inspection.ts";
-import { linkVisit } from "../../../support/a-request.ts";
+import type { DossierFileStore } from "../../../../functions/ports/files.ts";
+import type { FileInspection } from "../../../../schemas/inspection.ts";
+import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import type { voteWorld } from "../vote-fixture.ts";
+import type { voteFixture } from "../vote-fixture.ts";
 
 const session = anId("s", 1);
 
-/** The pages of written opinions over the world of a vote, with a store of papers in memory behind them. */
-export const paperDesk = (world: Awaited<ReturnType<typeof voteWorld>>) => {
+/**
+ * Creates helpers that drive the written-opinion pages of a vote fixture, with an in-memory file
+ * store.
+ */
+export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture>>) => {
   const store = new Map<string, string>();
-  const files: DossierFiles = {
+  const files: DossierFileStore = {
     ...s3DossierFiles("dossiers", systemRandom),
-    receive: (key) => {
+    download: (key) => {
       const name = store.get(key);
       return Promise.resolve(
         name === undefined ? undefined : { bytes: Buffer.from(name), name, declaredType: "" },
       );
     },
-    keep: (owner, file, bytes) => {
+    save: (owner, file, bytes) => {
       const key = `dossiers/${owner}/${file}`;
       store.set(key, Buffer.from(bytes).toString());
       return Promise.resolve({ key, versionId: "checked" });
     },
-    viewUrl: ({ key, versionId }) =>
+    createViewUrl: ({ key, versionId }) =>
       Promise.resolve(`https://store.example/${key}?versionId=${versionId}`),
   };
 
-  const visitOf = async (
+  const buildRequest = async (
     viewer: string,
     member: string,
     fields?: Record<string, string>,
-    more: { readonly query?: string; readonly scan?: boolean } = {},
+    options: { readonly query?: string; readonly scan?: boolean } = {},
   ) => {
-    const person = (await world.registry.person(viewer))!;
-    const seats = await world.registry.seatsOf(viewer, "2022-10-10");
-    const path = `/sessions/${session}/opinions/${member}${more.scan === true ? "/scan" : ""}`;
+    const person = (await deps.registry.findPerson(viewer))!;
+    const seats = await deps.registry.listSeatsByPerson(viewer, "2022-10-10");
+    const path = `/sessions/${session}/opinions/${member}${options.scan === true ? "/scan" : ""}`;
     return {
       method: fields ? ("POST" as const) : ("GET" as const),
       path,
       params: { id: session, person: member },
-      query: new URLSearchParams(more.query ?? ""),
+      query: new URLSearchParams(options.query ?? ""),
       form: new URLSearchParams(fields ?? {}),
       viewer: { person, seats },
-      frame: { language: "vi" as const, path, nonce: "nonce", mock: true },
+      pageContext: { language: "vi" as const, path, csrfToken: "nonce", mock: true },
     };
   };
-  const enter = async (...asked: Parameters<typeof visitOf>) =>
-    enterOpinionRoute({ ...world, files })(await visitOf(...asked));
+  const entryPage = async (...args: Parameters<typeof buildRequest>) =>
+    enterOpinionRoute({ ...deps, files })(await buildRequest(...args));
 
   let uploads = 0;
-  /** Sends a scan by the form of the member's page; the check's answer, which is the same again. */
-  const send = async (
+  /** Uploads a scan and runs the file check twice. Returns both outcomes, which should be equal. */
+  const uploadScan = async (
     member: string,
     name: string,
-    found: Partial<Inspection> = {},
+    overrides: Partial<FileInspection> = {},
     mode?: "add",
   ) => {
-    const form = await files.opinionForm(session, member, "https://suyton.example/back", mode);
+    const form = await files.createOpinionUploadForm(
+      session,
+      member,
+      "https://suyton.example/back",
+      mode,
+    );
     const key = form.fields["key"] ?? "";
     store.set(key, name);
     const inspected = {
@@ -72,36 +80,37 @@ export const paperDesk = (world: Awaited<ReturnType<typeof voteWorld>>) => {
       pages: 1,
       size: 7,
       sha256: "b".repeat(64),
-      ...found,
-    } as Inspection;
-    const check = checkFile({ ...world, files, inspector: () => Promise.resolve(inspected) });
+      ...overrides,
+    } as FileInspection;
+    const check = checkFile({ ...deps, files, inspector: () => Promise.resolve(inspected) });
     const event = { bucket: "dossiers", key, versionId: `v${(uploads += 1)}` };
     const first = await check(event);
     const again = await check(event);
     return [first.outcome, again.outcome];
   };
   const scanId = async (member: string) =>
-    (await world.opinionScans.of(session, member)).findLast(({ state }) => state === "accepted")
-      ?.id ?? "";
-  const record = async (viewer: string, member: string, answers: Record<string, string>) =>
-    enter(viewer, member, { step: "record", scan: await scanId(member), ...answers });
+    (await deps.opinionScans.listByMember(session, member)).findLast(
+      ({ state }) => state === "accepted",
+    )?.id ?? "";
+  const submitReading = async (viewer: string, member: string, answers: Record<string, string>) =>
+    entryPage(viewer, member, { step: "record", scan: await scanId(member), ...answers });
 
   return {
-    enter,
+    entryPage,
     files,
-    send,
+    uploadScan,
     scanId,
-    record,
+    submitReading,
     list: async (viewer: string) =>
-      String((await listOpinions(world)(await visitOf(viewer, viewer))).body),
-    /** The member's own page of what was typed in. */
-    own: (member: string) =>
-      showOwnOpinion({ ...world, files })(linkVisit(world.ballotToken(member))),
-    /** A scan and what it says, from the first person to the second. */
-    compared: async (member: string, answers: Record<string, string>) => {
-      await send(member, `${member}.pdf`);
-      const entered = await record("an-lam-dong", member, answers);
-      const compared = await record("desk", member, answers);
+      String((await listOpinions(deps)(await buildRequest(viewer, viewer))).body),
+    /** Requests the page that shows a member the opinion entered for them. */
+    memberPage: (member: string) =>
+      showOwnOpinion({ ...deps, files })(aBallotRequest(deps.ballotToken(member))),
+    /** Uploads a scan and submits matching first and second readings. Returns both status codes. */
+    enterAndConfirm: async (member: string, answers: Record<string, string>) => {
+      await uploadScan(member, `${member}.pdf`);
+      const entered = await submitReading("an-lam-dong", member, answers);
+      const compared = await submitReading("desk", member, answers);
       return [entered.status, compared.status];
     },
   };

@@ -1,131 +1,135 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { finalResults } from "../../../../functions/votes/results.rules.ts";
 import { decideTie } from "../../../../functions/votes/tie/decide-tie.ts";
-import { linkVisit } from "../../../support/a-request.ts";
+import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { freezeNow } from "../../../support/freezing.ts";
-import { sessionMachine } from "../session-machine.ts";
-import { agreeTo, voteWorld } from "../vote-fixture.ts";
+import { freezeAsDesk } from "../../../support/freezing.ts";
+import { startSessionWorkflow } from "../session-machine.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
-let world: Awaited<ReturnType<typeof voteWorld>>;
-let run: Awaited<ReturnType<typeof sessionMachine>>;
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+let run: Awaited<ReturnType<typeof startSessionWorkflow>>;
 
-/** Five nominees for four places, each agreed to by everybody who may, twice. */
+/** Five nominees for four places, each with every eligible vote in both rounds. */
 beforeEach(async () => {
-  world = await voteWorld({ flagsPerCluster: 4 });
-  for (const [at, province] of provinces.entries()) await world.nominate(at + 1, province);
-  await world.open(1);
-  run = await sessionMachine(world, 1);
+  deps = await voteFixture({ flagsPerCluster: 4 });
+  for (const [index, province] of provinces.entries()) await deps.nominate(index + 1, province);
+  await deps.open(1);
+  run = await startSessionWorkflow(deps, 1);
   for (let round = 1; round <= 2; round += 1) {
-    for (const [at, province] of provinces.entries()) {
-      const others = [1, 2, 3, 4, 5].filter((number) => number !== at + 1);
-      await world.cast(`an-${province}`, agreeTo(...others));
+    for (const [index, province] of provinces.entries()) {
+      const others = [1, 2, 3, 4, 5].filter((number) => number !== index + 1);
+      await deps.cast(`an-${province}`, agreeTo(...others));
     }
     await run.resume();
   }
 });
 afterEach(async () => {
   await run.close();
-  await world.close();
+  await deps.close();
 });
 
-const chair = (token: string, fields?: [string, string][]) =>
-  decideTie(world)(linkVisit(token, fields));
-const choice = (numbers: number[], reason: string): [string, string][] => [
+const chairPage = (token: string, fields?: [string, string][]) =>
+  decideTie(deps)(aBallotRequest(token, fields));
+const choiceFields = (numbers: number[], reason: string): [string, string][] => [
   ...numbers.map((number): [string, string] => ["chosen", id(number)]),
   ["reason", reason],
 ];
-const asked = () => world.mails.filter(({ kind }) => kind === "chair-asked");
+const chairRequests = () => deps.mails.filter(({ kind }) => kind === "chair-asked");
 
-describe("a tie that two rounds have left", () => {
-  it("is settled once, by a chair whose province is in no tie, with a reason for everyone", async () => {
+describe("a tie after two rounds", () => {
+  it("is settled once by a chair with no conflict of interest, with the reason recorded for each nominee", async () => {
     expect(run.state()).toBe("Ask chair");
-    // The leader, Lâm Đồng, is of a tied nominee's province; the cluster has no deputy.
-    expect(asked().map(({ to }) => to.personId)).toEqual(["council-1"]);
-    const token = world.chairToken();
-    const page = String((await chair(token)).body);
+    // The leader, from Lâm Đồng, shares a province with a tied nominee, and the cluster has no
+    // deputy leader.
+    expect(chairRequests().map(({ to }) => to.personId)).toEqual(["council-1"]);
+    const token = deps.chairToken();
+    const page = String((await chairPage(token)).body);
     expect(page).toContain("Chọn đúng 4 đối tượng");
     expect(page).toContain("4/4");
 
     const reason = "Phong trào bền hơn";
     for (const fields of [
-      choice([1, 2, 3], reason),
-      choice([1, 2, 3, 4, 5], reason),
-      choice([1, 2, 3, 9], reason),
-      choice([1, 2, 3, 4], " "),
+      choiceFields([1, 2, 3], reason),
+      choiceFields([1, 2, 3, 4, 5], reason),
+      choiceFields([1, 2, 3, 9], reason),
+      choiceFields([1, 2, 3, 4], " "),
     ]) {
-      const refused = await chair(token, fields);
+      const refused = await chairPage(token, fields);
       expect(refused.status).toBe(422);
     }
-    const kept = String((await chair(token, choice([1, 2, 3], reason))).body);
-    expect(kept).toContain(reason);
-    expect(kept).toContain(`value="${id(3)}" checked`);
-    expect((await world.session(1)).chairDecision).toBeUndefined();
+    const redisplayed = String((await chairPage(token, choiceFields([1, 2, 3], reason))).body);
+    expect(redisplayed).toContain(reason);
+    expect(redisplayed).toContain(`value="${id(3)}" checked`);
+    expect((await deps.loadSession(1)).chairDecision).toBeUndefined();
 
-    expect((await chair(token, choice([1, 2, 3, 4], reason))).status).toBe(303);
-    const again = await chair(token, choice([2, 3, 4, 5], "Nghĩ lại"));
+    expect((await chairPage(token, choiceFields([1, 2, 3, 4], reason))).status).toBe(303);
+    const again = await chairPage(token, choiceFields([2, 3, 4, 5], "Nghĩ lại"));
     expect([again.status, String(again.body).includes(reason)]).toEqual([409, true]);
     await run.resume();
     expect(run.ending()?.status).toBe("SUCCEEDED");
-    expect(await world.session(1)).toMatchObject({
+    expect(await deps.loadSession(1)).toMatchObject({
       state: "announced",
       chairDecision: { by: "council-1", name: "Ủy viên 1", reason },
     });
-    const told = async (number: number) =>
-      (await world.nominations.events(id(number))).map(({ kind, facts }) => [
+    const chairEvents = async (number: number) =>
+      (await deps.nominations.listEvents(id(number))).map(({ kind, facts }) => [
         kind,
         facts["chair"],
         facts["chairReason"],
       ]);
-    expect(await told(4)).toEqual([["voted", "Ủy viên 1", reason]]);
-    expect(await told(5)).toEqual([["not-chosen", "Ủy viên 1", reason]]);
-    expect((await chair(token)).status).toBe(200);
+    expect(await chairEvents(4)).toEqual([["voted", "Ủy viên 1", reason]]);
+    expect(await chairEvents(5)).toEqual([["not-chosen", "Ủy viên 1", reason]]);
+    expect((await chairPage(token)).status).toBe(200);
   });
 
-  it("is settled among those who are not frozen; whoever is, waits for a later session", async () => {
-    await freezeNow(world, id(5));
-    const token = world.chairToken();
-    expect(String((await chair(token)).body)).not.toContain(`value="${id(5)}"`);
-    expect((await chair(token, choice([1, 2, 3, 5], "Phong trào bền"))).status).toBe(422);
-    expect((await chair(token, choice([1, 2, 3, 4], "Phong trào bền"))).status).toBe(303);
+  it("is settled without frozen nominees, who wait for a later session", async () => {
+    await freezeAsDesk(deps, id(5));
+    const token = deps.chairToken();
+    expect(String((await chairPage(token)).body)).not.toContain(`value="${id(5)}"`);
+    expect((await chairPage(token, choiceFields([1, 2, 3, 5], "Phong trào bền"))).status).toBe(422);
+    expect((await chairPage(token, choiceFields([1, 2, 3, 4], "Phong trào bền"))).status).toBe(303);
     await run.resume();
-    const ends = finalResults(await world.session(1)).map(
+    const outcomes = finalResults(await deps.loadSession(1)).map(
       ({ outcome, why }) => `${outcome}: ${why}`,
     );
-    expect(ends).toEqual([...Array<string>(4).fill("chosen: chair-decided"), "waiting: frozen"]);
-    expect(await world.nominations.find(id(5))).toMatchObject({
+    expect(outcomes).toEqual([
+      ...Array<string>(4).fill("chosen: chair-decided"),
+      "waiting: frozen",
+    ]);
+    expect(await deps.nominations.find(id(5))).toMatchObject({
       state: "in-stage",
       visit: 1,
     });
   });
 
-  it("is asked about three times, and then nobody has lost", async () => {
-    const first = world.chairToken();
+  it("is put to the chair three times, after which the nominees keep waiting", async () => {
+    const first = deps.chairToken();
     await run.advanceTo("2022-10-13T01:00:00.000Z");
-    expect((await chair(first)).status).toBe(410);
+    expect((await chairPage(first)).status).toBe(410);
     await run.advanceTo("2022-10-16T01:00:00.000Z");
-    expect(asked()).toHaveLength(3);
-    expect(asked().at(-1)?.subject).toMatch(/^Nhắc: cần chủ tọa quyết định/);
-    const last = world.chairToken();
+    expect(chairRequests()).toHaveLength(3);
+    expect(chairRequests().at(-1)?.subject).toMatch(/^Nhắc: cần chủ tọa quyết định/);
+    const last = deps.chairToken();
     await run.advanceTo("2022-10-19T01:00:00.000Z");
     expect(run.ending()?.status).toBe("SUCCEEDED");
-    expect((await world.session(1)).state).toBe("announced");
-    const late = await chair(last, choice([1, 2, 3, 4], "Muộn"));
-    expect([late.status, (await world.session(1)).chairDecision]).toEqual([409, undefined]);
-    expect(world.resumed.filter(({ token }) => token.startsWith("token of"))).toEqual([]);
-    expect(await world.open(2, { date: "2022-10-25" })).toMatchObject({ outcome: "opened" });
+    expect((await deps.loadSession(1)).state).toBe("announced");
+    const late = await chairPage(last, choiceFields([1, 2, 3, 4], "Muộn"));
+    expect([late.status, (await deps.loadSession(1)).chairDecision]).toEqual([409, undefined]);
+    expect(deps.resumed.filter(({ token }) => token.startsWith("token of"))).toEqual([]);
+    expect(await deps.open(2, { date: "2022-10-25" })).toMatchObject({ outcome: "opened" });
   });
 
-  it("is asked about on while no mail has reached the chair", async () => {
+  it("stays open while every email to the chair bounces", async () => {
     for (const day of [13, 16, 19]) {
-      for (const { id: mailId } of asked()) await world.mailRecords.bounced(mailId);
+      for (const { id: mailId } of chairRequests()) await deps.mailRecords.markBounced(mailId);
       await run.advanceTo(`2022-10-${day}T01:00:00.000Z`);
     }
-    expect((await world.session(1)).state).toBe("tied");
-    expect((await chair(world.chairToken(), choice([1, 2, 3, 4], "Phong trào bền"))).status).toBe(
-      303,
-    );
+    expect((await deps.loadSession(1)).state).toBe("tied");
+    expect(
+      (await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Phong trào bền"))).status,
+    ).toBe(303);
   });
 });

@@ -1,21 +1,21 @@
 type States = Readonly<Record<string, object>>;
 
-/** What happens to a run after its start, in order. */
-export type Act =
+/** A step after the execution starts: answer a task token, fail it, or advance the clock. */
+export type CaseStep =
   | { readonly answer: unknown; readonly of?: string }
   | { readonly refuse: string; readonly cause?: string }
   | { readonly seconds: number };
 
-/** A small machine and what must come of it. Only what is named in `expect` is compared. */
-export type Case = {
+/** A small state machine and its expected outcome. Only the fields in `expect` are compared. */
+export type MachineCase = {
   readonly title: string;
   readonly start: string;
   readonly limit?: number;
   readonly states: States;
   readonly input?: unknown;
-  /** Answers of each function in turn; an Error is thrown. */
+  /** Each function's results, in call order. An Error is thrown instead of returned. */
   readonly tasks?: Readonly<Record<string, readonly unknown[]>>;
-  readonly then?: readonly Act[];
+  readonly then?: readonly CaseStep[];
   readonly expect: {
     readonly status?: string;
     readonly output?: unknown;
@@ -27,19 +27,23 @@ export type Case = {
   };
 };
 
-/** A task that calls the function `name`. */
-export const calling = (name: string, rest: object, payload: unknown = "{% $states.input %}") => ({
+/** Builds a Task state that invokes the function `name`. */
+export const invokeState = (
+  name: string,
+  rest: object,
+  payload: unknown = "{% $states.input %}",
+) => ({
   Type: "Task",
   Resource: "arn:aws:states:::lambda:invoke",
   Arguments: { FunctionName: name, Payload: payload },
   ...rest,
 });
 
-/** A task that waits for a person. */
-export const asking = (name: string, rest: object) => ({
-  ...calling(name, rest, { taskToken: "{% $states.context.Task.Token %}" }),
+/** Builds a Task state that invokes a function and waits for its task token. */
+export const waitForTokenState = (name: string, rest: object) => ({
+  ...invokeState(name, rest, { taskToken: "{% $states.context.Task.Token %}" }),
   Resource: "arn:aws:states:::lambda:invoke.waitForTaskToken",
 });
 
-/** A state that ends the run with an output. */
-export const ending = (Output: unknown) => ({ Type: "Pass", Output, End: true });
+/** Builds a final Pass state with the given output. */
+export const finalState = (Output: unknown) => ({ Type: "Pass", Output, End: true });

@@ -1,12 +1,12 @@
-import { calling, ending, type Case } from "./case.ts";
+import { invokeState, finalState, type MachineCase } from "./case.ts";
 
-const one = (Output: unknown) => ({ Only: { Type: "Pass", Output, End: true } });
+const singleState = (Output: unknown) => ({ Only: { Type: "Pass", Output, End: true } });
 const queryError = { status: "FAILED", error: "States.QueryEvaluationError" };
 
-/** How data moves through states: Output, Assign, the context, the choices. */
-export const dataCases: readonly Case[] = [
+/** Cases for data flow: Output, Assign, the context object and Choice states. */
+export const dataCases: readonly MachineCase[] = [
   {
-    title: "Pass without Output hands its input on, null and all",
+    title: "Pass without Output passes its input through, including null",
     start: "Only",
     states: { Only: { Type: "Pass", End: true } },
     input: { a: [1, { b: null }] },
@@ -15,26 +15,29 @@ export const dataCases: readonly Case[] = [
   {
     title: "Output is filled in at every depth",
     start: "Only",
-    states: one({ sum: "{% $states.input.a + 1 %}", list: ["{% $states.input.a %}", null, "x"] }),
+    states: singleState({
+      sum: "{% $states.input.a + 1 %}",
+      list: ["{% $states.input.a %}", null, "x"],
+    }),
     input: { a: 2 },
     expect: { output: { sum: 3, list: [2, null, "x"] } },
   },
   {
     title: "one undefined leaf of Output fails the run",
     start: "Only",
-    states: one({ fine: 1, deep: { list: ["{% $states.input.missing %}"] } }),
+    states: singleState({ fine: 1, deep: { list: ["{% $states.input.missing %}"] } }),
     expect: queryError,
   },
   {
     title: "a missing member inside one expression is dropped",
     start: "Only",
-    states: one("{% {'kept': 1, 'gone': $states.input.missing} %}"),
+    states: singleState("{% {'kept': 1, 'gone': $states.input.missing} %}"),
     expect: { output: { kept: 1 } },
   },
   {
     title: "text that only looks like an expression stays text when it is data",
     start: "Only",
-    states: one({ text: "{% $states.input.text %}" }),
+    states: singleState({ text: "{% $states.input.text %}" }),
     input: { text: '{% $states.input %} "quoted"\n${x}' },
     expect: { output: { text: '{% $states.input %} "quoted"\n${x}' } },
   },
@@ -49,14 +52,14 @@ export const dataCases: readonly Case[] = [
         Output: { seen: ["{% $left %}", "{% $right %}"] },
         Next: "Show",
       },
-      Show: ending(["{% $left %}", "{% $right %}", "{% $states.input.seen %}"]),
+      Show: finalState(["{% $left %}", "{% $right %}", "{% $states.input.seen %}"]),
     },
     expect: { output: [2, 1, [1, 2]] },
   },
   {
     title: "a variable that was never assigned fails the run",
     start: "Only",
-    states: one("{% $never %}"),
+    states: singleState("{% $never %}"),
     expect: queryError,
   },
   {
@@ -74,7 +77,7 @@ export const dataCases: readonly Case[] = [
         Choices: [{ Condition: "{% $round < 3 %}", Next: "Count" }],
         Default: "Show",
       },
-      Show: ending("{% $seen %}"),
+      Show: finalState("{% $seen %}"),
     },
     expect: {
       output: [0, 1, 2],
@@ -82,7 +85,7 @@ export const dataCases: readonly Case[] = [
     },
   },
   {
-    title: "the first rule that holds decides, with its own Output and Assign",
+    title: "the first matching rule decides, with its own Output and Assign",
     start: "Ask",
     states: {
       Ask: {
@@ -100,7 +103,7 @@ export const dataCases: readonly Case[] = [
         Default: "Show",
         Assign: { way: "default" },
       },
-      Show: ending({ way: "{% $way %}", given: "{% $states.input %}" }),
+      Show: finalState({ way: "{% $way %}", given: "{% $states.input %}" }),
     },
     input: { points: 70 },
     expect: { output: { way: "rule", given: { passed: true } } },
@@ -118,17 +121,17 @@ export const dataCases: readonly Case[] = [
         Assign: { way: "default" },
         Output: { d: true },
       },
-      Show: ending({ way: "{% $way %}", given: "{% $states.input %}" }),
+      Show: finalState({ way: "{% $way %}", given: "{% $states.input %}" }),
     },
     input: { n: 9 },
     expect: { output: { way: "default", given: { d: true } } },
   },
   {
-    title: "a Choice where nothing holds and there is no Default fails",
+    title: "a Choice with no matching rule and no Default fails",
     start: "Ask",
     states: {
       Ask: { Type: "Choice", Choices: [{ Condition: "{% false %}", Next: "Show" }] },
-      Show: ending(1),
+      Show: finalState(1),
     },
     expect: { status: "FAILED", error: "States.NoChoiceMatched" },
   },
@@ -141,7 +144,7 @@ export const dataCases: readonly Case[] = [
         Choices: [{ Condition: "{% $states.input.gone > 1 %}", Next: "Show" }],
         Default: "Show",
       },
-      Show: ending(1),
+      Show: finalState(1),
     },
     expect: { ...queryError, visited: ["Ask"] },
   },
@@ -154,7 +157,7 @@ export const dataCases: readonly Case[] = [
         Choices: [{ Condition: "{% 'yes' %}", Next: "Show" }],
         Default: "Show",
       },
-      Show: ending(1),
+      Show: finalState(1),
     },
     expect: queryError,
   },
@@ -163,7 +166,7 @@ export const dataCases: readonly Case[] = [
     start: "Change",
     states: {
       Change: { Type: "Pass", Output: "changed", Next: "Show" },
-      Show: ending({
+      Show: finalState({
         input: "{% $states.context.Execution.Input %}",
         run: "{% $states.context.Execution.Name %}",
         state: "{% $states.context.State.Name %}",
@@ -193,11 +196,11 @@ export const dataCases: readonly Case[] = [
     expect: { status: "FAILED", error: "Code7", cause: "vì lý do" },
   },
   {
-    title: "a Task's result is Lambda's answer with its status",
+    title: "a Task's result is Lambda's response with its status code",
     start: "Call",
     states: {
-      Call: calling("Step", { Next: "Show" }, { n: "{% 1 + 1 %}", fixed: "x" }),
-      Show: ending("{% [$states.input.StatusCode, $states.input.Payload.y] %}"),
+      Call: invokeState("Step", { Next: "Show" }, { n: "{% 1 + 1 %}", fixed: "x" }),
+      Show: finalState("{% [$states.input.StatusCode, $states.input.Payload.y] %}"),
     },
     tasks: { Step: [{ y: "Y" }] },
     expect: { output: [200, "Y"], calls: { Step: [{ n: 2, fixed: "x" }] } },

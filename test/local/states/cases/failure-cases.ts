@@ -1,22 +1,22 @@
-import { failing } from "../../../support/scripted-tasks.ts";
-import { asking, calling, ending, type Case } from "./case.ts";
+import { taskError } from "../../../support/scripted-tasks.ts";
+import { waitForTokenState, invokeState, finalState, type MachineCase } from "./case.ts";
 
-const busy = failing("Busy", "try again");
+const busy = taskError("Busy", "try again");
 const retry = (ErrorEquals: readonly string[], rest: object = {}) => ({
   ErrorEquals,
   IntervalSeconds: 1,
   BackoffRate: 1,
   ...rest,
 });
-const caught = ending({ error: "{% $states.input.Error %}" });
+const caught = finalState({ error: "{% $states.input.Error %}" });
 
-/** What failures come to: Retry, Catch, time-outs, limits. */
-export const failureCases: readonly Case[] = [
+/** Cases for error handling: Retry, Catch, timeouts and size limits. */
+export const failureCases: readonly MachineCase[] = [
   {
-    title: "a function's error fails the run with its name and its words as JSON",
+    title: "a function's error fails the run with its name and its message as JSON",
     start: "Call",
-    states: { Call: calling("Step", { End: true }) },
-    tasks: { Step: [failing("NotFound", 'say "no"')] },
+    states: { Call: invokeState("Step", { End: true }) },
+    tasks: { Step: [taskError("NotFound", 'say "no"')] },
     expect: {
       status: "FAILED",
       error: "NotFound",
@@ -24,10 +24,10 @@ export const failureCases: readonly Case[] = [
     },
   },
   {
-    title: "each attempt computes its Arguments anew and knows its number",
+    title: "each attempt re-evaluates its Arguments and sees its RetryCount",
     start: "Call",
     states: {
-      Call: calling(
+      Call: invokeState(
         "Step",
         {
           Retry: [retry(["Busy"])],
@@ -48,7 +48,7 @@ export const failureCases: readonly Case[] = [
   {
     title: "there are three retries unless the retrier says otherwise",
     start: "Call",
-    states: { Call: calling("Step", { Retry: [{ ErrorEquals: ["Busy"] }], End: true }, 1) },
+    states: { Call: invokeState("Step", { Retry: [{ ErrorEquals: ["Busy"] }], End: true }, 1) },
     tasks: { Step: [busy, busy, busy, busy, {}] },
     then: [{ seconds: 1 + 2 + 4 }],
     expect: { status: "FAILED", error: "Busy", calls: { Step: [1, 1, 1, 1] } },
@@ -57,7 +57,7 @@ export const failureCases: readonly Case[] = [
     title: "waits grow by the backoff rate: the third call has not come after two seconds",
     start: "Call",
     states: {
-      Call: calling("Step", { Retry: [retry(["Busy"], { BackoffRate: 2 })], End: true }, 1),
+      Call: invokeState("Step", { Retry: [retry(["Busy"], { BackoffRate: 2 })], End: true }, 1),
     },
     tasks: { Step: [busy, busy, {}] },
     then: [{ seconds: 2.999 }],
@@ -67,7 +67,7 @@ export const failureCases: readonly Case[] = [
     title: "MaxDelaySeconds bounds the growth",
     start: "Call",
     states: {
-      Call: calling(
+      Call: invokeState(
         "Step",
         { Retry: [retry(["Busy"], { BackoffRate: 100, MaxDelaySeconds: 2 })], End: true },
         1,
@@ -78,24 +78,24 @@ export const failureCases: readonly Case[] = [
     expect: { status: "SUCCEEDED", calls: { Step: [1, 1, 1] } },
   },
   {
-    title: "each retrier counts for itself",
+    title: "each retrier counts its own attempts",
     start: "Call",
     states: {
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Retry: [retry(["Busy"], { MaxAttempts: 1 }), retry(["Late"], { MaxAttempts: 1 })],
         Output: "{% $states.context.State.RetryCount %}",
         End: true,
       }),
     },
-    tasks: { Step: [busy, failing("Late"), {}] },
+    tasks: { Step: [busy, taskError("Late"), {}] },
     then: [{ seconds: 2 }],
     expect: { output: 2 },
   },
   {
-    title: "once the first matching retrier is used up, a later one is not asked",
+    title: "once the first matching retrier is used up, a later one is not tried",
     start: "Call",
     states: {
-      Call: calling(
+      Call: invokeState(
         "Step",
         { Retry: [retry(["Busy"], { MaxAttempts: 1 }), retry(["States.ALL"])], End: true },
         1,
@@ -109,7 +109,7 @@ export const failureCases: readonly Case[] = [
     title: "when retries are used up the first matching catcher takes over",
     start: "Call",
     states: {
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Retry: [retry(["Busy"], { MaxAttempts: 1 })],
         Catch: [
           { ErrorEquals: ["Other"], Next: "Wrong" },
@@ -118,7 +118,7 @@ export const failureCases: readonly Case[] = [
         ],
         End: true,
       }),
-      Wrong: ending("wrong"),
+      Wrong: finalState("wrong"),
       Show: caught,
     },
     tasks: { Step: [busy, busy] },
@@ -130,7 +130,7 @@ export const failureCases: readonly Case[] = [
     start: "Set",
     states: {
       Set: { Type: "Pass", Assign: { own: "before", caught: "none" }, Next: "Call" },
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Assign: { own: "after" },
         Catch: [
           {
@@ -142,7 +142,7 @@ export const failureCases: readonly Case[] = [
         ],
         Next: "Show",
       }),
-      Show: ending(["{% $own %}", "{% $caught %}", "{% $parse($states.input).errorMessage %}"]),
+      Show: finalState(["{% $own %}", "{% $caught %}", "{% $parse($states.input).errorMessage %}"]),
     },
     tasks: { Step: [busy] },
     expect: { output: ["before", "Busy", "try again"] },
@@ -151,7 +151,7 @@ export const failureCases: readonly Case[] = [
     title: "an expression that fails after the call can be caught",
     start: "Call",
     states: {
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Output: "{% $states.result.Payload.gone %}",
         Catch: [{ ErrorEquals: ["States.QueryEvaluationError"], Next: "Show" }],
         End: true,
@@ -165,7 +165,7 @@ export const failureCases: readonly Case[] = [
     title: "an expression that fails before the call keeps the function from being called",
     start: "Call",
     states: {
-      Call: calling(
+      Call: invokeState(
         "Step",
         { Catch: [{ ErrorEquals: ["States.ALL"], Next: "Show" }], End: true },
         { bad: "{% 'a' + 1 %}" },
@@ -179,7 +179,7 @@ export const failureCases: readonly Case[] = [
     title: "a catcher whose own expression fails ends the run",
     start: "Call",
     states: {
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Catch: [{ ErrorEquals: ["States.ALL"], Output: "{% $never %}", Next: "Show" }],
         End: true,
       }),
@@ -189,19 +189,19 @@ export const failureCases: readonly Case[] = [
     expect: { status: "FAILED", error: "States.QueryEvaluationError", visited: ["Call"] },
   },
   {
-    title: "States.TaskFailed takes in every name but States.Timeout",
+    title: "States.TaskFailed matches every error but States.Timeout",
     start: "Call",
     states: {
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Catch: [{ ErrorEquals: ["States.TaskFailed"], Next: "Ask" }],
         End: true,
       }),
-      Ask: asking("Ask", {
+      Ask: waitForTokenState("Ask", {
         TimeoutSeconds: 5,
         Catch: [{ ErrorEquals: ["States.TaskFailed"], Next: "Wrong" }],
         End: true,
       }),
-      Wrong: ending("wrong"),
+      Wrong: finalState("wrong"),
     },
     tasks: { Step: [busy] },
     then: [{ seconds: 5 }],
@@ -212,7 +212,10 @@ export const failureCases: readonly Case[] = [
     start: "Ask",
     limit: 60,
     states: {
-      Ask: asking("Ask", { Catch: [{ ErrorEquals: ["States.ALL"], Next: "Show" }], End: true }),
+      Ask: waitForTokenState("Ask", {
+        Catch: [{ ErrorEquals: ["States.ALL"], Next: "Show" }],
+        End: true,
+      }),
       Show: caught,
     },
     then: [{ seconds: 60 }],
@@ -222,7 +225,7 @@ export const failureCases: readonly Case[] = [
     title: "a payload over 256 KB fails the run, and States.ALL does not catch it",
     start: "Call",
     states: {
-      Call: calling("Step", {
+      Call: invokeState("Step", {
         Catch: [{ ErrorEquals: ["States.ALL"], Next: "Show" }],
         End: true,
       }),

@@ -1,8 +1,8 @@
-import type { Case } from "./case.ts";
+import type { MachineCase } from "./case.ts";
 
 type Example = readonly [title: string, code: unknown, input: unknown, output: unknown];
 
-const worked: readonly Example[] = [
+const succeeding: readonly Example[] = [
   [
     "a filter with one hit is that hit, unless brackets keep the list",
     ["{% $states.input[n>2].n %}", "{% $states.input[n>2].n[] %}", "{% [$states.input[n>2].n] %}"],
@@ -12,7 +12,7 @@ const worked: readonly Example[] = [
   ["$map over one item gives the item", "{% $map([5], function($x) { $x }) %}", {}, 5],
   ["an input list of one stays a list", "{% $states.input.l %}", { l: [5] }, [5]],
   [
-    "nothing counts 0 and is false",
+    "an undefined value counts 0 and is false",
     "{% [$count($states.input.x), $states.input.x ? 1 : 2] %}",
     {},
     [0, 2],
@@ -44,7 +44,7 @@ const worked: readonly Example[] = [
   ["$parse reads JSON", "{% $parse('{\"a\":[1]}').a[0] %}", {}, 1],
   ["$uuid differs each time", "{% [$uuid() = $uuid(), $length($uuid())] %}", {}, [false, 36]],
   [
-    "$random of a seed is the same again",
+    "$random with a seed is deterministic",
     "{% $random(7) = $random(7) and $random() < 1 %}",
     {},
     true,
@@ -71,12 +71,12 @@ const failing: readonly (readonly [title: string, code: string])[] = [
   ["$error fails the state", "{% $error('dừng') %}"],
   ["$parse of what is not JSON fails", "{% $parse('{oops') %}"],
   ["$range without end is refused", "{% $range(1, 100000, 1) %}"],
-  ["the sum of nothing is nothing", "{% $sum($states.input.none) %}"],
+  ["$sum of an undefined value fails", "{% $sum($states.input.none) %}"],
 ];
 
-/** What JSONata and Step Functions' additions to it give. */
-export const jsonataCases: readonly Case[] = [
-  ...worked.map(([title, Output, input, output]) => ({
+/** Cases for JSONata and the functions that Step Functions adds to it. */
+export const jsonataCases: readonly MachineCase[] = [
+  ...succeeding.map(([title, Output, input, output]) => ({
     title,
     start: "Only",
     states: { Only: { Type: "Pass", Output, End: true } },

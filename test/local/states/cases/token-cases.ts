@@ -1,16 +1,16 @@
-import { failing } from "../../../support/scripted-tasks.ts";
-import { asking, ending, type Case } from "./case.ts";
+import { taskError } from "../../../support/scripted-tasks.ts";
+import { waitForTokenState, finalState, type MachineCase } from "./case.ts";
 
-const caught = ending({ error: "{% $states.input.Error %}" });
+const caught = finalState({ error: "{% $states.input.Error %}" });
 
-/** Tasks that wait for people, and states that wait for a time. */
-export const tokenCases: readonly Case[] = [
+/** Cases for task tokens and Wait states. */
+export const tokenCases: readonly MachineCase[] = [
   {
     title: "the answer is the result; what the function returned is ignored",
     start: "Ask",
     states: {
-      Ask: asking("Ask", { Output: { said: "{% $states.result %}" }, Next: "Again" }),
-      Again: asking("Ask", {
+      Ask: waitForTokenState("Ask", { Output: { said: "{% $states.result %}" }, Next: "Again" }),
+      Again: waitForTokenState("Ask", {
         Output: ["{% $states.input.said %}", "{% $states.result %}"],
         End: true,
       }),
@@ -20,27 +20,27 @@ export const tokenCases: readonly Case[] = [
     expect: { status: "SUCCEEDED", output: ["đồng ý", null] },
   },
   {
-    title: "a refusal is caught by its name",
+    title: "a task failure is caught by its name",
     start: "Ask",
     states: {
-      Ask: asking("Ask", {
+      Ask: waitForTokenState("Ask", {
         Catch: [
           { ErrorEquals: ["Other"], Next: "Wrong" },
           { ErrorEquals: ["Rejected"], Next: "Show" },
         ],
         End: true,
       }),
-      Wrong: ending("wrong"),
+      Wrong: finalState("wrong"),
       Show: { Type: "Pass", End: true },
     },
     then: [{ refuse: "Rejected", cause: "why" }],
     expect: { output: { Error: "Rejected", Cause: "why" } },
   },
   {
-    title: "nobody answers in time: States.Timeout, after as long as an expression says",
+    title: "an unanswered task gives States.Timeout after a computed TimeoutSeconds",
     start: "Ask",
     states: {
-      Ask: asking("Ask", {
+      Ask: waitForTokenState("Ask", {
         TimeoutSeconds: "{% $states.input.days * 86400 %}",
         Catch: [{ ErrorEquals: ["States.Timeout"], Next: "Show" }],
         End: true,
@@ -54,27 +54,29 @@ export const tokenCases: readonly Case[] = [
   {
     title: "a moment before the deadline it still waits",
     start: "Ask",
-    states: { Ask: asking("Ask", { TimeoutSeconds: 86_400, End: true }) },
+    states: { Ask: waitForTokenState("Ask", { TimeoutSeconds: 86_400, End: true }) },
     then: [{ seconds: 86_399.999 }],
     expect: { status: "RUNNING", visited: ["Ask"] },
   },
   {
     title: "an uncaught time-out of a task is FAILED, not TIMED_OUT",
     start: "Ask",
-    states: { Ask: asking("Ask", { TimeoutSeconds: 1, End: true }) },
+    states: { Ask: waitForTokenState("Ask", { TimeoutSeconds: 1, End: true }) },
     then: [{ seconds: 1 }],
     expect: { status: "FAILED", error: "States.Timeout" },
   },
   {
     title: "a limit that is not a whole number of seconds fails the state",
     start: "Ask",
-    states: { Ask: asking("Ask", { TimeoutSeconds: "{% 'soon' %}", End: true }) },
+    states: { Ask: waitForTokenState("Ask", { TimeoutSeconds: "{% 'soon' %}", End: true }) },
     expect: { status: "FAILED", error: "States.QueryEvaluationError", calls: {} },
   },
   {
     title: "a missed heartbeat shows as States.Timeout",
     start: "Ask",
-    states: { Ask: asking("Ask", { HeartbeatSeconds: 10, TimeoutSeconds: 90, End: true }) },
+    states: {
+      Ask: waitForTokenState("Ask", { HeartbeatSeconds: 10, TimeoutSeconds: 90, End: true }),
+    },
     then: [{ seconds: 10 }],
     expect: { status: "FAILED", error: "States.Timeout" },
   },
@@ -82,12 +84,12 @@ export const tokenCases: readonly Case[] = [
     title: "a missed heartbeat can be caught by its own name, a plain time-out cannot",
     start: "Ask",
     states: {
-      Ask: asking("Ask", {
+      Ask: waitForTokenState("Ask", {
         HeartbeatSeconds: 10,
         Catch: [{ ErrorEquals: ["States.HeartbeatTimeout"], Next: "Late" }],
         End: true,
       }),
-      Late: asking("Ask", {
+      Late: waitForTokenState("Ask", {
         TimeoutSeconds: 10,
         Catch: [{ ErrorEquals: ["States.HeartbeatTimeout"], Next: "Late" }],
         End: true,
@@ -100,10 +102,13 @@ export const tokenCases: readonly Case[] = [
     title: "when the function that hands out the token fails, the state fails at once",
     start: "Ask",
     states: {
-      Ask: asking("Ask", { Catch: [{ ErrorEquals: ["MailDown"], Next: "Show" }], End: true }),
+      Ask: waitForTokenState("Ask", {
+        Catch: [{ ErrorEquals: ["MailDown"], Next: "Show" }],
+        End: true,
+      }),
       Show: caught,
     },
-    tasks: { Ask: [failing("MailDown")] },
+    tasks: { Ask: [taskError("MailDown")] },
     expect: { output: { error: "MailDown" } },
   },
   {
