@@ -15,8 +15,8 @@ import {
 } from "./primitives.ts";
 import { Seat } from "./registry.ts";
 import { ScoreSheet } from "./scores.ts";
-import { AchievementReportInput } from "./typed-report.ts";
-import { AssistedWriting } from "./writing.ts";
+import { AchievementReportInput } from "./achievement-report.ts";
+import { AssistedWriting } from "./assisted-writing.ts";
 
 const keyOfSchema = <Key extends string>(record: Readonly<Record<Key, unknown>>) =>
   z

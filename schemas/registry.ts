@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { signingCapacities, type SigningCapacity } from "./catalogue/signing-forms.ts";
+import { signingCapacities, type SigningCapacity } from "./catalogue/signing-capacities.ts";
 import { JoinRecord } from "./joining.ts";
 import { LocalDate, Slug } from "./primitives.ts";
 

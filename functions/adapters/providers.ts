@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { once } from "../platform/once.ts";
+import { once } from "../platform/request-cache.ts";
 import { readSetting } from "../platform/setting.ts";
 import { provide } from "../platform/inject.ts";
 import type { drawDecision as decisionMaker } from "./pdf/draw-decision.ts";
@@ -11,7 +11,7 @@ import { dynamoLinks } from "./dynamodb/dynamo-links.ts";
 import { dynamoMailRecords } from "./dynamodb/dynamo-mail-records.ts";
 import { dynamoDataFormat } from "./dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "./dynamodb/migrations/scan-table.ts";
-import { dynamoPendingHeads } from "./dynamodb/dynamo-moved-heads.ts";
+import { dynamoPendingHeads } from "./dynamodb/dynamo-pending-heads.ts";
 import { dynamoNominations } from "./dynamodb/dynamo-nominations.ts";
 import { dynamoOpinionScans } from "./dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "./dynamodb/dynamo-people-lists.ts";
@@ -22,15 +22,15 @@ import { dynamoSeating } from "./dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "./dynamodb/dynamo-sessions.ts";
 import { dynamoWebSessions } from "./dynamodb/dynamo-web-sessions.ts";
 import { dynamoReportSums } from "./dynamodb/report-sums.ts";
-import { dynamoWaitingCounts } from "./dynamodb/desk/dynamo-standings.ts";
+import { dynamoWaitingCounts } from "./dynamodb/desk/dynamo-waiting-counts.ts";
 import { dynamoStalls } from "./dynamodb/desk/dynamo-stalls.ts";
 import { inspectFile } from "./inspection/inspect-file.ts";
 import { sha256Hex } from "./dynamodb/keys.ts";
 import { kmsBallotKeys } from "./kms/kms-ballot-keys.ts";
-import { kmsRecordVerifierLoader, kmsRecordSigner } from "./kms/kms-elliptic-key.ts";
-import { buildQrCode } from "./pdf/code-of.ts";
+import { kmsRecordVerifierLoader, kmsRecordSigner } from "./kms/kms-record-signing.ts";
+import { buildQrCode } from "./pdf/qr-code.ts";
 import { readSpreadsheet as tableReader } from "./spreadsheets/read-table.ts";
-import { s3ParticipationLog } from "./s3/s3-cast-seals.ts";
+import { s3ParticipationLog } from "./s3/s3-participation-log.ts";
 import { s3Checkpoints } from "./s3/s3-checkpoints.ts";
 import { s3DecisionArchive } from "./s3/s3-decision-archive.ts";
 import { s3DossierFiles } from "./s3/s3-dossier-files.ts";
@@ -41,17 +41,17 @@ import {
   deriveReceipt,
   encryptBallot,
   encryptPendingBallot,
-} from "./crypto/seal-ballot.ts";
-import { transcriptionEncryptor as sealer } from "./crypto/seal-reading.ts";
+} from "./crypto/encrypt-ballot.ts";
+import { transcriptionEncryptor as sealer } from "./crypto/encrypt-transcription.ts";
 import { sesMailer } from "./ses/ses-mailer.ts";
 import { sfnWorkflowClient } from "./sfn/sfn-executions.ts";
 import { kmsDecisionSigner } from "./signature/kms-decision-signer.ts";
 import { kmsKeyFingerprintLoader } from "./signature/kms-signer.ts";
-import { readDecisionData as paperReader } from "./signature/read-paper.ts";
+import { readDecisionData as paperReader } from "./signature/read-decision-data.ts";
 import { s3SealFilesLoader } from "./signature/s3-seal.ts";
 import { kmsSealCheck } from "./signature/seal-faults.ts";
-import { kmsBallotSigner } from "./kms/stamp-ballots.ts";
-import { sendWebhook as hookCaller } from "./call-hook.ts";
+import { kmsBallotSigner } from "./kms/sign-ballots.ts";
+import { sendWebhook as hookCaller } from "./send-webhook.ts";
 import { systemClock, systemRandom } from "./system.ts";
 import { webauthnPasskeys } from "./webauthn-passkeys.ts";
 import { dynamoWorkTable } from "./dynamodb/work-table.ts";

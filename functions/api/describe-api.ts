@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { WebhookPayload } from "../../schemas/hook.ts";
+import { WebhookPayload } from "../../schemas/webhook.ts";
 import { ApiProblem } from "../platform/problem-details.ts";
 import { type Operation, defineOperation } from "./operation.ts";
 

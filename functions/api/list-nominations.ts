@@ -13,7 +13,7 @@ import {
 } from "../nominations/list/own-nominations.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { Page } from "../ports/paging.ts";
-import { toNominationListItem, NominationsResponse } from "./nomination-answer.ts";
+import { toNominationListItem, NominationsResponse } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
 
 type ListName = NominationsResponse["list"];

@@ -4,15 +4,15 @@ import { Id, Language } from "../../schemas/primitives.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findOwnerSeat } from "../platform/pure/permissions.ts";
 import { findDossierGaps } from "../nominations/checklist.rules.ts";
-import { loadNominationStatus } from "../nominations/follow/read-standing.ts";
-import type { NominationStatus } from "../nominations/follow/standing.rules.ts";
+import { loadNominationStatus } from "../nominations/follow/load-status.ts";
+import type { NominationStatus } from "../nominations/follow/status.rules.ts";
 import {
   formatDecisionNumber,
   verifyPath,
   yearOf,
 } from "../../schemas/rules/decision-number.rules.ts";
 import type { Deps } from "../ports/deps.ts";
-import { NominationResponse, toNominationListItem } from "./nomination-answer.ts";
+import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
 
 /** API operation that returns the status of one nomination to a caller who may read it. */

@@ -1,8 +1,8 @@
 import type { AmendmentSummary, Decision } from "../../schemas/decision.ts";
 import type { VerificationCheck } from "../../schemas/verification.ts";
-import { buildAmendmentEntry } from "../decisions/standing.rules.ts";
+import { buildAmendmentEntry } from "../decisions/legal-status.rules.ts";
 import { formatDecisionNumber } from "../../schemas/rules/decision-number.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 
 /** A decision and the other decisions that it refers to or that amend it. */
 type AmendmentsEvidence = {

@@ -2,10 +2,10 @@ import type { EventKind } from "../../schemas/event.ts";
 import type { CandidateResult, Session } from "../../schemas/session.ts";
 import type { VerificationCheck } from "../../schemas/verification.ts";
 import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../nominations/freeze.rules.ts";
-import { buildAnnouncement } from "../votes/announce/announced-as.rules.ts";
+import { buildAnnouncement } from "../votes/announce/announcement.rules.ts";
 import { finalResults, unredactedResults } from "../votes/results.rules.ts";
 import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 
 /**
  * Compares a session with its nominees' audit chains: the dossier voted on, and the figures and

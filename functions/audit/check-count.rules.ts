@@ -5,7 +5,7 @@ import { toLocalDate } from "../../schemas/values/dates.ts";
 import { tallyRound, type CandidateTally } from "../votes/count/tally.rules.ts";
 import { describeResult } from "../votes/results.rules.ts";
 import { hasTooFewBallots } from "../votes/secrecy.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 
 /** Functions that derive the codes of published votes and the result digest. */
 type HashFunctions = {

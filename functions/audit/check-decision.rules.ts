@@ -7,7 +7,7 @@ import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../nominations/freeze.rul
 import { formatDecisionNumber, yearOf } from "../../schemas/rules/decision-number.rules.ts";
 import { finalResults } from "../votes/results.rules.ts";
 import { isWithdrawnOrLapsed, type NominationRecord } from "./check-nominations.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 
 /** A decision and the records it is based on. */
 type DecisionEvidence = {

@@ -5,7 +5,7 @@ import type { StageRecord } from "../../schemas/stage.ts";
 import type { VerificationCheck } from "../../schemas/verification.ts";
 import { findChainBreak } from "../../schemas/values/audit-chain.ts";
 import { hashDossier } from "../nominations/submit/submission.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 
 /**
  * Recomputes the hash of every dossier version and compares it with the stored record and the audit

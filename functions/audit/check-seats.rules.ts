@@ -7,7 +7,7 @@ import { findChainBreak } from "../../schemas/values/audit-chain.ts";
 import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import { type LoggedSeat, seatsInLog } from "../../schemas/rules/seat-log.rules.ts";
 import { findUnapprovedAddresses } from "./approved-addresses.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 
 /** The entries of the seat change log, with the separately stored head that they must lead to. */
 export type SeatLog = { readonly events: readonly SeatEvent[]; readonly end: SeatLogHead };

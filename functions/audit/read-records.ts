@@ -2,7 +2,7 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { VerificationCheck } from "../../schemas/verification.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";

@@ -2,8 +2,8 @@ import type { ChainHead } from "../../schemas/checkpoint.ts";
 import { SealRecordsInput, SealRecordsOutput } from "../../schemas/steps.ts";
 import * as providers from "../adapters/providers.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
-import { writeAuditCheckpoint } from "../platform/seal-heads.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
+import { writeAuditCheckpoint } from "../platform/audit-checkpoint.ts";
 import { step } from "../platform/step.ts";
 import { boxCheckpointId } from "./check-checkpoints.rules.ts";
 

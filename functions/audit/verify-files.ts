@@ -1,8 +1,8 @@
 import type { VerificationCheck } from "../../schemas/verification.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
-import { listDifferences } from "./differing.rules.ts";
+import { listDifferences } from "./differences.rules.ts";
 import { tryRead } from "./read-records.ts";
 
 /** Rehashes every stored file of the submitted dossiers and compares the hash with its record. */

@@ -10,7 +10,7 @@ import { step } from "../platform/step.ts";
 import { yearOf } from "../../schemas/rules/decision-number.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import { tryRead } from "./read-records.ts";
-import { parseAuditSubject } from "./read-subject.rules.ts";
+import { parseAuditSubject } from "./parse-subject.rules.ts";
 import { verifyMissingRecord } from "./verify-checkpoints.ts";
 import { verifyNominations } from "./verify-nominations.ts";
 import { verifySeats } from "./verify-seats.ts";

@@ -3,7 +3,7 @@ import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { PageContext } from "../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
 import type { Deps } from "../ports/deps.ts";
-import type { DeadLinkReason } from "./follow-link.ts";
+import type { DeadLinkReason } from "./resolve-link.ts";
 import { LinkProblemPage } from "./link-problem.page.tsx";
 
 /**

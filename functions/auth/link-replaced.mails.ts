@@ -1,7 +1,7 @@
 import type { Link } from "../../schemas/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { renderMailBody } from "../platform/mails/letter.ts";
+import { renderMailBody } from "../platform/mails/mail-body.ts";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 
 /** Builds the email that carries a new link with the same rights as an old one. */

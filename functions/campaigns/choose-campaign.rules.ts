@@ -1,6 +1,6 @@
 import { Line, LocalDate } from "../../schemas/primitives.ts";
 import type { Campaign } from "../../schemas/registry.ts";
-import { slugify } from "../../schemas/values/plain-text.ts";
+import { slugify } from "../../schemas/values/normalise-text.ts";
 
 const newCampaignFields = ["campaignName", "campaignFrom", "campaignUntil"] as const;
 

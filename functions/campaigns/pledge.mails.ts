@@ -1,7 +1,7 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { CampaignYear } from "../../schemas/pledge.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { type MailBlock, renderMailBody } from "../platform/mails/letter.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 import { formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */

@@ -1,6 +1,6 @@
 import type { PledgeTarget } from "../../schemas/pledge.ts";
 import type { ScoreLine } from "../../schemas/scores.ts";
-import { fieldForUnit, parseNumber } from "../platform/pure/typed-numbers.ts";
+import { fieldForUnit, parseNumber } from "../platform/pure/number-input.ts";
 
 /** A pledged target with the result that the unit reported, if any. */
 type TargetWithResult = PledgeTarget & {

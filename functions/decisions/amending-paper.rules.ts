@@ -1,5 +1,5 @@
 import type { Amendment, Decision, AwardeeLineChange } from "../../schemas/decision.ts";
-import type { Article, DecisionDocument, PrintedAwardee } from "../../schemas/papers/paper.ts";
+import type { Article, DecisionDocument, PrintedAwardee } from "../../schemas/papers/document.ts";
 import type { SeasonKind } from "../../schemas/registry.ts";
 import {
   formatAwardeeCount,

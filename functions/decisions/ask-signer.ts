@@ -6,8 +6,8 @@ import { addSeconds, toLocalDate } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry.ts";
 import { signatureRequestEmail } from "./decision.mails.ts";
-import { noEligibleSignerEmail } from "./own-awardees.mails.ts";
-import { findConflictingAwardees } from "./own-awardees.ts";
+import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";
+import { findConflictingAwardees } from "./signer-conflicts.ts";
 
 /** The seat that signs every decision of the Alliance. */
 export const signingSeat: Seat = { role: "chairman", organisationId: nationalAllianceId };

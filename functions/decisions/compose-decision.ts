@@ -1,11 +1,11 @@
 import type { Decision, IssuedDocument } from "../../schemas/decision.ts";
-import type { DocumentMode } from "../../schemas/papers/paper.ts";
+import type { DocumentMode } from "../../schemas/papers/document.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { CouncilResult } from "../nominations/letter/bases.rules.ts";
 import type { Deps } from "../ports/deps.ts";
-import { buildDecisionDocument } from "./decision-paper.rules.ts";
+import { buildDecisionDocument } from "./decision-document.rules.ts";
 import type { Signer } from "./signer.rules.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { getAward } from "../../schemas/catalogue/awards.ts";
-import { signingBodies } from "../../schemas/catalogue/signing-forms.ts";
+import { signingBodies } from "../../schemas/catalogue/signing-capacities.ts";
 import type { Amendment, DecisionCancellation, Decision } from "../../schemas/decision.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import type { SeasonKind } from "../../schemas/registry.ts";

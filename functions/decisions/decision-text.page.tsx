@@ -1,5 +1,5 @@
-import type { DecisionDocument, PrintedAwardee } from "../../schemas/papers/paper.ts";
-import { decisionDocumentText } from "../platform/messages/paper.messages.ts";
+import type { DecisionDocument, PrintedAwardee } from "../../schemas/papers/document.ts";
+import { decisionDocumentText } from "../platform/messages/decision-document.messages.ts";
 
 /** Renders the full text of a decision document as HTML, always in Vietnamese. */
 export const DecisionText = ({ paper }: { readonly paper: DecisionDocument }) => (

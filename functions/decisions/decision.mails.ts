@@ -2,7 +2,7 @@ import { getAward } from "../../schemas/catalogue/awards.ts";
 import type { Amendment, Decision } from "../../schemas/decision.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
-import { type MailBlock, renderMailBody } from "../platform/mails/letter.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { formatAwardeeCount } from "../nominations/letter/grant.rules.ts";
 import type { NominationMailContext } from "../nominations/nomination.mails.ts";

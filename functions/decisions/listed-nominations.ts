@@ -3,7 +3,7 @@ import type { NewEvent } from "../../schemas/event.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
 import { canonicalJson } from "../../schemas/values/audit-chain.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
 import { isFrozen } from "../nominations/freeze.rules.ts";
 import type { Deps } from "../ports/deps.ts";

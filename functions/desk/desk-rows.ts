@@ -4,7 +4,7 @@ import type { Instant } from "../../schemas/primitives.ts";
 import type { Seat } from "../../schemas/registry.ts";
 import { findUnreachedRecipients } from "../platform/mails/unreached.rules.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
 import { canReassignStage } from "../nominations/follow/desk-acts.rules.ts";
 import { needsDecisionDraft } from "../nominations/waiting/waiting.rules.ts";

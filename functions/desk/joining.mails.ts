@@ -1,7 +1,7 @@
 import type { JoinRecord } from "../../schemas/joining.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person } from "../../schemas/registry.ts";
-import { type MailBlock, renderMailBody } from "../platform/mails/letter.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */

@@ -1,7 +1,7 @@
 import { linkTokenPlaceholder, type Mail, type MailRecord } from "../../schemas/mail.ts";
 import type { Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { Person } from "../../schemas/registry.ts";
-import { type MailBlock, renderMailBody, combineMailBodies } from "../platform/mails/letter.ts";
+import { type MailBlock, renderMailBody, combineMailBodies } from "../platform/mails/mail-body.ts";
 import { addSeconds, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { awardName, paragraph } from "./nomination.mails.ts";
 import {

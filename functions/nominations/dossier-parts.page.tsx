@@ -3,7 +3,7 @@ import type { AcceptedFile } from "../../schemas/dossier.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { FileList, FileRow } from "../platform/components/file-list.tsx";
 import { Notice } from "../platform/components/notice.tsx";
-import { uiMessages } from "../platform/messages/kit.messages.ts";
+import { uiMessages } from "../platform/messages/ui.messages.ts";
 import { describeMessages, formatDoubt } from "./describe/describe.messages.ts";
 import type { Doubt } from "./describe/doubts.rules.ts";
 import { pendingReviewMessages } from "./waiting/waiting.messages.ts";

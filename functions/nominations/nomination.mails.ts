@@ -5,7 +5,7 @@ import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person, Season } from "../../schemas/registry.ts";
-import { renderMailBody, type MailBlock } from "../platform/mails/letter.ts";
+import { renderMailBody, type MailBlock } from "../platform/mails/mail-body.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 
 /** The data that every email about a nomination is built from. */

@@ -1,6 +1,6 @@
 import type { Organisation, PastAward } from "../../schemas/registry.ts";
 import type { Candidate, EarlierAwards } from "../../schemas/session.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import type { Deps } from "../ports/deps.ts";
 import {
   selectNomineeAwards,

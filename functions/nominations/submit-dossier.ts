@@ -5,7 +5,7 @@ import type { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../platform/pure/errors.ts";
-import { isListedOrganisation } from "../platform/pure/listed.ts";
+import { isListedOrganisation } from "../platform/pure/join-status.ts";
 import { actorFromSeat } from "../platform/pure/permissions.ts";
 import { reportFailure } from "../platform/report-failure.ts";
 import type { Deps } from "../ports/deps.ts";
@@ -15,17 +15,17 @@ import { submittedListId } from "./by-sheet/people-list.rules.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "./checklist.rules.ts";
 import { findResponsibleAlliance } from "../campaigns/home-alliance.ts";
 import { determineNextHolder } from "./next-holder.ts";
-import { loadSubmittedAwards } from "./nominated-in.ts";
+import { loadSubmittedAwards } from "./season-nominations.ts";
 import { loadPastAwards, loadNomineeClassification } from "./past-awards.ts";
-import { findPledgeObstacles } from "../campaigns/pledged.ts";
-import { loadScoringScale, assignScoreChecker } from "./scale-for.ts";
+import { findPledgeObstacles } from "../campaigns/find-pledge.ts";
+import { loadScoringScale, assignScoreChecker } from "./scoring-scale.ts";
 import {
   checkEligibility,
   type NominationObstacle,
   unitObstacles,
 } from "./start/eligibility.rules.ts";
 import { findRevokedAwardLines } from "./start/new-nomination.rules.ts";
-import { buildSubmissionReceipts } from "./tell-people.ts";
+import { buildSubmissionReceipts } from "./recipients.ts";
 import { listConfirmableFacts } from "./confirm/writing.rules.ts";
 import { getStageRoute } from "./submit/routes.rules.ts";
 import { buildSubmission } from "./submit/submission.rules.ts";

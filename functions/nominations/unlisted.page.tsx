@@ -2,7 +2,7 @@ import type { Language } from "../../schemas/primitives.ts";
 import type { Organisation } from "../../schemas/registry.ts";
 import { Notice } from "../platform/components/notice.tsx";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
-import { isListedOrganisation } from "../platform/pure/listed.ts";
+import { isListedOrganisation } from "../platform/pure/join-status.ts";
 import { unlistedMessages } from "./unlisted.messages.ts";
 
 type Props = { readonly language: Language; readonly unit: Organisation };

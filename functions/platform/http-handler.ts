@@ -8,7 +8,7 @@ import { logInvocation } from "./middleware/log-invocation.ts";
 import { mapErrors, type ErrorFormat } from "./middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "./middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "./middleware/security-headers.ts";
-import { withRequestCache } from "./once.ts";
+import { withRequestCache } from "./request-cache.ts";
 import { toApiReply } from "./problem-details.ts";
 import { Unavailable } from "./pure/errors.ts";
 import type { Reply } from "./reply.ts";

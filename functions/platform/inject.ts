@@ -1,5 +1,5 @@
 import type { Deps } from "../ports/deps.ts";
-import { once } from "./once.ts";
+import { once } from "./request-cache.ts";
 
 /** Creates one named dependency on first use, so that loading a module reads no environment. */
 export type Provider<Name extends keyof Deps = keyof Deps> = {

@@ -2,7 +2,7 @@ import { Logger } from "@aws-lambda-powertools/logger";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { serviceName } from "../../schemas/metrics.ts";
 import { describeError } from "./describe-error.ts";
-import { once } from "./once.ts";
+import { once } from "./request-cache.ts";
 
 /** What every log entry of one invocation carries. */
 type LogContext = {

@@ -8,7 +8,7 @@ import type { PageContext, Viewer } from "./pure/page-context.ts";
 import type { Reply } from "./reply.ts";
 import type { ParsedRequest } from "./request.ts";
 import { readHelpLine } from "./setting.ts";
-import { createCsrfToken } from "./visitor.ts";
+import { createCsrfToken } from "./authentication.ts";
 
 /** A parsed request with the context needed to render a page for it. */
 export type PageRequest = ParsedRequest & { readonly pageContext: PageContext };

@@ -1,7 +1,7 @@
 import { Metrics, MetricUnit } from "@aws-lambda-powertools/metrics";
 import { metricNamespace, serviceName, type FailureMetric } from "../../schemas/metrics.ts";
 import { log } from "./logger.ts";
-import { once } from "./once.ts";
+import { once } from "./request-cache.ts";
 
 type Failure = {
   readonly metric: FailureMetric;

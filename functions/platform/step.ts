@@ -3,7 +3,7 @@ import type { Context } from "aws-lambda";
 import * as z from "zod";
 import { withLogContext } from "./logger.ts";
 import { logInvocation } from "./middleware/log-invocation.ts";
-import { withRequestCache } from "./once.ts";
+import { withRequestCache } from "./request-cache.ts";
 import { InvalidInput } from "./pure/errors.ts";
 
 type StepSpec<In extends z.ZodType, Out extends z.ZodType> = {

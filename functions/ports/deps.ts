@@ -1,11 +1,11 @@
-import type { CertificatesDocument } from "../../schemas/papers/certificate-paper.ts";
-import type { LetterDocument } from "../../schemas/papers/letter-paper.ts";
+import type { CertificatesDocument } from "../../schemas/papers/certificate-document.ts";
+import type { LetterDocument } from "../../schemas/papers/letter-document.ts";
 import type {
   DecisionDocument,
   MinutesDocument,
   DocumentMode,
   QrCodeShape,
-} from "../../schemas/papers/paper.ts";
+} from "../../schemas/papers/document.ts";
 import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
 import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
 import type {

@@ -1,10 +1,10 @@
 import type { Person } from "../../schemas/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
-import type { DailyDigestDeps } from "../nominations/tell-today.ts";
+import type { DailyDigestDeps } from "../nominations/daily-digest.ts";
 import { inviteAtNewAddress } from "../votes/invite-at-new-address.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { SeatChangeContext } from "../ports/seat-log.ts";
-import { forwardPendingWork } from "./pass-work-on.ts";
+import { forwardPendingWork } from "./forward-pending-work.ts";
 import { recordCorrectedMails } from "./people.mails.ts";
 
 /**

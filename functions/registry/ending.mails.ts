@@ -1,7 +1,7 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import type { MailBlock } from "../platform/mails/letter.ts";
+import type { MailBlock } from "../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { type ProposalMailContext, buildRoleMail } from "./seat-changes.mails.ts";
 import { registryMessages } from "./show/registry.messages.ts";

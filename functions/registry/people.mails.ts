@@ -1,6 +1,6 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../schemas/registry.ts";
-import type { MailBlock } from "../platform/mails/letter.ts";
+import type { MailBlock } from "../platform/mails/mail-body.ts";
 import { formatLongDate } from "../../schemas/values/dates.ts";
 import { buildRoleMail } from "./seat-changes.mails.ts";
 import { registryMessages } from "./show/registry.messages.ts";

@@ -5,7 +5,7 @@ import { leavesNoAdministrator } from "./last-administrator.rules.ts";
 import { isPendingMerger } from "../../schemas/rules/merger.rules.ts";
 import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
 import { findRegulationConflict } from "../../schemas/rules/regulation-conflicts.rules.ts";
-import type { ProposalState } from "./second-word.rules.ts";
+import type { ProposalState } from "./second-approval.rules.ts";
 
 type ProposalStateDeps = Pick<Deps, "clock" | "registry" | "seatChanges">;
 

@@ -1,5 +1,5 @@
 import { seatRules } from "../../schemas/catalogue/seat-rules.ts";
-import type { SigningCapacity } from "../../schemas/catalogue/signing-forms.ts";
+import type { SigningCapacity } from "../../schemas/catalogue/signing-capacities.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { Person, PersonRole, Seat } from "../../schemas/registry.ts";
@@ -13,12 +13,12 @@ import type { SeatHolder } from "../ports/registry.ts";
 import { seatEndingProposedMail } from "./ending.mails.ts";
 import { mergerProposedMail } from "./merger.mails.ts";
 import { mergerLogFacts, type Merger } from "../../schemas/rules/merger.rules.ts";
-import { seatChangeLogFacts } from "./pass-seat.ts";
+import { seatChangeLogFacts } from "./hand-over-seat.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { seatProposedMail } from "./seat-changes.mails.ts";
 import { regulationLogFacts } from "./regulate/regulation.rules.ts";
 import { regulationProposedMail } from "./regulation.mails.ts";
-import { findSecondApprovers } from "./second-word.ts";
+import { findSecondApprovers } from "./second-approval.ts";
 
 /**
  * The change being proposed. `formVersion` identifies one rendering of the form, so that

@@ -1,7 +1,7 @@
 import type { Mail } from "../../schemas/mail.ts";
 import type { Person } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import type { MailBlock } from "../platform/mails/letter.ts";
+import type { MailBlock } from "../platform/mails/mail-body.ts";
 import { formatDateTime, formatShortDate } from "../../schemas/values/dates.ts";
 import { regulationRows } from "./regulate/regulation.rules.ts";
 import { buildRoleMail } from "./seat-changes.mails.ts";

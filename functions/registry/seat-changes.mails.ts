@@ -1,7 +1,7 @@
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { SeatProposal } from "../../schemas/seat-change.ts";
-import { type MailBlock, renderMailBody } from "../platform/mails/letter.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { registryMessages } from "./show/registry.messages.ts";
 

@@ -1,7 +1,7 @@
 import type { Person } from "../../schemas/registry.ts";
-import { mapInBatches } from "../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import type { Deps } from "../ports/deps.ts";
-import { buildBallotInvitationMail } from "./ballot-asked.mails.ts";
+import { buildBallotInvitationMail } from "./ballot-invitation.mails.ts";
 import { ballotUrlTemplate, buildBallotLink } from "./ballot-link.ts";
 import { roundVoters } from "../../schemas/rules/rounds.rules.ts";
 import { withCurrentHolders } from "../../schemas/rules/current-voters.rules.ts";

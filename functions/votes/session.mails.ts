@@ -1,7 +1,7 @@
 import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
-import { renderMailBody, type MailBlock } from "../platform/mails/letter.ts";
+import { renderMailBody, type MailBlock } from "../platform/mails/mail-body.ts";
 import { formatDateTime } from "../../schemas/values/dates.ts";
 import { roundCandidates } from "../../schemas/rules/rounds.rules.ts";
 

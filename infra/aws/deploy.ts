@@ -2,7 +2,7 @@ import { parseArgs } from "node:util";
 import { commandLine, scriptPath } from "../installation.ts";
 import { runChild } from "../signals.ts";
 import { findSesIdentity } from "./find-identity.ts";
-import { runPreflightChecks, type PreflightIssue } from "./look-ahead.ts";
+import { runPreflightChecks, type PreflightIssue } from "./preflight.ts";
 import { checkSettings, readRawSettings, type Settings } from "./settings.ts";
 
 /*

@@ -7,7 +7,7 @@ import type { Env } from "../../schemas/env.ts";
 import { Alarms } from "./constructs/alarms.ts";
 import { Buckets } from "./constructs/buckets.ts";
 import { DataMigration } from "./constructs/data-migration.ts";
-import { EventTriggers } from "./constructs/happenings.ts";
+import { EventTriggers } from "./constructs/event-triggers.ts";
 import { Keys } from "./constructs/keys.ts";
 import { Machines } from "./constructs/machines.ts";
 import { MalwareScan } from "./constructs/malware-scan.ts";
@@ -16,7 +16,7 @@ import { RegistryLoad } from "./constructs/registry-load.ts";
 import { Tables } from "./constructs/tables.ts";
 import { Website } from "./constructs/website.ts";
 import { MailStack, parseSender } from "./mail-stack.ts";
-import { collectResourceArns, type StackResources, type ResourceArns } from "./places.ts";
+import { collectResourceArns, type StackResources, type ResourceArns } from "./resource-arns.ts";
 import type { Settings } from "./settings.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { operator, type Access } from "./access.ts";
 import { isRecord } from "./is-record.ts";
-import { localConfig } from "./product.ts";
-import { StartFailure } from "./reason-of.ts";
+import { localConfig } from "./local-config.ts";
+import { StartFailure } from "./errors.ts";
 
 /** An error response from an emulated service. `name` is the AWS error type. */
 export class ServiceError extends Error {

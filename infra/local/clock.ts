@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { readTextFile, writeFileAtomically } from "./kept-file.ts";
-import { StartFailure } from "./reason-of.ts";
+import { readTextFile, writeFileAtomically } from "./state-files.ts";
+import { StartFailure } from "./errors.ts";
 type Timer = { readonly due: number; readonly order: number; readonly run: () => unknown };
 
 /** The embedded host's clock: real time plus an offset that can be advanced manually. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSyn
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { readFolderMarker } from "./migrations/folder-marker.ts";
-import { StartFailure } from "./reason-of.ts";
+import { StartFailure } from "./errors.ts";
 import { assertDataFolderWritable } from "./writable-folder.ts";
 
 /** A data folder locked by this host until it is released or the process ends. */

@@ -1,7 +1,7 @@
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
 import type { Access } from "./access.ts";
 import { createAwsCaller, ServiceError } from "./aws-call.ts";
-import { functionArn, machineArn, machineName, localConfig } from "./product.ts";
+import { functionArn, machineArn, machineName, localConfig } from "./local-config.ts";
 
 /** The ARN of each of the product's state machines. */
 export type MachineArns = Readonly<Record<MachineName, string>>;

@@ -1,6 +1,6 @@
 import { commandLine, startCommandLine } from "../installation.ts";
 import { restoreBackup, replaceArgument } from "./backup/restore-backup.ts";
-import { describeError } from "./reason-of.ts";
+import { describeError } from "./errors.ts";
 
 const usage = `usage: ${commandLine("restore")} <folder of a backup> [${replaceArgument}]
 Puts a backup into DATA_DIR. Existing data is moved aside, and only with the argument "${replaceArgument}".`;

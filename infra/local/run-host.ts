@@ -7,7 +7,7 @@ import {
 } from "./demo/start-demo.ts";
 import { routeUncaughtErrors } from "./functions/guard-process.ts";
 import { startHost, type Host } from "./host.ts";
-import { isEnvironmentError, describeError, StartFailure } from "./reason-of.ts";
+import { isEnvironmentError, describeError, StartFailure } from "./errors.ts";
 
 const shutdownTimeoutSeconds = 8;
 

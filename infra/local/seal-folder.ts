@@ -4,8 +4,8 @@ import { join } from "node:path";
 import * as z from "zod";
 import { VerifyRecordOutput } from "../../schemas/verification.ts";
 import { operator, type Access } from "./access.ts";
-import { localConfig } from "./product.ts";
-import { StartFailure } from "./reason-of.ts";
+import { localConfig } from "./local-config.ts";
+import { StartFailure } from "./errors.ts";
 
 /** The `SEAL_DIR` folder with an organisation's own seal, and its signing key if it has one. */
 type SealFolder = { readonly path: string; readonly key: KeyObject | undefined };

@@ -2,8 +2,8 @@ import type { FunctionSpec } from "../../functions/manifest.ts";
 import { type Env, HelpLine } from "../../schemas/env.ts";
 import type { Access } from "./access.ts";
 import type { MachineArns } from "./machines.ts";
-import { localConfig } from "./product.ts";
-import { StartFailure } from "./reason-of.ts";
+import { localConfig } from "./local-config.ts";
+import { StartFailure } from "./errors.ts";
 
 type EnvironmentSources = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;

@@ -2,7 +2,7 @@ import { ballotTable, workTable } from "../../schemas/tables.ts";
 import type { Access } from "./access.ts";
 import { createAwsRequester } from "./aws-call.ts";
 import { ensureTable, type TableDefinition } from "./emulators/dynamodb/tables.ts";
-import { localConfig } from "./product.ts";
+import { localConfig } from "./local-config.ts";
 
 type Keys = { readonly partitionKey: string; readonly sortKey: string };
 type TableSchema = Keys & { readonly indexes: readonly (Keys & { readonly name: string })[] };

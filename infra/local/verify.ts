@@ -2,8 +2,8 @@ import { VerifyRecordOutput } from "../../schemas/verification.ts";
 import { commandLine } from "../installation.ts";
 import { exitOnSignal } from "../signals.ts";
 import { FolderInUse } from "./data-folder.ts";
-import { verifyOnRunningHost, startVerificationHost } from "./quiet-host.ts";
-import { describeError } from "./reason-of.ts";
+import { verifyOnRunningHost, startVerificationHost } from "./verification-host.ts";
+import { describeError } from "./errors.ts";
 
 const usage = `usage: ${commandLine("verify")} <number of a decision, id of a nomination, a session or a decision, or: seal, seats>
 Verifies a record offline, from what is stored in DATA_DIR.

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { errorCodeOf, StartFailure } from "./reason-of.ts";
+import { errorCodeOf, StartFailure } from "./errors.ts";
 
 /** What the host writes into. Other files are replaced by renaming, or never change. */
 const writtenPaths = [

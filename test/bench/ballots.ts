@@ -1,7 +1,7 @@
 import { tallySession } from "../../functions/votes/count/tally-session.ts";
 import type { Deps } from "../../functions/ports/deps.ts";
 import { seedNominationAtCouncil } from "../functions/audit/new-nomination.ts";
-import { stubDeps } from "../support/a-fixture.ts";
+import { stubDeps } from "../support/stub-deps.ts";
 import { startEmbeddedStores, stopIdleStores } from "../support/embedded-stores.ts";
 import { realStores } from "../support/stored-fixture.ts";
 import type { Figure } from "./figure.ts";

@@ -1,7 +1,7 @@
-import { createTempFolder } from "../local/host/a-host.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
 import type { Figure } from "./figure.ts";
 import { median } from "./percentile.ts";
-import { spawnHost } from "./started-host.ts";
+import { spawnHost } from "./spawn-host.ts";
 
 const subject = "start of the host";
 const starts = 3;

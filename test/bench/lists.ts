@@ -3,13 +3,13 @@ import {
   cooperativeSheetText,
   sheetMessages,
 } from "../../functions/registry/sheet/sheet.messages.ts";
-import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
-import { createTempFolder } from "../local/host/a-host.ts";
+import { signedInBrowser } from "../../infra/local/demo/browser.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
 import type { Figure } from "./figure.ts";
-import { processGroupMegabytes } from "./megabytes-of-group.ts";
+import { processGroupMegabytes } from "./process-group-memory.ts";
 import { median } from "./percentile.ts";
-import { startGroupCpuTimer } from "./seconds-of-group.ts";
-import { spawnHost } from "./started-host.ts";
+import { startGroupCpuTimer } from "./process-group-cpu.ts";
+import { spawnHost } from "./spawn-host.ts";
 import { timeRuns } from "./timed.ts";
 
 const subject = "a list of cooperatives";

@@ -1,16 +1,16 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { manifest } from "../../functions/manifest.ts";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import {
   signedInBrowser,
   createBrowser,
   type BrowserPage,
-} from "../../infra/local/demo/visitor.ts";
+} from "../../infra/local/demo/browser.ts";
 import { createRouter, parsePathSegments } from "../../infra/local/gateway/route-table.ts";
 import { productPages, type ProductPage } from "../browser/product-pages.ts";
-import { seedBrowserSeason } from "../browser/set-the-stage.ts";
-import { startSeasonHost } from "../journeys/a-season.ts";
+import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
+import { startSeasonHost } from "../journeys/season-host.ts";
 import { cloneRecords } from "../support/many-records.ts";
 import { startReadMeter, type ReadMetrics } from "../support/read-meter.ts";
 import type { Figure } from "./figure.ts";

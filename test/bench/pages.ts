@@ -1,4 +1,4 @@
-import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
 import { waitForReviewPath } from "../../infra/local/demo/reviews.ts";
 import { readDemoNominees } from "../../infra/local/demo/nominees.ts";

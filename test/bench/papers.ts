@@ -7,12 +7,12 @@ import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.
 import { kmsSigner } from "../../functions/adapters/signature/kms-signer.ts";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import { startKms } from "../../infra/local/emulators/kms/start-kms.ts";
-import { createInMemorySigner } from "../functions/adapters/pdf/key-in-memory.ts";
-import { flagDecision, medalDecision } from "../functions/adapters/pdf/sample-papers.ts";
+import { createInMemorySigner } from "../functions/adapters/pdf/in-memory-signer.ts";
+import { flagDecision, medalDecision } from "../functions/adapters/pdf/sample-decisions.ts";
 import type { Figure } from "./figure.ts";
-import { measureDecisionPdf, measurePeakMemory } from "./measured-paper.ts";
+import { measureDecisionPdf, measurePeakMemory } from "./measure-decision-pdf.ts";
 import { median } from "./percentile.ts";
-import { measureTimestampedPdf } from "./stamped-paper.ts";
+import { measureTimestampedPdf } from "./timestamped-pdf.ts";
 import { timeRuns } from "./timed.ts";
 
 const subject = "decisions on paper";

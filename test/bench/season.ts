@@ -1,6 +1,6 @@
-import { createScenarioContext } from "../../infra/local/demo/play.ts";
+import { createScenarioContext } from "../../infra/local/demo/scenario.ts";
 import { playTayNguyen } from "../../infra/local/demo/play-tay-nguyen.ts";
-import { startSeasonHost } from "../journeys/a-season.ts";
+import { startSeasonHost } from "../journeys/season-host.ts";
 import type { Figure } from "./figure.ts";
 import { measureFirstVisit } from "./first-visit.ts";
 import { measurePagesDuringVote, measureReviewPage } from "./pages.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { CreateStateMachineCommand, StartExecutionCommand } from "@aws-sdk/client-sfn";
-import { createTempFolder } from "../local/host/a-host.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
 import { startEmbeddedStates } from "../support/embedded-states.ts";
 import type { Figure } from "./figure.ts";
 import { median } from "./percentile.ts";

@@ -1,8 +1,8 @@
 import { paginateGetExecutionHistory, SFNClient } from "@aws-sdk/client-sfn";
 import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
 import type { Host } from "../../infra/local/host.ts";
-import { machineArn } from "../../infra/local/product.ts";
-import { operatorClientConfig } from "../journeys/a-season.ts";
+import { machineArn } from "../../infra/local/local-config.ts";
+import { operatorClientConfig } from "../journeys/season-host.ts";
 import type { Figure } from "./figure.ts";
 
 const returnedNomineeId = "htx-dan-len-quy-anh";

@@ -7,7 +7,7 @@ import { agreeTo, voteFixture } from "../functions/votes/vote-fixture.ts";
 import { aBallotRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./faults-of.ts";
+import { findPageFaults } from "./find-page-faults.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const stylesheet = readFileSync(

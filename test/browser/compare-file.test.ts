@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { assetPaths } from "../../functions/platform/assets/paths.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { press } from "./keyboard.ts";
 import { recordRequests, type RecordedRequest } from "./record-requests.ts";

@@ -1,12 +1,12 @@
 import { expect, inject, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import {
   signedInBrowser,
   createBrowser,
   type BrowserPage,
   type SimulatedBrowser,
-} from "../../infra/local/demo/visitor.ts";
+} from "../../infra/local/demo/browser.ts";
 import { createRouter, parsePathSegments } from "../../infra/local/gateway/route-table.ts";
 import { officerOf } from "./cooperatives.ts";
 

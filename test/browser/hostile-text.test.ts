@@ -1,11 +1,11 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./faults-of.ts";
+import { findPageFaults } from "./find-page-faults.ts";
 import { officerOf } from "./cooperatives.ts";
-import { watchPage } from "./watched.ts";
+import { watchPage } from "./watch-page.ts";
 
 const stage = inject("stage");
 const as = officerOf("htx-nam-yang");

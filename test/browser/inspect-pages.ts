@@ -1,11 +1,11 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./faults-of.ts";
+import { findPageFaults } from "./find-page-faults.ts";
 import { productPages } from "./product-pages.ts";
-import { watchPage } from "./watched.ts";
+import { watchPage } from "./watch-page.ts";
 
 const offices: readonly (string | undefined)[] = [demoUsers.desk, "quantri@lmhtxvn.example"];
 

@@ -1,6 +1,6 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { openBrowserPage } from "./a-visit.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { inspectPages } from "./inspect-pages.ts";
 

@@ -1,8 +1,8 @@
 import * as mupdf from "mupdf";
 import { parse } from "node-html-parser";
 import { expect, inject, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { fetchSessionCookie } from "../journeys/by-hand.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { fetchSessionCookie } from "../journeys/http-helpers.ts";
 import { officerOf } from "./cooperatives.ts";
 
 const { url, nominations } = inject("stage");

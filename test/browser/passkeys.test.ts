@@ -1,10 +1,10 @@
 import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
-import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { signedInBrowser } from "../../infra/local/demo/browser.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./faults-of.ts";
+import { findPageFaults } from "./find-page-faults.ts";
 
 const { url } = inject("stage");
 const member = "tccb2@lmhtxvn.example";

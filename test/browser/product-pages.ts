@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
 import { registrationApplicant, officerOf } from "./cooperatives.ts";
-import type { BrowserSeason } from "./set-the-stage.ts";
+import type { BrowserSeason } from "./seed-browser-season.ts";
 
 /** A page of the product, and how to reach it in a given state. */
 export type ProductPage = {

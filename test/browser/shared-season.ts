@@ -1,6 +1,6 @@
 import type { TestProject } from "vitest/node";
-import { startSeasonHost } from "../journeys/a-season.ts";
-import { seedBrowserSeason, type BrowserSeason } from "./set-the-stage.ts";
+import { startSeasonHost } from "../journeys/season-host.ts";
+import { seedBrowserSeason, type BrowserSeason } from "./seed-browser-season.ts";
 
 declare module "vitest" {
   // Vitest types `provide` and `inject` from an interface with this name.

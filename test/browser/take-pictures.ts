@@ -2,12 +2,12 @@ import * as mupdf from "mupdf";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { startSeasonHost } from "../journeys/a-season.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { startSeasonHost } from "../journeys/season-host.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
 import { productPages } from "./product-pages.ts";
-import { seedBrowserSeason, type BrowserSeason } from "./set-the-stage.ts";
+import { seedBrowserSeason, type BrowserSeason } from "./seed-browser-season.ts";
 
 const folder = join(import.meta.dirname, "../../.readme");
 

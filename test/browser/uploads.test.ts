@@ -1,11 +1,11 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { readSampleDossier } from "../../infra/local/demo/papers.ts";
-import { makePng } from "../functions/adapters/inspection/make-pictures.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
+import { makePng } from "../functions/adapters/inspection/make-images.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
-import { watchPage } from "./watched.ts";
+import { watchPage } from "./watch-page.ts";
 
 const stage = inject("stage");
 const files = `/nominations/${stage.nominations.draft}/files`;

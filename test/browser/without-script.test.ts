@@ -1,11 +1,11 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { demoReviewerFor } from "../../infra/local/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
 import { waitForReviewPath } from "../../infra/local/demo/reviews.ts";
-import { type DossierFile, readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { type DossierFile, readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
 import { getAward } from "../../schemas/catalogue/awards.ts";
-import { openBrowserPage } from "./a-visit.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { press, tabTo, type } from "./keyboard.ts";
 import { officerOf } from "./cooperatives.ts";

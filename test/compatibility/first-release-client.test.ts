@@ -3,15 +3,15 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import * as z from "zod";
-import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
 import { uploadAndWaitForChecks } from "../../infra/local/demo/nominate.ts";
 import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
-import { readSampleDossier } from "../../infra/local/demo/papers.ts";
-import { stableId, pollUntil } from "../../infra/local/demo/visitor.ts";
+import { readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
+import { stableId, pollUntil } from "../../infra/local/demo/browser.ts";
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";
-import { startSeasonHost, type SeasonHost } from "../journeys/a-season.ts";
-import { fetchSessionCookie } from "../journeys/by-hand.ts";
+import { startSeasonHost, type SeasonHost } from "../journeys/season-host.ts";
+import { fetchSessionCookie } from "../journeys/http-helpers.ts";
 import { released } from "./released.ts";
 import { openApiFacts } from "./schema-facts.ts";
 

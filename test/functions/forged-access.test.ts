@@ -4,12 +4,12 @@ import { sha256Hex, keys } from "../../functions/adapters/dynamodb/keys.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { NotFound } from "../../functions/platform/pure/errors.ts";
-import { resolveLink } from "../../functions/auth/follow-link.ts";
-import { localConfig } from "../../infra/local/product.ts";
+import { resolveLink } from "../../functions/auth/resolve-link.ts";
+import { localConfig } from "../../infra/local/local-config.ts";
 import type { Link, NewLink } from "../../schemas/link.ts";
 import { anId } from "../support/a-session.ts";
 import { anAuthenticator } from "../support/an-authenticator.ts";
-import { sampleRegistry } from "../support/invented.ts";
+import { sampleRegistry } from "../support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "../support/stored-fixture.ts";
 
 /** These tests model a party with write access to every table but no access to any KMS key. */

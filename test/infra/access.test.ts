@@ -2,7 +2,11 @@ import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { workTable } from "../../schemas/tables.ts";
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
-import { formatTemplateValue, type TemplateResource, synthesiseStacks } from "./synthesised.ts";
+import {
+  formatTemplateValue,
+  type TemplateResource,
+  synthesiseStacks,
+} from "./synthesise-stacks.ts";
 
 const { resources } = synthesiseStacks();
 

@@ -3,7 +3,7 @@ import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { reportFailure } from "../../functions/platform/report-failure.ts";
 import { failureMetrics } from "../../schemas/metrics.ts";
 import { captureLog } from "../support/captured-log.ts";
-import { formatTemplateValue, synthesiseStacks } from "./synthesised.ts";
+import { formatTemplateValue, synthesiseStacks } from "./synthesise-stacks.ts";
 
 const { resources } = synthesiseStacks();
 const ofType = (type: string) => resources.filter((resource) => resource.type === type);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { MigrateDataInput } from "../../schemas/data-format.ts";
-import { formatTemplateValue, synthesiseStacks } from "./synthesised.ts";
+import { formatTemplateValue, synthesiseStacks } from "./synthesise-stacks.ts";
 
 const { resources } = synthesiseStacks();
 const resource = (id: string) => resources.find((one) => one.id === id)!;

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { Env } from "../../schemas/env.ts";
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
-import { formatTemplateValue, synthesiseStacks } from "./synthesised.ts";
+import { formatTemplateValue, synthesiseStacks } from "./synthesise-stacks.ts";
 
 const { counts, resources } = synthesiseStacks();
 const ofType = (type: string) => resources.filter((one) => one.type === type);

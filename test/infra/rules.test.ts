@@ -3,7 +3,7 @@ import { Bucket } from "aws-cdk-lib/aws-s3";
 import { AwsSolutionsChecks } from "cdk-nag";
 import type { IConstruct } from "constructs";
 import { describe, expect, it } from "vitest";
-import { synthesiseStacks } from "./synthesised.ts";
+import { synthesiseStacks } from "./synthesise-stacks.ts";
 
 const runNagChecks = (change?: (product: Stack) => void) => {
   const reasons: string[] = [];

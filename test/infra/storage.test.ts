@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { formatTemplateValue, synthesiseStacks, type TemplateResource } from "./synthesised.ts";
+import {
+  formatTemplateValue,
+  synthesiseStacks,
+  type TemplateResource,
+} from "./synthesise-stacks.ts";
 
 const { resources } = synthesiseStacks();
 const ofType = (type: string) => resources.filter((one) => one.type === type);

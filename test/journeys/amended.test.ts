@@ -1,6 +1,6 @@
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { reviewByMail } from "../../infra/local/demo/reviews.ts";
 import { draftDecision, signByMail } from "../../infra/local/demo/sign.ts";
@@ -8,10 +8,10 @@ import {
   signedInBrowser,
   type BrowserPage,
   type SimulatedBrowser,
-} from "../../infra/local/demo/visitor.ts";
+} from "../../infra/local/demo/browser.ts";
 import { getAward } from "../../schemas/catalogue/awards.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
-import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 
 const misspeltName = "Ksor Thị Tưi";
 const correctName = "Ksor Thị Tươi";

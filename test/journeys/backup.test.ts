@@ -11,7 +11,7 @@ import {
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import { reviewByLink, reviewByMail, waitForReviewPath } from "../../infra/local/demo/reviews.ts";
 import { draftDecision, signByMail } from "../../infra/local/demo/sign.ts";
 import {
@@ -19,10 +19,10 @@ import {
   loadBaseRegistry,
   loadDemoRegistry,
 } from "../../infra/local/demo/start-demo.ts";
-import { createBrowser } from "../../infra/local/demo/visitor.ts";
+import { createBrowser } from "../../infra/local/demo/browser.ts";
 import { startHost } from "../../infra/local/host.ts";
-import { createTempFolder } from "../local/host/a-host.ts";
-import { createSubmittedNomination } from "./nominated.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
+import { createSubmittedNomination } from "./create-nomination.ts";
 
 const root = new URL("../../", import.meta.url).pathname;
 

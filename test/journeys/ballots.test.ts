@@ -1,18 +1,18 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { signedInBrowser } from "../../infra/local/demo/browser.ts";
 import { openSession } from "../../infra/local/demo/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import {
   findEmailedLinks,
   postForm,
   rawRequest,
   waitForReviewUrl,
   type FormFields,
-} from "./by-hand.ts";
-import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+} from "./http-helpers.ts";
+import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import { findEmailedReceipts } from "./votes/ballots.ts";
 
 const title = "Hội đồng bỏ phiếu, cả nước";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { runFaults, type InjectedFault } from "../../infra/local/faults/run-faults.ts";
-import { createTempFolder } from "../local/host/a-host.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
 
 it("loses and duplicates nothing while services fail and the host is killed", async () => {
   await using folder = await createTempFolder();

@@ -4,19 +4,19 @@ import { join } from "node:path";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
-import { readSampleDossier } from "../../infra/local/demo/papers.ts";
+import { readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
 import { appointAdministrator, loadBaseRegistry } from "../../infra/local/demo/start-demo.ts";
 import {
   type Form,
   type BrowserPage,
   pollUntil,
   createBrowser,
-} from "../../infra/local/demo/visitor.ts";
+} from "../../infra/local/demo/browser.ts";
 import { startHost } from "../../infra/local/host.ts";
-import { createTempFolder } from "../local/host/a-host.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
 import { certificatesToPem, privateKeyToPem } from "../support/a-certificate.ts";
 import { aSealPicture } from "../support/a-picture.ts";
-import { aCertificateChain } from "../support/an-authority.ts";
+import { aCertificateChain } from "../support/a-certificate-chain.ts";
 
 const administrator = "lan@lienminh.example";
 const officer = "lap@namyang.example";

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { signByMail } from "../../infra/local/demo/sign.ts";
-import { signedInBrowser, createBrowser, type Form } from "../../infra/local/demo/visitor.ts";
+import { signedInBrowser, createBrowser, type Form } from "../../infra/local/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
-import { findEmailedLinks, postForm, waitForReviewUrl } from "./by-hand.ts";
-import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { findEmailedLinks, postForm, waitForReviewUrl } from "./http-helpers.ts";
+import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 
 const newSessionPath = "/sessions/new?season=bang-khen-2022&body=council";
 const title = "Hội đồng xét Bằng khen, có hồ sơ tạm dừng";

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { createBrowser } from "../../infra/local/demo/visitor.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { createBrowser } from "../../infra/local/demo/browser.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import {
   linkPattern,
   extractCsrfToken,
   waitForReviewUrl,
   postForm,
   rawRequest,
-} from "./by-hand.ts";
-import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+} from "./http-helpers.ts";
+import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
 let season: SeasonHost;

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
-import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/demo-users.ts";
 import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
-import { createScenarioContext } from "../../infra/local/demo/play.ts";
+import { createScenarioContext } from "../../infra/local/demo/scenario.ts";
 import { reviewByMail } from "../../infra/local/demo/reviews.ts";
 import { signByMail } from "../../infra/local/demo/sign.ts";
-import { type Form, signedInBrowser } from "../../infra/local/demo/visitor.ts";
+import { type Form, signedInBrowser } from "../../infra/local/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
-import { startSeasonHost } from "./a-season.ts";
-import { createSubmittedNomination } from "./nominated.ts";
+import { startSeasonHost } from "./season-host.ts";
+import { createSubmittedNomination } from "./create-nomination.ts";
 
 const hasNameField = ({ fields }: Form) => fields.has("name");
 const nominees = ["htx-nam-yang", "htx-dan-len-quy-anh"] as const;

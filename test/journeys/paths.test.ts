@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers, demoReviewerFor } from "../../infra/local/demo/cast.ts";
+import { demoUsers, demoReviewerFor } from "../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { submitNomination } from "../../infra/local/demo/nominate.ts";
 import { draftDecision, signByMail } from "../../infra/local/demo/sign.ts";
-import { signedInBrowser, type Form } from "../../infra/local/demo/visitor.ts";
+import { signedInBrowser, type Form } from "../../infra/local/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/local/demo/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
-import { postForm, waitForReviewUrl } from "./by-hand.ts";
-import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { postForm, waitForReviewUrl } from "./http-helpers.ts";
+import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 
 const day = 86_400_000;
 const reviewer = demoUsers.reviewerIn["Gia Lai"];

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
 import {
@@ -10,8 +10,8 @@ import {
   createBrowser,
   type Form,
   type BrowserPage,
-} from "../../infra/local/demo/visitor.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+} from "../../infra/local/demo/browser.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import {
   fetchSessionCookie,
   findEmailedLinks,
@@ -19,12 +19,12 @@ import {
   postForm,
   rawRequest,
   waitForReviewUrl,
-} from "./by-hand.ts";
+} from "./http-helpers.ts";
 import {
   createDraftNomination,
   createSubmittedNomination,
   type TestNomination,
-} from "./nominated.ts";
+} from "./create-nomination.ts";
 
 const stranger = readDemoNominees().find(({ id }) => id === "htx-dan-len-quy-anh")!.contact.email;
 const markup = `<script>alert(1)</script><img src=x onerror=alert(2)> "' =HYPERLINK("http://x.example")`;

@@ -2,19 +2,19 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
-import { findEmailedLinks, rawRequest } from "./by-hand.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { signedInBrowser } from "../../infra/local/demo/browser.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { findEmailedLinks, rawRequest } from "./http-helpers.ts";
 import { ballotIdentifiers, returnReason } from "./votes/ballots.ts";
 import {
   findVoterBallotLinks,
   ballotOrderByLocation,
   type Identifiable,
-} from "./votes/joins-in.ts";
+} from "./votes/voter-ballot-links.ts";
 import { playCluster, playTie, settleTie, type PlayedSession } from "./votes/play-cluster.ts";
 import { playCouncil, playEarlyClose } from "./votes/play-council.ts";
-import { dumpStoredRecords, type StoredRecord } from "./votes/records-of.ts";
+import { dumpStoredRecords, type StoredRecord } from "./votes/stored-records.ts";
 
 const chairReason = "Có điểm tự chấm cao hơn, và lần đầu được đề nghị.";
 let season: SeasonHost;

@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type BrowserPage, createBrowser } from "../../infra/local/demo/visitor.ts";
-import { seedBrowserSeason, type BrowserSeason } from "../browser/set-the-stage.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
+import { type BrowserPage, createBrowser } from "../../infra/local/demo/browser.ts";
+import { seedBrowserSeason, type BrowserSeason } from "../browser/seed-browser-season.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 // Uses its own host, since no other test may write while the tables are compared.
 let season: SeasonHost;

@@ -10,18 +10,18 @@ import { verifyPdfSignature } from "../../functions/adapters/signature/check-sig
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { isWorkingDay } from "../../schemas/values/working-days.ts";
 import { findChainBreak } from "../../schemas/values/audit-chain.ts";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
-import { collectDemoOutput, type DemoOutput } from "../../infra/local/demo/gather-papers.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { collectDemoOutput, type DemoOutput } from "../../infra/local/demo/collect-output.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/local/demo/nominees.ts";
 import type { TayNguyenResult } from "../../infra/local/demo/play-tay-nguyen.ts";
 import { playDemoYear, demoYearStartMs } from "../../infra/local/demo/play-year.ts";
-import { createScenarioContext } from "../../infra/local/demo/play.ts";
-import { signedInBrowser } from "../../infra/local/demo/visitor.ts";
-import { machineArn, localConfig } from "../../infra/local/product.ts";
+import { createScenarioContext } from "../../infra/local/demo/scenario.ts";
+import { signedInBrowser } from "../../infra/local/demo/browser.ts";
+import { machineArn, localConfig } from "../../infra/local/local-config.ts";
 import { MailRecord } from "../../schemas/mail.ts";
 import { NominationEvent } from "../../schemas/event.ts";
-import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./a-season.ts";
+import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 const run = promisify(execFile);
 const maxTransitions = 15;

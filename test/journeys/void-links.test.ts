@@ -2,13 +2,13 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { deskMessages } from "../../functions/desk/board/desk.messages.ts";
-import { demoUsers } from "../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
 import { submitNomination } from "../../infra/local/demo/nominate.ts";
-import { type Form, signedInBrowser, pollUntil } from "../../infra/local/demo/visitor.ts";
-import { startSeasonHost, type SeasonHost } from "./a-season.ts";
-import { linkPattern, waitForReviewUrl, postForm, rawRequest } from "./by-hand.ts";
-import { createSubmittedNomination, type TestNomination } from "./nominated.ts";
+import { type Form, signedInBrowser, pollUntil } from "../../infra/local/demo/browser.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { linkPattern, waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";
+import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
 let season: SeasonHost;

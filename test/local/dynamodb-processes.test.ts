@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, it, onTestFinished } from "vitest";
-import { pollUntil } from "../../infra/local/demo/visitor.ts";
+import { pollUntil } from "../../infra/local/demo/browser.ts";
 import { readProcessStartTime } from "../../infra/local/emulators/dynamodb/folder-owner.ts";
 
 it("identifies a running process by its start time", async () => {

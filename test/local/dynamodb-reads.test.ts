@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createAccess } from "../../infra/local/access.ts";
-import type { SendDynamodbRequest } from "../../infra/local/emulators/dynamodb/gate.ts";
+import type { SendDynamodbRequest } from "../../infra/local/emulators/dynamodb/authorizer.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
 import { tableDefinitions } from "../../infra/local/tables.ts";
 

@@ -12,8 +12,8 @@ import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail
 import {
   kmsRecordVerifierLoader,
   kmsRecordSigner,
-} from "../../functions/adapters/kms/kms-elliptic-key.ts";
-import { buildOutboxWrites } from "../../functions/adapters/dynamodb/kept-mail.ts";
+} from "../../functions/adapters/kms/kms-record-signing.ts";
+import { buildOutboxWrites } from "../../functions/adapters/dynamodb/mail-outbox.ts";
 import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
@@ -24,7 +24,7 @@ import type { Mailer } from "../../functions/ports/mail.ts";
 import { createAccess } from "../../infra/local/access.ts";
 import { createVirtualClock } from "../../infra/local/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
-import { localConfig } from "../../infra/local/product.ts";
+import { localConfig } from "../../infra/local/local-config.ts";
 import { linkTokenPlaceholder, MailRecord, type Mail } from "../../schemas/mail.ts";
 import { captureLog } from "../support/captured-log.ts";
 import { startEmbeddedStores } from "../support/embedded-stores.ts";

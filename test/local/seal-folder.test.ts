@@ -9,9 +9,9 @@ import { createSignatureReader } from "../../functions/adapters/signature/read-s
 import { s3SealFilesLoader } from "../../functions/adapters/signature/s3-seal.ts";
 import { manifest } from "../../functions/manifest.ts";
 import { startHost, type Host } from "../../infra/local/host.ts";
-import { localConfig } from "../../infra/local/product.ts";
+import { localConfig } from "../../infra/local/local-config.ts";
 import { createEnvBuilder } from "../../infra/local/settings.ts";
-import { flagDecision } from "../functions/adapters/pdf/sample-papers.ts";
+import { flagDecision } from "../functions/adapters/pdf/sample-decisions.ts";
 import { certificatesToPem, privateKeyToPem } from "../support/a-certificate.ts";
 import { aSealPicture, aSignaturePicture } from "../support/a-picture.ts";
 import {
@@ -19,7 +19,7 @@ import {
   startTimestampServer,
   timestampCertificates,
 } from "../support/a-time-authority.ts";
-import { aCertificateChain } from "../support/an-authority.ts";
+import { aCertificateChain } from "../support/a-certificate-chain.ts";
 
 const { root, middle, own } = aCertificateChain();
 const time = timestampCertificates();

@@ -12,8 +12,8 @@ import type { StageRecord } from "../../schemas/stage.ts";
 import { parseUploadKey, buildUploadKey } from "../../schemas/upload-key.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
-import { stubDeps } from "./a-fixture.ts";
-import { sampleRegistry } from "./invented.ts";
+import { stubDeps } from "./stub-deps.ts";
+import { sampleRegistry } from "./sample-registry.ts";
 import { fakeOutbox } from "./outbox.ts";
 import { registryInMemory } from "./registry-in-memory.ts";
 

@@ -11,7 +11,7 @@ import type { Nomination } from "../../schemas/nomination.ts";
 import { aDraft } from "./a-nomination.ts";
 import { aSignedInRequest } from "./a-request.ts";
 import { anId } from "./a-session.ts";
-import { signedInAs } from "./invented.ts";
+import { signedInAs } from "./sample-registry.ts";
 import { officerFixture } from "./officer-fixture.ts";
 import { parsePage } from "./page-reader.ts";
 

@@ -25,12 +25,10 @@ export const parsePage = (reply: Reply) => {
     statuses: texts("[role=status]"),
     buttons: texts("main button"),
     tasks: texts(".tasks > li"),
-    links: document
-      .querySelectorAll("main a")
-      .map((link) => ({
-        text: collapseWhitespace(link.textContent),
-        href: link.getAttribute("href") ?? "",
-      })),
+    links: document.querySelectorAll("main a").map((link) => ({
+      text: collapseWhitespace(link.textContent),
+      href: link.getAttribute("href") ?? "",
+    })),
     forms: document.querySelectorAll("main form"),
     labelled,
     hidden: (name: string) =>

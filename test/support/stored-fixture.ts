@@ -1,12 +1,12 @@
 import { createHash, generateKeyPairSync, randomBytes } from "node:crypto";
 import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
-import { sendWebhook } from "../../functions/adapters/call-hook.ts";
+import { sendWebhook } from "../../functions/adapters/send-webhook.ts";
 import { dynamoChangeFeed } from "../../functions/adapters/dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "../../functions/adapters/dynamodb/dynamo-decisions.ts";
 import { dynamoWebhooks } from "../../functions/adapters/dynamodb/dynamo-hooks.ts";
 import { dynamoLinks, issueMailLink } from "../../functions/adapters/dynamodb/dynamo-links.ts";
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/dynamo-mail-records.ts";
-import { dynamoPendingHeads } from "../../functions/adapters/dynamodb/dynamo-moved-heads.ts";
+import { dynamoPendingHeads } from "../../functions/adapters/dynamodb/dynamo-pending-heads.ts";
 import { dynamoNominations } from "../../functions/adapters/dynamodb/dynamo-nominations.ts";
 import { dynamoOpinionScans } from "../../functions/adapters/dynamodb/ballots/dynamo-opinion-scans.ts";
 import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/dynamo-people-lists.ts";
@@ -15,7 +15,7 @@ import { dynamoRegistrySheets } from "../../functions/adapters/dynamodb/registry
 import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/registry/dynamo-seat-changes.ts";
 import { dynamoSeating } from "../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
-import { dynamoWaitingCounts } from "../../functions/adapters/dynamodb/desk/dynamo-standings.ts";
+import { dynamoWaitingCounts } from "../../functions/adapters/dynamodb/desk/dynamo-waiting-counts.ts";
 import { dynamoStalls } from "../../functions/adapters/dynamodb/desk/dynamo-stalls.ts";
 import { dynamoWebSessions } from "../../functions/adapters/dynamodb/dynamo-web-sessions.ts";
 import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
@@ -24,35 +24,35 @@ import { kmsBallotKeys } from "../../functions/adapters/kms/kms-ballot-keys.ts";
 import {
   kmsRecordVerifierLoader,
   kmsRecordSigner,
-} from "../../functions/adapters/kms/kms-elliptic-key.ts";
+} from "../../functions/adapters/kms/kms-record-signing.ts";
 import {
   deriveBallotId,
   deriveEntryCode,
   deriveReceipt,
   encryptBallot,
   encryptPendingBallot,
-} from "../../functions/adapters/crypto/seal-ballot.ts";
+} from "../../functions/adapters/crypto/encrypt-ballot.ts";
 import type { LockedMarks } from "../../functions/adapters/s3/s3-locked-marks.ts";
-import { transcriptionEncryptor } from "../../functions/adapters/crypto/seal-reading.ts";
-import { readDecisionData } from "../../functions/adapters/signature/read-paper.ts";
-import { kmsBallotSigner } from "../../functions/adapters/kms/stamp-ballots.ts";
+import { transcriptionEncryptor } from "../../functions/adapters/crypto/encrypt-transcription.ts";
+import { readDecisionData } from "../../functions/adapters/signature/read-decision-data.ts";
+import { kmsBallotSigner } from "../../functions/adapters/kms/sign-ballots.ts";
 import { systemRandom } from "../../functions/adapters/system.ts";
 import { webauthnPasskeys } from "../../functions/adapters/webauthn-passkeys.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
-import { once } from "../../functions/platform/once.ts";
+import { once } from "../../functions/platform/request-cache.ts";
 import type { DecisionArchive } from "../../functions/ports/decisions.ts";
 import type { Deps } from "../../functions/ports/deps.ts";
 import type { Clock } from "../../functions/ports/system.ts";
-import { localConfig } from "../../infra/local/product.ts";
+import { localConfig } from "../../infra/local/local-config.ts";
 import type { IssuedFile } from "../../schemas/decision.ts";
 import type { LinkPurpose, NewLink } from "../../schemas/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
 import type { RegistryFile } from "../../schemas/registry-file.ts";
-import { stubDeps } from "./a-fixture.ts";
+import { stubDeps } from "./stub-deps.ts";
 import { startEmbeddedStores, type DatabaseInterceptor } from "./embedded-stores.ts";
-import { sampleRegistry } from "./invented.ts";
+import { sampleRegistry } from "./sample-registry.ts";
 import { fakeOutbox } from "./outbox.ts";
-import { keyPairSigner } from "./signer-over.ts";
+import { keyPairSigner } from "./key-pair-signer.ts";
 
 export type StoredFixture = Awaited<ReturnType<typeof storedFixture>>;
 

@@ -1,4 +1,4 @@
-import { Webhook } from "../../../schemas/hook.ts";
+import { Webhook } from "../../../schemas/webhook.ts";
 import type { WebhookStore } from "../../ports/webhooks.ts";
 import { keys } from "./keys.ts";
 import type { WorkTable } from "./work-table.ts";

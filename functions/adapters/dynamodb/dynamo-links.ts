@@ -5,7 +5,7 @@ import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { LinkStore } from "../../ports/auth.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { sha256Hex, keys } from "./keys.ts";
-import type { RecordVerifier, RecordSigner } from "../kms/kms-elliptic-key.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 

@@ -1,11 +1,11 @@
 import { MailRecord } from "../../../schemas/mail.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { MailRecordStore } from "../../ports/mail.ts";
-import { buildMailItem } from "./kept-mail.ts";
+import { buildMailItem } from "./mail-outbox.ts";
 import { keys, indexPartitions } from "./keys.ts";
 import type { WorkTable } from "./work-table.ts";
-import { listDeskAlerts } from "./desk/troubles.ts";
+import { listDeskAlerts } from "./desk/desk-alerts.ts";
 
 const UndeliveredRow = MailRecord.pick({
   id: true,

@@ -11,20 +11,20 @@ import {
 import { StageRecord } from "../../../schemas/stage.ts";
 import { chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { awaitsVote } from "../../../schemas/rules/cluster.rules.ts";
-import { hashNominationRecords } from "../../../schemas/rules/left-behind.rules.ts";
+import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
 import { buildChangeFeedKeys } from "./dynamo-changes.ts";
-import { buildChainHeadWrite } from "./dynamo-moved-heads.ts";
+import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
 import { sha256Hex, keys, indexPartitions } from "./keys.ts";
-import { buildOutboxWrites } from "./kept-mail.ts";
-import { buildNameIndexKeys } from "./named.ts";
-import { createListCreatedSince, createListByOwner } from "./of-owner.ts";
+import { buildOutboxWrites } from "./mail-outbox.ts";
+import { buildNameIndexKeys } from "./name-index.ts";
+import { createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
 import { createOpenNominationMethods, buildDueSortKey } from "./open-nominations.ts";
 import {
   buildObjectionWrite,
   createPublicationMethods,
   buildPublicationWrites,
-} from "./public-word.ts";
+} from "./publications.ts";
 import { buildNominationSumWrites, buildStageSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 import { parseRow, type WorkTable } from "./work-table.ts";

@@ -9,14 +9,14 @@ import {
   Voter,
 } from "../../../schemas/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import {
   endedSessionDigest,
   sessionOpeningDigest,
 } from "../../../schemas/rules/session-digests.rules.ts";
 import { isSessionUnfinished } from "../../../schemas/rules/rounds.rules.ts";
 import type { SessionStore } from "../../ports/sessions.ts";
-import { buildChainHeadWrite, buildFinalHashWrites } from "./dynamo-moved-heads.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./dynamo-pending-heads.ts";
 import { sha256Hex, keys, indexPartitions } from "./keys.ts";
 import { buildComparisonWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";

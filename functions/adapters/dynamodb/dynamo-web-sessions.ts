@@ -6,7 +6,7 @@ import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { WebSessionStore } from "../../ports/auth.ts";
 import type { Clock, Random } from "../../ports/system.ts";
 import { sha256Hex, keys } from "./keys.ts";
-import type { RecordVerifier, RecordSigner } from "../kms/kms-elliptic-key.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const hourSeconds = 3600;

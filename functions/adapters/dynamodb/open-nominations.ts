@@ -9,7 +9,7 @@ import type { NominationStore, OpenNominationFilter } from "../../ports/nominati
 import type { Page } from "../../ports/paging.ts";
 import { keys, indexPartitions } from "./keys.ts";
 import { getCursorAttribute, encodeCursor } from "./list-cursor.ts";
-import { matchesNameSuffix, buildNameQuery } from "./named.ts";
+import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const pageSize = 50;

@@ -11,13 +11,13 @@ import {
 import type * as z from "zod";
 import { workTable, type IndexName } from "../../../schemas/tables.ts";
 import type { Page } from "../../ports/paging.ts";
-import { invalidateRequestCache, createCachedReader } from "../../platform/once.ts";
+import { invalidateRequestCache, createCachedReader } from "../../platform/request-cache.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { callAws } from "../aws-failure.ts";
+import { callAws } from "../aws-errors.ts";
 import { retryTransaction } from "./ballots/ballot-transaction.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
 import { decodeCursor, encodeCursor } from "./list-cursor.ts";
-import { createBatchReader } from "./read-together.ts";
+import { createBatchReader } from "./batch-reader.ts";
 import {
   toTransactItem,
   getWriteKey,

@@ -6,7 +6,7 @@ import {
   type InspectionLimits,
   createInspectionBudget,
   defaultInspectionLimits,
-} from "./effort.ts";
+} from "./inspection-budget.ts";
 import { inspectHeic } from "./inspect-heic.ts";
 import { inspectPdf } from "./inspect-pdf.ts";
 import { inspectJpeg, inspectPng } from "./inspect-picture.ts";

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { pdfObjectCost, type InspectionBudget } from "./effort.ts";
+import { pdfObjectCost, type InspectionBudget } from "./inspection-budget.ts";
 import { findActiveContent } from "./pdf-active-content.ts";
 import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
 import {

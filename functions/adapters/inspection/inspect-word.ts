@@ -1,4 +1,4 @@
-import type { InspectionBudget } from "./effort.ts";
+import type { InspectionBudget } from "./inspection-budget.ts";
 import { Refusal, assertNoHiddenPdf } from "./refusal.ts";
 import { iterateXmlTags } from "./xml-tags.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "./zip-entries.ts";

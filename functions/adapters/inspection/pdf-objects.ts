@@ -1,4 +1,4 @@
-import { pdfObjectCost, type InspectionBudget } from "./effort.ts";
+import { pdfObjectCost, type InspectionBudget } from "./inspection-budget.ts";
 import {
   hasDictName,
   isPdfWhitespace,

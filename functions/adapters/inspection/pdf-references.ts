@@ -1,4 +1,4 @@
-import type { InspectionBudget } from "./effort.ts";
+import type { InspectionBudget } from "./inspection-budget.ts";
 import { parseObjectHeader, type PdfObjects, decompressStream } from "./pdf-objects.ts";
 import {
   isPdfWhitespace,

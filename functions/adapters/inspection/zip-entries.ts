@@ -1,5 +1,5 @@
 import { crc32 } from "node:zlib";
-import type { InspectionBudget } from "./effort.ts";
+import type { InspectionBudget } from "./inspection-budget.ts";
 import { Refusal } from "./refusal.ts";
 
 /** A ZIP entry with its still-compressed data, whose position in the archive has been validated. */

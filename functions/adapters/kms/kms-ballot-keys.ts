@@ -15,10 +15,10 @@ import { Ballot, type RoundKey } from "../../../schemas/session.ts";
 import { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
 import type { BallotKeys } from "../../ports/ballots.ts";
-import { callAws } from "../aws-failure.ts";
-import type { RecordVerifier } from "./kms-elliptic-key.ts";
-import { deriveEnvelopeKey, envelopePartBytes } from "../crypto/seal-ballot.ts";
-import { hasValidBallotSignature } from "./stamp-ballots.ts";
+import { callAws } from "../aws-errors.ts";
+import type { RecordVerifier } from "./kms-record-signing.ts";
+import { deriveEnvelopeKey, envelopePartBytes } from "../crypto/encrypt-ballot.ts";
+import { hasValidBallotSignature } from "./sign-ballots.ts";
 
 const buildEncryptionContext = (sessionId: Id, round: number) => ({
   session: sessionId,

@@ -1,6 +1,6 @@
-import type { DecisionDocument, SignatureBlock } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument, SignatureBlock } from "../../../schemas/papers/document.ts";
 import { type HorizontalSpan, fullWidth, fontSizes } from "./measures.ts";
-import { sideBySide, keepWithNext, type LayoutBlock } from "./piece.ts";
+import { sideBySide, keepWithNext, type LayoutBlock } from "./layout-block.ts";
 import type { StructureTag } from "./tag.ts";
 import { layoutUnderline, layoutText } from "./text-block.ts";
 import type { TextRun } from "./typeset.ts";

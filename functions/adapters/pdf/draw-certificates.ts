@@ -1,13 +1,13 @@
 import type {
   CertificateHolder,
   CertificatesDocument,
-} from "../../../schemas/papers/certificate-paper.ts";
+} from "../../../schemas/papers/certificate-document.ts";
 import {
   certificateColours,
   drawCertificateBorder,
   certificateTextInset,
 } from "./certificate-border.ts";
-import { layoutVerificationBlock } from "./check-mark.ts";
+import { layoutVerificationBlock } from "./verification-block.ts";
 import {
   formatOfficialDate,
   nationalHeading,
@@ -15,10 +15,10 @@ import {
   layoutSignatureColumn,
 } from "./decree-parts.ts";
 import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./measures.ts";
-import { type PdfBuilder, createPdfBuilder } from "./paper-document.ts";
+import { type PdfBuilder, createPdfBuilder } from "./pdf-builder.ts";
 import type { Pen } from "./pen.ts";
-import { type LayoutBlock, stackBlocks } from "./piece.ts";
-import { layoutSealArea } from "./stamped-room.ts";
+import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
+import { layoutSealArea } from "./seal-area.ts";
 import { layoutUnderline, layoutText } from "./text-block.ts";
 import type { TextRun } from "./typeset.ts";
 

@@ -3,8 +3,8 @@ import type {
   Article,
   DecisionDocument,
   PrintedAwardee,
-} from "../../../schemas/papers/paper.ts";
-import { layoutVerificationBlock } from "./check-mark.ts";
+} from "../../../schemas/papers/document.ts";
+import { layoutVerificationBlock } from "./verification-block.ts";
 import {
   formatOfficialDate,
   withEndPunctuation,
@@ -17,9 +17,9 @@ import {
 } from "./decree-parts.ts";
 import { drawPages, paginate } from "./draw-pages.ts";
 import { fullWidth, mm } from "./measures.ts";
-import { type PdfBuilder, createPdfBuilder, type SealImages } from "./paper-document.ts";
-import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./piece.ts";
-import { layoutSealArea } from "./stamped-room.ts";
+import { type PdfBuilder, createPdfBuilder, type SealImages } from "./pdf-builder.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./layout-block.ts";
+import { layoutSealArea } from "./seal-area.ts";
 import { layoutTable } from "./table.ts";
 import type { StructureTag } from "./tag.ts";
 import {

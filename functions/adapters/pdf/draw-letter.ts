@@ -1,4 +1,4 @@
-import type { LetterDocument, LetterSection } from "../../../schemas/papers/letter-paper.ts";
+import type { LetterDocument, LetterSection } from "../../../schemas/papers/letter-document.ts";
 import {
   withEndPunctuation,
   layoutLetterhead,
@@ -8,8 +8,8 @@ import {
 } from "./decree-parts.ts";
 import { drawPages, paginate } from "./draw-pages.ts";
 import { fullWidth, mm } from "./measures.ts";
-import { createPdfBuilder } from "./paper-document.ts";
-import { sideBySide, keepWithNext, spacer, stackBlocks, type LayoutBlock } from "./piece.ts";
+import { createPdfBuilder } from "./pdf-builder.ts";
+import { sideBySide, keepWithNext, spacer, stackBlocks, type LayoutBlock } from "./layout-block.ts";
 import { layoutTable } from "./table.ts";
 import { layoutParagraph, layoutText } from "./text-block.ts";
 

@@ -1,5 +1,5 @@
-import type { MinutesDocument, MinutesRound } from "../../../schemas/papers/paper.ts";
-import { layoutVerificationBlock } from "./check-mark.ts";
+import type { MinutesDocument, MinutesRound } from "../../../schemas/papers/document.ts";
+import { layoutVerificationBlock } from "./verification-block.ts";
 import {
   withEndPunctuation,
   layoutLetterhead,
@@ -11,8 +11,8 @@ import {
 import { drawPages, paginate } from "./draw-pages.ts";
 import { fullWidth, mm } from "./measures.ts";
 import { layoutMemberTable, layoutNomineeTable, layoutRankingTable } from "./minutes-tables.ts";
-import { createPdfBuilder } from "./paper-document.ts";
-import { sideBySide, keepWithNext, type LayoutBlock, spacer, stackBlocks } from "./piece.ts";
+import { createPdfBuilder } from "./pdf-builder.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer, stackBlocks } from "./layout-block.ts";
 import { layoutParagraph, layoutText } from "./text-block.ts";
 import type { TextRun } from "./typeset.ts";
 

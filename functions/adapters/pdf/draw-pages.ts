@@ -1,8 +1,8 @@
-import type { DocumentMode } from "../../../schemas/papers/paper.ts";
+import type { DocumentMode } from "../../../schemas/papers/document.ts";
 import { fullWidth, mm, fontSizes, textArea } from "./measures.ts";
-import type { PdfBuilder } from "./paper-document.ts";
+import type { PdfBuilder } from "./pdf-builder.ts";
 import type { Pen } from "./pen.ts";
-import { type LayoutBlock, stackBlocks } from "./piece.ts";
+import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
 import { paginationArtifact, type ArtifactTag, type StructureTag } from "./tag.ts";
 import { layoutText } from "./text-block.ts";
 import { loadTypeface } from "./type-face.ts";

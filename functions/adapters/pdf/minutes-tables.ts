@@ -3,9 +3,9 @@ import type {
   MinutesNominee,
   MinutesDocument,
   MinutesRanking,
-} from "../../../schemas/papers/paper.ts";
+} from "../../../schemas/papers/document.ts";
 import { fullWidth } from "./measures.ts";
-import type { LayoutBlock } from "./piece.ts";
+import type { LayoutBlock } from "./layout-block.ts";
 import { layoutTable, type PdfTableColumn } from "./table.ts";
 
 const size = 11.5;

@@ -1,5 +1,5 @@
 import type { HorizontalSpan } from "./measures.ts";
-import { type LayoutBlock, stackBlocks } from "./piece.ts";
+import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
 import { paginationArtifact, type StructureTag } from "./tag.ts";
 import { layoutText } from "./text-block.ts";
 

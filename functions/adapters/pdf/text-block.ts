@@ -1,6 +1,6 @@
 import { type HorizontalSpan, fullWidth, mm } from "./measures.ts";
 import { computeJustifySpacing } from "./pen.ts";
-import { keepWithNext, type LayoutBlock } from "./piece.ts";
+import { keepWithNext, type LayoutBlock } from "./layout-block.ts";
 import type { ArtifactTag, StructureTag } from "./tag.ts";
 import { breakBalancedLines, type TextRun, breakLines } from "./typeset.ts";
 

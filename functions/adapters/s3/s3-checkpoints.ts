@@ -6,11 +6,11 @@ import {
 } from "@aws-sdk/client-s3";
 import { type LoadedCheckpoint, SignedCheckpoint } from "../../../schemas/checkpoint.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { CheckpointStore } from "../../ports/audit.ts";
 import type { StoredFileRef } from "../../ports/decisions.ts";
-import { callAws, mapAwsError } from "../aws-failure.ts";
-import type { RecordVerifier } from "../kms/kms-elliptic-key.ts";
+import { callAws, mapAwsError } from "../aws-errors.ts";
+import type { RecordVerifier } from "../kms/kms-record-signing.ts";
 import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
 
 type Signing = {

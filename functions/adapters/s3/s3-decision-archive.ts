@@ -7,7 +7,7 @@ import {
 import { createHash } from "node:crypto";
 import type { IssuedFile } from "../../../schemas/decision.ts";
 import type { DecisionArchive, StoredFileRef } from "../../ports/decisions.ts";
-import { callAws, mapAwsError } from "../aws-failure.ts";
+import { callAws, mapAwsError } from "../aws-errors.ts";
 import { listFirstVersions } from "./s3-versions.ts";
 
 /**

@@ -9,7 +9,7 @@ import type { DossierFileStore, UploadForm } from "../../ports/files.ts";
 import type { Random } from "../../ports/system.ts";
 import { Altered } from "../../platform/pure/errors.ts";
 import { fileNameForType } from "../../platform/pure/file-name.ts";
-import { callAws } from "../aws-failure.ts";
+import { callAws } from "../aws-errors.ts";
 
 const formExpirySeconds = 3600;
 const viewUrlExpirySeconds = 300;

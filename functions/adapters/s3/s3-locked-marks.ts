@@ -2,10 +2,10 @@ import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3
 import * as z from "zod";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
-import { callAws, mapAwsError } from "../aws-failure.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { callAws, mapAwsError } from "../aws-errors.ts";
 import { sha256Hex } from "../dynamodb/keys.ts";
-import type { RecordVerifier, RecordSigner } from "../kms/kms-elliptic-key.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
 
 /** A signer and verifier for stored records, to detect ones that this application did not write. */

@@ -4,7 +4,7 @@ import {
   type S3Client,
 } from "@aws-sdk/client-s3";
 import type { StoredFileRef } from "../../ports/decisions.ts";
-import { callAws } from "../aws-failure.ts";
+import { callAws } from "../aws-errors.ts";
 
 /** The Object Lock retention period for write-once files: 70 years. */
 export const objectLockSeconds = 70 * 366 * 86_400;

@@ -6,7 +6,7 @@ import {
   StartExecutionCommand,
 } from "@aws-sdk/client-sfn";
 import type { WorkflowClient, ExecutionRef } from "../../ports/workflows.ts";
-import { callAws, mapAwsError } from "../aws-failure.ts";
+import { callAws, mapAwsError } from "../aws-errors.ts";
 
 /**
  * The state machine ARNs. They are read lazily, because only Lambdas that start or inspect a

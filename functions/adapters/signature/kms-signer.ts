@@ -1,7 +1,7 @@
 import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { createHash } from "node:crypto";
 import type { SigningKeyFingerprintLoader } from "../../ports/decisions.ts";
-import { callAws } from "../aws-failure.ts";
+import { callAws } from "../aws-errors.ts";
 
 /** Signs with the organisation's RSA key. It receives only a digest, never the document. */
 export type DigestSigner = {

@@ -1,5 +1,5 @@
 import { GetObjectCommand, S3Client } from "@aws-sdk/client-s3";
-import { mapAwsError } from "../aws-failure.ts";
+import { mapAwsError } from "../aws-errors.ts";
 
 /** The organisation's seal images and certificates, from the `seal/` folder in S3. */
 export type SealFiles = {

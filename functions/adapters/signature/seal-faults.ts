@@ -3,7 +3,7 @@ import { createPublicKey, type X509Certificate } from "node:crypto";
 import { inflateSync } from "node:zlib";
 import { Certificate } from "pkijs";
 import type { SealCheck } from "../../ports/decisions.ts";
-import { callAws } from "../aws-failure.ts";
+import { callAws } from "../aws-errors.ts";
 import {
   parsePemCertificates,
   isRootCertificate,

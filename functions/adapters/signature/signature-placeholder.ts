@@ -7,7 +7,7 @@ import {
   type PDFDocument,
   type PDFRef,
 } from "pdf-lib";
-import { loadPdfForUpdate } from "../pdf/drawn-documents.ts";
+import { loadPdfForUpdate } from "../pdf/document-cache.ts";
 import { formatPdfDate, type SignatureMetadata } from "./signature-facts.ts";
 
 /** The byte range of the signature's hex string, including its angle brackets. */

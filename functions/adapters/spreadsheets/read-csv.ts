@@ -1,6 +1,6 @@
 import { CsvError, parse } from "csv-parse/sync";
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import type { InspectionBudget } from "../inspection/effort.ts";
+import type { InspectionBudget } from "../inspection/inspection-budget.ts";
 import { Refusal } from "../inspection/refusal.ts";
 
 const delimiters = [";", ",", "\t"] as const;

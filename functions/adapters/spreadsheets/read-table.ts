@@ -4,7 +4,7 @@ import {
   type InspectionBudget,
   createInspectionBudget,
   defaultInspectionLimits,
-} from "../inspection/effort.ts";
+} from "../inspection/inspection-budget.ts";
 import { Refusal } from "../inspection/refusal.ts";
 import { decodeXmlEntities } from "../inspection/xml-tags.ts";
 import { readZipEntries, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";

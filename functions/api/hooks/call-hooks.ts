@@ -1,11 +1,11 @@
-import type { Webhook, ChangeFeedEntry } from "../../../schemas/hook.ts";
+import type { Webhook, ChangeFeedEntry } from "../../../schemas/webhook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
 import { buildHookPayload } from "./hooks.rules.ts";
 

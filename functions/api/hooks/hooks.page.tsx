@@ -1,4 +1,4 @@
-import type { Webhook } from "../../../schemas/hook.ts";
+import type { Webhook } from "../../../schemas/webhook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";

@@ -1,4 +1,4 @@
-import type { Webhook, WebhookPayload, ChangeFeedEntry } from "../../../schemas/hook.ts";
+import type { Webhook, WebhookPayload, ChangeFeedEntry } from "../../../schemas/webhook.ts";
 import { NominationEnding, type Nomination, StageNameSchema } from "../../../schemas/nomination.ts";
 
 /** Maximum number of registered webhooks. */

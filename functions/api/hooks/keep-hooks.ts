@@ -1,4 +1,4 @@
-import type { Webhook } from "../../../schemas/hook.ts";
+import type { Webhook } from "../../../schemas/webhook.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

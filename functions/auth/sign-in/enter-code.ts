@@ -1,11 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
-import { readBrowserId } from "../../platform/browser.ts";
+import { readBrowserId } from "../../platform/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { readConsent } from "../../platform/pure/consent.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { startWebSession } from "../come-in.ts";
+import { startWebSession } from "../start-web-session.ts";
 import { EnterCodePage } from "./sign-in.page.tsx";
 import { sanitiseLinkCode, codeRateLimits, parseCode } from "./sign-in.rules.ts";
 

@@ -1,7 +1,7 @@
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import { renderMailBody } from "../../platform/mails/letter.ts";
+import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 
 const messages = {

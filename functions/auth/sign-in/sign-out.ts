@@ -3,7 +3,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { isValidCsrfToken } from "../../platform/visitor.ts";
+import { isValidCsrfToken } from "../../platform/authentication.ts";
 
 const dependencies = [providers.webSessions];
 

@@ -7,7 +7,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
-import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
+import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import type { Deps } from "../../ports/deps.ts";

@@ -5,7 +5,7 @@ import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { buildPledgeInvitations } from "../ask-alliances.ts";
+import { buildPledgeInvitations } from "../pledge-invitations.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
 import {
   defaultLaunchForm,

@@ -10,7 +10,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { Consent } from "../../platform/pure/consent.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { fieldForUnit, formatFigure, parseNumber } from "../../platform/pure/typed-numbers.ts";
+import { fieldForUnit, formatFigure, parseNumber } from "../../platform/pure/number-input.ts";
 import { numberMessages } from "../../platform/messages/numbers.messages.ts";
 import {
   type PredefinedTarget,

@@ -6,7 +6,7 @@ import {
   fieldForUnit,
   formatFigureForInput,
   parseNumber,
-} from "../../platform/pure/typed-numbers.ts";
+} from "../../platform/pure/number-input.ts";
 
 /** A target offered on the pledge form. `target` is the level that the cluster expects, if any. */
 export type PredefinedTarget = Omit<PledgeTarget, "figure"> & {

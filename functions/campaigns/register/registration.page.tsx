@@ -6,7 +6,7 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { formatTarget, pledgedTitleNames } from "../aims.rules.ts";
+import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
 import { registerMessages } from "./register.messages.ts";
 
 type Props = {

@@ -1,4 +1,4 @@
-import { defaultPledgeTargets } from "../../../schemas/catalogue/usual-targets.ts";
+import { defaultPledgeTargets } from "../../../schemas/catalogue/default-targets.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import type { PageRequest } from "../../platform/page.ts";

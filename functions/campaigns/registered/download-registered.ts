@@ -3,10 +3,10 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { xlsxReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveRegistrationScope } from "./find-registered.ts";
+import { resolveRegistrationScope } from "./registration-scope.ts";
 import { buildRegistrationsWorkbook } from "./registered-workbook.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
 

@@ -9,7 +9,7 @@ import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/v
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { lateAdmissionMessages } from "../late/late.messages.ts";
-import { formatTarget, pledgedTitleNames } from "../aims.rules.ts";
+import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
 
 /**

@@ -5,7 +5,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveRegistrationScope } from "./find-registered.ts";
+import { resolveRegistrationScope } from "./registration-scope.ts";
 import { type AllianceRow, RegisteredPage } from "./registered.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];

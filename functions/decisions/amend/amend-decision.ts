@@ -1,7 +1,7 @@
 import { amendingProvisions } from "../../../schemas/catalogue/amending-provisions.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { AmendingAct } from "../../../schemas/nomination.ts";
-import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../schemas/papers/document.ts";
 import { Id, type LocalDate } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -18,7 +18,7 @@ import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { composeDecision } from "../compose-decision.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
-import { unrevokedAwardees, findAmendmentBlocker } from "../standing.rules.ts";
+import { unrevokedAwardees, findAmendmentBlocker } from "../legal-status.rules.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
 import { validateAmendForm, readAmendFormInput, appendEmptyRow } from "./read-amend-form.rules.ts";
 import { buildAmendment, startAmendment } from "./start-amendment.ts";

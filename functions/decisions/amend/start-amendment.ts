@@ -15,7 +15,7 @@ import {
   unrevokedAwardees,
   type AmendmentBlocker,
   findAmendmentBlocker,
-} from "../standing.rules.ts";
+} from "../legal-status.rules.ts";
 
 /** A request to correct, change or revoke an issued decision. */
 export type AmendmentInput = {

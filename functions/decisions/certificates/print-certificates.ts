@@ -8,7 +8,7 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { pdfReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../../nominations/find-nomination.ts";
-import { buildCertificatesDocument } from "./certificates-paper.rules.ts";
+import { buildCertificatesDocument } from "./certificates-document.rules.ts";
 
 type PrintRequest = Pick<SignedInRequest, "viewer" | "params" | "pageContext">;
 

@@ -13,7 +13,7 @@ import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rul
 import { decisionLabel, formatCancellationReason } from "../decision-names.rules.ts";
 import { decisionDetailMessages } from "../follow/decision.messages.ts";
 import { formatSigner } from "../signer.rules.ts";
-import { decisionLegalStatus, unrevokedAwardees } from "../standing.rules.ts";
+import { decisionLegalStatus, unrevokedAwardees } from "../legal-status.rules.ts";
 import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {

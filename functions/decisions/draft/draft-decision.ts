@@ -12,14 +12,14 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { startDecision } from "./start-decision.ts";
-import { loadUndecidedNominations } from "./undecided-from.ts";
+import { loadUndecidedNominations } from "./undecided-nominations.ts";
 
 const dependencies = [
   providers.clock,

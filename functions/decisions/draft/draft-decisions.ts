@@ -7,7 +7,7 @@ import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/step
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";

@@ -9,7 +9,7 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { DecisionsPage, type UndecidedGroup } from "./decisions.page.tsx";
-import { loadUndecidedNominations, type UndecidedNomination } from "./undecided-from.ts";
+import { loadUndecidedNominations, type UndecidedNomination } from "./undecided-nominations.ts";
 
 type ListRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query">;
 

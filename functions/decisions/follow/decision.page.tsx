@@ -17,7 +17,7 @@ import {
 import type { CurrentAwardeeLine } from "../awardee-lines.rules.ts";
 import { decisionLabel } from "../decision-names.rules.ts";
 import { decisionListMessages } from "../draft/decisions.messages.ts";
-import { decisionLegalStatus, findAmendmentBlocker } from "../standing.rules.ts";
+import { decisionLegalStatus, findAmendmentBlocker } from "../legal-status.rules.ts";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
 

@@ -1,13 +1,13 @@
 import type { Amendment, Awardee } from "../../../schemas/decision.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
-import { buildMailsForOfficers } from "../../nominations/tell-people.ts";
+import { buildMailsForOfficers } from "../../nominations/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { awardAmendedEmail } from "../decision.mails.ts";
 import { recordDecisionEvent } from "../listed-nominations.ts";
 import { signerActor } from "../signer.rules.ts";
-import { buildAmendmentEntry } from "../standing.rules.ts";
+import { buildAmendmentEntry } from "../legal-status.rules.ts";
 import {
   type NumberedDecision,
   buildPastAward,

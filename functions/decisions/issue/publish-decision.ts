@@ -6,7 +6,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove, NotFound, Unavailable } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
 import { recordAnswerAndResume } from "../../nominations/answer-stage.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";

@@ -2,12 +2,12 @@ import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decis
 import type { Link } from "../../../schemas/link.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/follow-link.ts";
+import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/resolve-link.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { signingSeat } from "../ask-signer.ts";
 import { resumeDecisionWorkflow } from "../end-decision.ts";
-import { findConflictingAwardees } from "../own-awardees.ts";
+import { findConflictingAwardees } from "../signer-conflicts.ts";
 import type { Signer } from "../signer.rules.ts";
 
 /** The current state of a decision that awaits signature. */

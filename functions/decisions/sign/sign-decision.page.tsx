@@ -1,5 +1,5 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import type { DecisionDocument } from "../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../schemas/papers/document.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { untickedError } from "../../platform/components/consent.tsx";
 import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
@@ -22,7 +22,7 @@ import {
 } from "../../../schemas/rules/decision-number.rules.ts";
 import { decisionLabel } from "../decision-names.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
-import type { DraftPart } from "./shown-draft.rules.ts";
+import type { DraftPart } from "./draft-fingerprint.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 
 type Props = {

@@ -18,7 +18,7 @@ import {
   fingerprintDraft,
   serializeDraftFingerprint,
   type DraftPart,
-} from "./shown-draft.rules.ts";
+} from "./draft-fingerprint.rules.ts";
 import { DecisionSignedPage, SignDecisionPage } from "./sign-decision.page.tsx";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {

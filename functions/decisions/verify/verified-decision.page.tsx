@@ -6,7 +6,7 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { amendmentMessages } from "../../nominations/follow/nomination.messages.ts";
-import type { FileComparison } from "./compared-file.rules.ts";
+import type { FileComparison } from "./file-comparison.rules.ts";
 import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
 import { CompareForm, compareScriptProps } from "./verify-form.page.tsx";
 import { verifyMessages } from "./verify.messages.ts";

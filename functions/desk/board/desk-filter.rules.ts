@@ -2,7 +2,7 @@ import { isStage, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry.ts";
-import { normaliseUnitName, normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { normaliseUnitName, normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { seatKey } from "../desk.rules.ts";
 

@@ -15,8 +15,8 @@ import {
   buildMailsForDesk,
   buildMailsForHolders,
   buildMailsForOfficers,
-} from "../../nominations/tell-people.ts";
-import { sendDigestToHolders } from "../../nominations/tell-today.ts";
+} from "../../nominations/recipients.ts";
+import { sendDigestToHolders } from "../../nominations/daily-digest.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
 import {

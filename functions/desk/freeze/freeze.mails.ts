@@ -1,7 +1,7 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import type { MailBlock } from "../../platform/mails/letter.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import {
   formatDueDate,
   nominationFactsBlock,

@@ -6,7 +6,7 @@ import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
 import { deskReturnUrl } from "../desk.rules.ts";
-import { reassignReview, loadReassignmentChoices } from "../give-review.ts";
+import { reassignReview, loadReassignmentChoices } from "../reassign-review.ts";
 import { ReassignPage } from "./reassign.page.tsx";
 import { parseReassignForm } from "./reassign.rules.ts";
 

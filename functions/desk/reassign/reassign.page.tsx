@@ -4,8 +4,8 @@ import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
-import { ReassignFields } from "../give-to.page.tsx";
-import { reassignFieldMessages } from "../give-to.messages.ts";
+import { ReassignFields } from "../reassign-fields.page.tsx";
+import { reassignFieldMessages } from "../reassign-fields.messages.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
 import { reassignMessages } from "./reassign.messages.ts";
 

@@ -7,8 +7,8 @@ import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { ReassignFields } from "../give-to.page.tsx";
-import { reassignFieldMessages } from "../give-to.messages.ts";
+import { ReassignFields } from "../reassign-fields.page.tsx";
+import { reassignFieldMessages } from "../reassign-fields.messages.ts";
 import type { SeatChoice } from "../reassign/reassign.rules.ts";
 import {
   selectionValue,

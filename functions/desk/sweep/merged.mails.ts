@@ -1,6 +1,6 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
-import { renderMailBody } from "../../platform/mails/letter.ts";
+import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { MovedSeat } from "./mergers.rules.ts";
 

@@ -1,12 +1,12 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { buildPledgeInvitations } from "../../campaigns/ask-alliances.ts";
+import { buildPledgeInvitations } from "../../campaigns/pledge-invitations.ts";
 import { toLocalDate, endOfDay } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { Deps as World } from "../../ports/deps.ts";
-import { buildJoinApprovalEmails } from "../ask-keepers.ts";
-import { completeUnitJoin } from "../settle-unit.ts";
+import { buildJoinApprovalEmails } from "../join-approval.ts";
+import { completeUnitJoin } from "../complete-unit-join.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
 type ReminderDeps = Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
@@ -49,7 +49,7 @@ export const sendPledgeReminders = async (
   deps: Omit<ReminderDeps, "nominations">,
 ): Promise<number> => {
   const now = deps.clock.now();
-  const open = (await deps.registry.campaignYears()).filter(
+  const open = (await deps.registry.listCampaignYears()).filter(
     ({ until }) => toLocalDate(now) <= until,
   );
   const sent = await mapInBatches(open, async (year) => {

@@ -7,9 +7,9 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { log } from "../../platform/logger.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
-import { sendDigestToHolders, sendDigestsForHeldMails } from "../../nominations/tell-today.ts";
+import { sendDigestToHolders, sendDigestsForHeldMails } from "../../nominations/daily-digest.ts";
 import { classifyUrgency } from "../../nominations/waiting/waiting.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { ExecutionRef } from "../../ports/workflows.ts";
@@ -18,14 +18,14 @@ import {
   reconcileNomination,
   type ReconcileOutcome,
   type NominationWorkflowState,
-} from "../heal-nomination.ts";
-import { createWaitingCounter } from "./count-standings.ts";
-import { applyAllianceMergers } from "./follow-mergers.ts";
-import { reconcileDecisions, reconcileSessions } from "./heal.ts";
-import { createStallRecorder } from "./note-stalls.ts";
-import { createClusterReassigner } from "./pass-to-cluster.ts";
+} from "../reconcile-nomination.ts";
+import { createWaitingCounter } from "./waiting-counter.ts";
+import { applyAllianceMergers } from "./apply-mergers.ts";
+import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
+import { createStallRecorder } from "./record-stalls.ts";
+import { createClusterReassigner } from "./reassign-to-cluster.ts";
 import { sendPledgeReminders, followUpJoinRequests } from "./registry-reminders.ts";
-import { refreshQueuedEmail } from "./still-wanted.ts";
+import { refreshQueuedEmail } from "./refresh-queued-email.ts";
 import { sweepSteps } from "./sweep-steps.ts";
 
 /** Time that one run spends scanning nominations. The next run continues from there. */

@@ -11,7 +11,7 @@ import {
   recordQuestionOrAnswer,
   type QuestionParticipant,
   type QuestionMailBuilder,
-} from "./say.ts";
+} from "./record-question.ts";
 
 const maxAnswerChars = 2000;
 

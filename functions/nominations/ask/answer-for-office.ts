@@ -5,7 +5,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { buildAnswerMails } from "./answer-asked.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
 import {
@@ -14,7 +14,7 @@ import {
   parseOfficeAnswerForm,
 } from "./offices.rules.ts";
 import { officeMessages } from "./offices.messages.ts";
-import { recordQuestionOrAnswer } from "./say.ts";
+import { recordQuestionOrAnswer } from "./record-question.ts";
 
 const dependencies = [
   providers.clock,

@@ -5,7 +5,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLinkToReview, reviewAddressFromParams } from "../follow-review-link.ts";
+import { resolveLinkToReview, reviewAddressFromParams } from "../resolve-review-link.ts";
 import { loadRecusalCheck } from "../recusals.ts";
 import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
 import { askUnitOrOffice } from "./ask-office.ts";

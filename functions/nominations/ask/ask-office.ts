@@ -19,7 +19,7 @@ import {
   parseOfficeQuestionForm,
 } from "./offices.rules.ts";
 import { type ReminderTag, officeAskedMail } from "./questions.mails.ts";
-import { recordQuestionOrAnswer, type QuestionParticipant } from "./say.ts";
+import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-question.ts";
 
 type OfficeQuestionDeps = QuestionDeps & Pick<Deps, "digester">;
 type QuestionRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;

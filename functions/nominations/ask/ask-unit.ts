@@ -7,10 +7,10 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { extractQuestions } from "./questions.rules.ts";
-import { buildMailsForHolders } from "../tell-people.ts";
+import { buildMailsForHolders } from "../recipients.ts";
 import { AskUnitPage } from "./ask.page.tsx";
 import { questionAskedMail } from "./questions.mails.ts";
-import { recordQuestionOrAnswer, type QuestionParticipant } from "./say.ts";
+import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-question.ts";
 
 /** Dependencies for asking and answering questions about a nomination. */
 export type QuestionDeps = Pick<

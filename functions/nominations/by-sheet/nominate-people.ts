@@ -8,9 +8,9 @@ import type { Deps } from "../../ports/deps.ts";
 import { countMissingDocuments } from "../checklist.rules.ts";
 import { loadOwnPeopleList } from "../find-people-list.ts";
 import { sharedDocumentSlots, nominationIdForRow } from "./people-list.rules.ts";
-import { processPeopleList, type PeopleListDeps, savePeopleList } from "./bring-on.ts";
+import { processPeopleList, type PeopleListDeps, savePeopleList } from "./process-people-list.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
-import { loadPeopleListObstacles, validatePeopleList } from "./hold-people.ts";
+import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
 import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
 
 /**

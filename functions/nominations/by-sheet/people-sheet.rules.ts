@@ -5,7 +5,7 @@ import {
   type SheetDataRow,
   readRowsByHeader,
   unescapeFormula,
-} from "../../platform/pure/rows-below-heads.ts";
+} from "../../platform/pure/rows-by-header.ts";
 import { type DetailError, parseDetailsForm } from "../describe/details.rules.ts";
 import type { DetailField } from "../editing.rules.ts";
 

@@ -11,7 +11,7 @@ import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
-import { buildMailsForOfficers } from "../tell-people.ts";
+import { buildMailsForOfficers } from "../recipients.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
 

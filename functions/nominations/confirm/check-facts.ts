@@ -1,6 +1,6 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
-import { FactName } from "../../../schemas/writing.ts";
+import { FactName } from "../../../schemas/assisted-writing.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -9,7 +9,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { isEditable } from "../editing.rules.ts";
-import { buildMailsForWriter } from "../tell-people.ts";
+import { buildMailsForWriter } from "../recipients.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { type ConfirmableFact, listConfirmableFacts } from "./writing.rules.ts";
 import { writingMessages } from "./writing.messages.ts";

@@ -1,7 +1,7 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { FactName } from "../../../schemas/writing.ts";
+import type { FactName } from "../../../schemas/assisted-writing.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import {

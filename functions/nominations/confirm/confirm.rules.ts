@@ -1,5 +1,9 @@
 import { Line } from "../../../schemas/primitives.ts";
-import { FactName, type CheckedFact, type AssistedWriting } from "../../../schemas/writing.ts";
+import {
+  FactName,
+  type CheckedFact,
+  type AssistedWriting,
+} from "../../../schemas/assisted-writing.ts";
 import type { ConfirmableFact } from "./writing.rules.ts";
 
 /** An officer's answer on one fact. `seen` is the hash of the fact as it was displayed. */

@@ -1,6 +1,6 @@
 import type { DossierFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { FactName, type AssistedWriting } from "../../../schemas/writing.ts";
+import { FactName, type AssistedWriting } from "../../../schemas/assisted-writing.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**

@@ -18,7 +18,7 @@ import {
   confirmedDocuments,
   hashReportContent,
   removeConfirmedDocuments,
-} from "../report/report-papers.rules.ts";
+} from "../report/report-documents.rules.ts";
 import { formatPastAwards } from "../start/new-nomination.rules.ts";
 import { DescribeNominationPage } from "./describe-nomination.page.tsx";
 import { describeMessages, formatDetailError } from "./describe.messages.ts";

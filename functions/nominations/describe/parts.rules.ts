@@ -1,6 +1,6 @@
 import type { ReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { NominationDetails } from "../../../schemas/nomination.ts";
-import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
+import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { DetailField } from "../editing.rules.ts";
 

@@ -1,8 +1,8 @@
 import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
+import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
 import { type FieldError, TextArea, TextField } from "../../platform/components/field.tsx";
-import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/typed-numbers.ts";
+import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/number-input.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { figureFieldName, parseReportedFigures } from "./reported-figures.rules.ts";
 

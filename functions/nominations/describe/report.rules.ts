@@ -1,8 +1,8 @@
 import type { ReportOutline, OutlineQuestion } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
-import type { AchievementReportInput } from "../../../schemas/typed-report.ts";
-import { formatFigure, normaliseNumberInput } from "../../platform/pure/typed-numbers.ts";
+import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
+import { formatFigure, normaliseNumberInput } from "../../platform/pure/number-input.ts";
 import type { ReportPart } from "./parts.rules.ts";
 import {
   figureFieldName,

@@ -3,14 +3,17 @@ import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/ou
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { WorkerCounts } from "../../../schemas/session.ts";
-import type { ReportFigureInput, AchievementReportInput } from "../../../schemas/typed-report.ts";
+import type {
+  ReportFigureInput,
+  AchievementReportInput,
+} from "../../../schemas/achievement-report.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import {
   type AmbiguousNumber,
   parseNumber,
   parseStoredFigure,
   reportNumberField,
-} from "../../platform/pure/typed-numbers.ts";
+} from "../../platform/pure/number-input.ts";
 import { type DoubtfulFigure, findDoubtfulFigures } from "./figures.rules.ts";
 
 /**

@@ -15,11 +15,11 @@ import {
 import { missingAnswerPath, type MissingAnswer } from "../describe/report.rules.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { describeFileRefusal } from "../papers/refusals.messages.ts";
-import { findMissingReportFields } from "../report/report-papers.rules.ts";
+import { findMissingReportFields } from "../report/report-documents.rules.ts";
 import { reportStatusHint } from "../report/report.messages.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";
 import { nominationMessages } from "./nomination.messages.ts";
-import type { NominationView } from "./standing.rules.ts";
+import type { NominationView } from "./status.rules.ts";
 
 /** Renders a dossier's task list and a button for the next step. */
 export const DossierTasks = (view: NominationView) => {

@@ -1,13 +1,13 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { PledgeSummary } from "../../campaigns/pledge-facts.page.tsx";
+import { PledgeSummary } from "../../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../../campaigns/pledge.messages.ts";
 import { ScoreTable } from "../scores.page.tsx";
 import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { nominationMessages } from "./nomination.messages.ts";
-import type { NominationView } from "./standing.rules.ts";
+import type { NominationView } from "./status.rules.ts";
 import { DossierFileList } from "../dossier-parts.page.tsx";
 
 /** Renders a nomination's current text, pledge, scores and files. */

@@ -18,14 +18,14 @@ import { UnpledgedNotice } from "../unpledged.page.tsx";
 import { AlreadyRemindedNotice } from "../reminded.page.tsx";
 import { UnlistedNotice } from "../unlisted.page.tsx";
 import { filesOfVersion } from "../file-order.rules.ts";
-import { QuestionsSection, OpenQuestionNotice } from "./asked.page.tsx";
+import { QuestionsSection, OpenQuestionNotice } from "./questions-section.page.tsx";
 import { nominationFormId, canReassignStage } from "./desk-acts.rules.ts";
 import { DossierTasks } from "./dossier-tasks.page.tsx";
 import { NominationFacts } from "./nomination-facts.page.tsx";
 import { nominationMessages } from "./nomination.messages.ts";
-import { StatusSummary } from "./standing.page.tsx";
-import type { NominationView } from "./standing.rules.ts";
-import type { NominationTimelineEntry } from "./story.rules.ts";
+import { StatusSummary } from "./status.page.tsx";
+import type { NominationView } from "./status.rules.ts";
+import type { NominationTimelineEntry } from "./timeline.rules.ts";
 import { FactConfirmationSection } from "./written-facts.page.tsx";
 
 /** Renders a nomination's page: its status, the open tasks, then its details and timeline. */

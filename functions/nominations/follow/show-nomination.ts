@@ -9,9 +9,9 @@ import {
 } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadRemindersFromQuery } from "../reminded-today.ts";
-import { loadNominationStatus } from "./read-standing.ts";
+import { loadNominationStatus } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
-import type { NominationNotice } from "./standing.rules.ts";
+import type { NominationNotice } from "./status.rules.ts";
 
 const dependencies = [
   providers.clock,

@@ -4,7 +4,7 @@ import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import type { ConfirmableFact } from "../confirm/writing.rules.ts";
 import { writingMessages } from "../confirm/writing.messages.ts";
 import { nominationMessages } from "./nomination.messages.ts";
-import type { NominationView } from "./standing.rules.ts";
+import type { NominationView } from "./status.rules.ts";
 
 const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const satisfies Record<
   ConfirmableFact["state"],

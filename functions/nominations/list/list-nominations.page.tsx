@@ -13,7 +13,7 @@ import { freezeMessages } from "../freeze.messages.ts";
 import { UnlistedNotice } from "../unlisted.page.tsx";
 import { listMessages } from "./list.messages.ts";
 import { type UnitRegistration, RegistrationNotices } from "./registrations.page.tsx";
-import { collapseLists, currentListId, type NominationGroups } from "./work-order.rules.ts";
+import { collapseLists, currentListId, type NominationGroups } from "./nomination-groups.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;

@@ -7,7 +7,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
 import { loadNominationsToReview, loadOwnNominations } from "./own-nominations.ts";
 import { loadUnitRegistrations } from "./own-registrations.ts";
-import { groupNominations } from "./work-order.rules.ts";
+import { groupNominations } from "./nomination-groups.rules.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];
 

@@ -3,7 +3,7 @@ import type { RoleName } from "../../../schemas/registry.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
-import { currentListId } from "./work-order.rules.ts";
+import { currentListId } from "./nomination-groups.rules.ts";
 
 /**
  * Loads a page of the nominations of the viewer's organisations, newest first. The first page also

@@ -1,5 +1,5 @@
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { registrationState } from "../../campaigns/pledge.rules.ts";
 import type { UnitRegistration } from "./registrations.page.tsx";

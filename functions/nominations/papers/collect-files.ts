@@ -13,10 +13,10 @@ import { buildSlotEntries } from "../checklist.rules.ts";
 import { isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { reportStatusHint } from "../report/report.messages.ts";
-import { loadScoringScale } from "../scale-for.ts";
+import { loadScoringScale } from "../scoring-scale.ts";
 import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { filesMessages } from "./files.messages.ts";
-import { showUploadPage } from "./show-papers.ts";
+import { showUploadPage } from "./show-upload-page.ts";
 
 const dependencies = [
   providers.clock,

@@ -7,7 +7,7 @@ import { loadOwnPeopleList } from "../find-people-list.ts";
 import { sharedDocumentSlots } from "../by-sheet/people-list.rules.ts";
 import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { filesMessages } from "./files.messages.ts";
-import { showUploadPage } from "./show-papers.ts";
+import { showUploadPage } from "./show-upload-page.ts";
 
 const dependencies = [providers.files, providers.peopleLists, providers.publicUrl];
 

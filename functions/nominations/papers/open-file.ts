@@ -4,7 +4,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../find-nomination.ts";
-import { redirectToSubmittedFile } from "../open-sealed-file.ts";
+import { redirectToSubmittedFile } from "../redirect-to-submitted-file.ts";
 
 const dependencies = [
   providers.digester,

@@ -1,6 +1,6 @@
 import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
 import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
-import type { LetterDocument } from "../../../schemas/papers/letter-paper.ts";
+import type { LetterDocument } from "../../../schemas/papers/letter-document.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
@@ -18,7 +18,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { pendingHeadName } from "../checklist.rules.ts";
 import { missingAnswerPath, type MissingAnswer } from "../describe/report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
-import type { UnitHeadError, UnitHeadInput } from "./read-head.rules.ts";
+import type { UnitHeadError, UnitHeadInput } from "./unit-head.rules.ts";
 import { reportMessages } from "./report.messages.ts";
 
 type Props = {

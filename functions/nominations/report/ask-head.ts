@@ -12,18 +12,18 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
-import { loadScoringScale } from "../scale-for.ts";
+import { loadScoringScale } from "../scoring-scale.ts";
 import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { AskHeadPage } from "./ask-head.page.tsx";
-import { storeConfirmedDocuments } from "./keep-papers.ts";
-import { printUnsignedDocument } from "./print-paper.ts";
+import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
+import { printUnsignedDocument } from "./print-unsigned-document.ts";
 import {
   type UnitHeadError,
   validateUnitHead,
   type UnitHeadInput,
   parseUnitHeadForm,
-} from "./read-head.rules.ts";
-import { loadDocumentInput } from "./read-papers.ts";
+} from "./unit-head.rules.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
 import {
   hasHeadMailBounced,
   confirmedDocuments,
@@ -32,7 +32,7 @@ import {
   emptyGeneratedSlots,
   buildSubmissionDocuments,
   hashReportContent,
-} from "./report-papers.rules.ts";
+} from "./report-documents.rules.ts";
 import { reportAskedMail } from "./report.mails.ts";
 
 const dependencies = [

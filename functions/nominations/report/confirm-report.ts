@@ -8,17 +8,17 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { isEditable } from "../editing.rules.ts";
-import { resolveLink } from "../../auth/follow-link.ts";
-import { buildMailsForOfficers } from "../tell-people.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
+import { buildMailsForOfficers } from "../recipients.ts";
 import { ConfirmReportPage } from "./confirm-report.page.tsx";
-import { storeConfirmedDocuments } from "./keep-papers.ts";
-import { loadDocumentInput } from "./read-papers.ts";
+import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
 import {
   findMissingReportFields,
   emptyGeneratedSlots,
   buildSubmissionDocuments,
   hashReportContent,
-} from "./report-papers.rules.ts";
+} from "./report-documents.rules.ts";
 import { reportConfirmedMail } from "./report.mails.ts";
 
 const dependencies = [

@@ -7,7 +7,7 @@ import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";
 import { buildChecklist } from "../checklist.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { buildSubmissionLetter } from "../letter/submission-letter.rules.ts";
-import { loadDocumentInput } from "./read-papers.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
 
 const dependencies = [
   providers.clock,

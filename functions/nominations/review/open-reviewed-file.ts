@@ -3,11 +3,11 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { reviewAddressFromParams } from "../follow-review-link.ts";
-import { redirectToSubmittedFile } from "../open-sealed-file.ts";
-import { loadReview } from "./follow-review.ts";
-import { sharedDocumentsSegment, redirectToSharedDocument } from "./open-listed-paper.ts";
-import { loadLinkedDossier } from "./review-matter.ts";
+import { reviewAddressFromParams } from "../resolve-review-link.ts";
+import { redirectToSubmittedFile } from "../redirect-to-submitted-file.ts";
+import { loadReview } from "./load-review.ts";
+import { sharedDocumentsSegment, redirectToSharedDocument } from "./redirect-to-shared-document.ts";
+import { loadLinkedDossier } from "./load-review-content.ts";
 
 type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
 

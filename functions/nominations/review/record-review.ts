@@ -5,7 +5,7 @@ import { recordAnswerAndResume } from "../answer-stage.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "../scores/scores.rules.ts";
 import { outdatedLinkReason } from "../waiting/waiting.rules.ts";
-import type { ReviewContext } from "./follow-review.ts";
+import type { ReviewContext } from "./load-review.ts";
 import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
 
 /**

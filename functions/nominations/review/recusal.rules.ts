@@ -4,7 +4,7 @@ import type { NominationEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
-import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 
 /** The data that shows who has a conflict of interest with a nomination. */
 type RecusalInput = {

@@ -3,13 +3,13 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveReviewerLink, reviewAddressFromPath } from "../follow-review-link.ts";
+import { resolveReviewerLink, reviewAddressFromPath } from "../resolve-review-link.ts";
 import { buildReviewPath, reviewPathOfLink } from "../waiting/waiting.rules.ts";
-import { loadReviewingSeats, loadPendingWork } from "../waits-for.ts";
-import { loadReview } from "./follow-review.ts";
+import { loadReviewingSeats, loadPendingWork } from "../pending-work.ts";
+import { loadReview } from "./load-review.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "params"> & { readonly token: string };
 

@@ -10,7 +10,7 @@ import {
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import { PointsFields } from "../scores.page.tsx";
-import type { ReviewContent } from "./matter.rules.ts";
+import type { ReviewContent } from "./review-content.rules.ts";
 import {
   nextStageTitle,
   listReturnableParts,

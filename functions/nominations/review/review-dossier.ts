@@ -8,7 +8,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resumeWorkflow } from "../answer-stage.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { reviewAddressFromParams } from "../follow-review-link.ts";
+import { reviewAddressFromParams } from "../resolve-review-link.ts";
 import { isFrozen } from "../freeze.rules.ts";
 import {
   isSingleDossierLink,
@@ -18,11 +18,11 @@ import {
   buildReviewPath,
   parseReviewPath,
 } from "../waiting/waiting.rules.ts";
-import { loadPendingWork } from "../waits-for.ts";
-import { checkReviewAccess, loadReviewWork, type ReviewContext } from "./follow-review.ts";
+import { loadPendingWork } from "../pending-work.ts";
+import { checkReviewAccess, loadReviewWork, type ReviewContext } from "./load-review.ts";
 import { isRepeatedAnswer, recordReview } from "./record-review.ts";
-import { loadReviewContent } from "./review-matter.ts";
-import { RecordedReviewPage } from "./review-standing.page.tsx";
+import { loadReviewContent } from "./load-review-content.ts";
+import { RecordedReviewPage } from "./recorded-review.page.tsx";
 import { ReviewPage } from "./review.page.tsx";
 import { parseReviewForm, type ReviewAnswer, type ReviewFormInput } from "./review.rules.ts";
 

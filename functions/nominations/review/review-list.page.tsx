@@ -11,7 +11,7 @@ import type { Consent } from "../../platform/pure/consent.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
-import type { ListReviewContent } from "./matter.rules.ts";
+import type { ListReviewContent } from "./review-content.rules.ts";
 import { nextStageTitle, requiresScore } from "./review.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../waiting/waiting.rules.ts";

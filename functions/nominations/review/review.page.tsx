@@ -9,12 +9,12 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import { uiMessages } from "../../platform/messages/kit.messages.ts";
+import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { DossierFileList, DoubtNotice, AnswerRecordedNotice } from "../dossier-parts.page.tsx";
 import { onHoldSince } from "../freeze.rules.ts";
 import { freezeMessages } from "../freeze.messages.ts";
 import { formatAwardHistory } from "../past-awards.rules.ts";
-import { PledgeSummary } from "../../campaigns/pledge-facts.page.tsx";
+import { PledgeSummary } from "../../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../../campaigns/pledge.messages.ts";
 import {
   ConsultationsSection,
@@ -24,7 +24,7 @@ import {
 } from "../questions.page.tsx";
 import { questionMessages } from "../ask/questions.messages.ts";
 import { ReviewAnswers } from "./review-answers.page.tsx";
-import type { ReviewContent } from "./matter.rules.ts";
+import type { ReviewContent } from "./review-content.rules.ts";
 import {
   returnPartTitle,
   requiresScore,

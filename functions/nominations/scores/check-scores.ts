@@ -6,7 +6,7 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";

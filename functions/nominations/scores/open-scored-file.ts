@@ -4,8 +4,8 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/follow-link.ts";
-import { redirectToSubmittedFile } from "../open-sealed-file.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
+import { redirectToSubmittedFile } from "../redirect-to-submitted-file.ts";
 
 const dependencies = [
   providers.clock,

@@ -8,8 +8,8 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { changeDraft } from "../change-draft.ts";
 import { type NominationUpdate, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
-import { loadScoringScale } from "../scale-for.ts";
-import { confirmedDocuments, removeConfirmedDocuments } from "../report/report-papers.rules.ts";
+import { loadScoringScale } from "../scoring-scale.ts";
+import { confirmedDocuments, removeConfirmedDocuments } from "../report/report-documents.rules.ts";
 import { ScoreSelfPage } from "./score-self.page.tsx";
 import { parseSelfScores, updateSelfScores, sumScoreColumn } from "./scores.rules.ts";
 

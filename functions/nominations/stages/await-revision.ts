@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
 import { returnedMail } from "../nomination.mails.ts";
-import { buildMailsForOfficers } from "../tell-people.ts";
+import { buildMailsForOfficers } from "../recipients.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [

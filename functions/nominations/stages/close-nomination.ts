@@ -7,7 +7,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
 import { listDecidedMail } from "../nomination.mails.ts";
 import { submittedListId } from "../by-sheet/people-list.rules.ts";
-import { buildMailsForOfficers } from "../tell-people.ts";
+import { buildMailsForOfficers } from "../recipients.ts";
 import { nominationEndedMail } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;

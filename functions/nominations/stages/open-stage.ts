@@ -10,9 +10,9 @@ import type { Deps } from "../../ports/deps.ts";
 import { submittedListId } from "../by-sheet/people-list.rules.ts";
 import { determineNextHolder } from "../next-holder.ts";
 import { loadRecusedHolders } from "../recusals.ts";
-import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../tell-people.ts";
-import { sendDigestToHolders } from "../tell-today.ts";
-import { buildScoreCheckMails } from "./ask-to-check.ts";
+import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../recipients.ts";
+import { sendDigestToHolders } from "../daily-digest.ts";
+import { buildScoreCheckMails } from "./score-check-mails.ts";
 import { parkTaskToken } from "./wait.ts";
 
 /** The desk is notified of a signature stage, because it drafts the decision. */

@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { NominationEnding } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { MailBlock } from "../../platform/mails/letter.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   nominationFactsBlock,

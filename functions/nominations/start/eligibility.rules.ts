@@ -5,7 +5,7 @@ import {
   type NomineeKind,
 } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { FactName } from "../../../schemas/writing.ts";
+import type { FactName } from "../../../schemas/assisted-writing.ts";
 import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
 import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";

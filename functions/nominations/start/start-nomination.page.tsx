@@ -12,7 +12,7 @@ import {
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import type { StartFormInput } from "./read-start.rules.ts";
+import type { StartFormInput } from "./start-form.rules.ts";
 import { startMessages } from "./start.messages.ts";
 
 type Props = {

@@ -12,7 +12,7 @@ import { findDoubts } from "../describe/doubts.rules.ts";
 import { isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { determineNextHolder } from "../next-holder.ts";
-import { loadScoringScale } from "../scale-for.ts";
+import { loadScoringScale } from "../scoring-scale.ts";
 import { getStageRoute } from "./routes.rules.ts";
 import {
   loadSubmissionBlockers,

@@ -4,8 +4,8 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
 import type { Hasher } from "../../ports/system.ts";
-import { inspectAndStoreUpload } from "./judge-upload.ts";
-import { loadUploadDestination } from "./papers-of.ts";
+import { inspectAndStoreUpload } from "./inspect-upload.ts";
+import { loadUploadDestination } from "./upload-destination.ts";
 import { receiveOpinionScan } from "./receive-scan.ts";
 
 const dependencies = [

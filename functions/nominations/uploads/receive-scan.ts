@@ -8,7 +8,7 @@ import {
   type InspectedUpload,
   inspectAndStoreUpload,
   type UnreadRefusalReason,
-} from "./judge-upload.ts";
+} from "./inspect-upload.ts";
 
 type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinionKey"]>>;
 

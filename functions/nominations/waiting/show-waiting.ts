@@ -5,7 +5,7 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveReviewerLink } from "../follow-review-link.ts";
+import { resolveReviewerLink } from "../resolve-review-link.ts";
 import {
   isSingleDossierLink,
   nextReviewPath,
@@ -14,7 +14,7 @@ import {
   reviewPathOfLink,
 } from "./waiting.rules.ts";
 import { PendingReviewsPage } from "./waiting.page.tsx";
-import { loadReviewingSeats, loadPendingWork } from "../waits-for.ts";
+import { loadReviewingSeats, loadPendingWork } from "../pending-work.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token: string };
 

@@ -10,7 +10,7 @@ import { extractAnsweredObjections } from "../../nominations/objections/objectio
 import { AnswerObjectionsPage } from "./answer.page.tsx";
 import { invalidAnswerFields, readObjectionAnswerForm } from "./answer.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
-import { saveObjectionAnswer } from "./write-answer.ts";
+import { saveObjectionAnswer } from "./save-answer.ts";
 
 const dependencies = [
   providers.clock,

@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Objection } from "../../../schemas/objection.ts";
-import { renderMailBody } from "../../platform/mails/letter.ts";
+import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { awardName, paragraph } from "../../nominations/nomination.mails.ts";
 import type { ObjectionFinding } from "../../nominations/objections/objections.rules.ts";
 import { objectionMessages } from "../../nominations/objections/objections.messages.ts";

@@ -1,13 +1,13 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withBrowserCookie } from "../../platform/browser.ts";
+import { withBrowserCookie } from "../../platform/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
-import { VerifyEmailPage } from "../../auth/proof.page.tsx";
-import { sendVerificationCode, redeemVerificationCode } from "../../auth/proof.ts";
+import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
+import { sendVerificationCode, redeemVerificationCode } from "../../auth/verify-email.ts";
 import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { objectionCodeMail } from "./object.mails.ts";

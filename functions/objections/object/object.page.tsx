@@ -7,7 +7,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { verifyEmailMessages } from "../../auth/proof.messages.ts";
+import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
 import type { ObjectionForm } from "./object.rules.ts";
 import { objectionFormMessages } from "./object.messages.ts";
 

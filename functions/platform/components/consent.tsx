@@ -1,6 +1,6 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Consent } from "../pure/consent.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { CheckboxField, type FieldError } from "./field.tsx";
 
 // Some mail scanners open a link and submit its forms as served. A form that decides something

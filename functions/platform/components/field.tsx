@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { PageContext } from "../pure/page-context.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { numberMessages } from "../messages/numbers.messages.ts";
 
 /** A validation error of one form field, with a message for the user. */

@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import type { Thumbnail } from "../../../schemas/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 
 type Props = {
   readonly language: Language;

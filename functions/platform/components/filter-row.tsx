@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { Button } from "./button.tsx";
 
 type Props = {

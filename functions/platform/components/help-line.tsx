@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 
 type Props = { readonly language: Language; readonly line: string | undefined };
 

@@ -1,6 +1,6 @@
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { Icon } from "./state-tag.tsx";
 
 type Props = {

@@ -2,7 +2,7 @@ import type { Child } from "hono/jsx";
 import { assetPaths } from "../assets/paths.ts";
 import type { PageContext } from "../pure/page-context.ts";
 import { navigationItemsFor } from "../site/navigation.rules.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { CsrfField } from "./field.tsx";
 import { HelpLine } from "./help-line.tsx";
 import { Icon } from "./state-tag.tsx";

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { Icon, type IconName } from "./state-tag.tsx";
 
 /** One stage of a nomination's route, as displayed. */

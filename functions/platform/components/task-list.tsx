@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { type IconName, StateTag } from "./state-tag.tsx";
 
 /** An item of a `TaskList`. A task without `href` cannot be started yet. */

@@ -1,5 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { uiMessages } from "../messages/kit.messages.ts";
+import { uiMessages } from "../messages/ui.messages.ts";
 import { Button } from "./button.tsx";
 
 /** A presigned POST form with which the browser uploads directly to S3. */

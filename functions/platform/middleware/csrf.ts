@@ -1,7 +1,7 @@
 import { Forbidden } from "../pure/errors.ts";
 import type { ParsedRequest } from "../request.ts";
 import { readSetting } from "../setting.ts";
-import { isValidCsrfToken } from "../visitor.ts";
+import { isValidCsrfToken } from "../authentication.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Rejects a POST that the browser marks as coming from another site. */

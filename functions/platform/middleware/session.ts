@@ -2,7 +2,7 @@ import { ProblemPage } from "../problem.page.tsx";
 import { seeOther, htmlReply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";
 import { readHelpLine } from "../setting.ts";
-import { loadViewer } from "../visitor.ts";
+import { loadViewer } from "../authentication.ts";
 import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Returns the session cookie's value, or an empty string. */

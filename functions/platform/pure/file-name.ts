@@ -1,5 +1,5 @@
 import type { FileType } from "../../../schemas/dossier.ts";
-import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 
 const maxNameLength = 120;
 const maxExtensionLength = 10;

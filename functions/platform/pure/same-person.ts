@@ -1,5 +1,5 @@
 import type { Person } from "../../../schemas/registry.ts";
-import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 
 type Account = Pick<Person, "name"> & Partial<Pick<Person, "email">>;
 

@@ -1,5 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
-import { withBrowserCookie } from "../browser.ts";
+import { withBrowserCookie } from "../browser-cookie.ts";
 import { type DepsFrom, inject } from "../inject.ts";
 import { page, type PageRequest } from "../page.ts";
 import { seeOther, htmlReply, type Reply } from "../reply.ts";

@@ -1,6 +1,6 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 
 const fields = ["name", "registrationNumber", "place", "reason"] as const;
 

@@ -4,7 +4,7 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { answerJoinRequest } from "./answer-request.ts";
 
 const dependencies = [

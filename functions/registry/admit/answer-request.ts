@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Organisation, Person, PersonRole } from "../../../schemas/registry.ts";
 import { officerJoinedEmail, joinAnsweredEmail } from "../../desk/joining.mails.ts";
-import { completeUnitJoin } from "../../desk/settle-unit.ts";
+import { completeUnitJoin } from "../../desk/complete-unit-join.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";

@@ -8,20 +8,20 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/follow-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { seatEndingRefusedMail } from "../ending.mails.ts";
 import { mergerRefusedMail } from "../merger.mails.ts";
 import { loadProposalState } from "../proposal-state.ts";
 import { regulationRefusedMail } from "../regulation.mails.ts";
-import { simulateRegulation } from "../rehearse.ts";
+import { simulateRegulation } from "../simulate-regulation.ts";
 import { seatRefusedMail } from "../seat-changes.mails.ts";
-import { findSecondApprovers } from "../second-word.ts";
+import { findSecondApprovers } from "../second-approval.ts";
 import {
   type ProposalAnswerDeps,
   applyProposal,
   followUpOnProposal,
   recordProposalAnswer,
-} from "./carry-out.ts";
+} from "./apply-proposal.ts";
 import { ProposalPage } from "./proposal.page.tsx";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {

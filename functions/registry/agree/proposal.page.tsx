@@ -1,4 +1,4 @@
-import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { Button } from "../../platform/components/button.tsx";
@@ -21,9 +21,9 @@ import {
 } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { normaliseMailbox } from "../../platform/pure/same-person.ts";
-import { RegulationDetails, SimulationResults } from "../rehearsal.page.tsx";
-import type { RuleSimulation } from "../rehearsal.rules.ts";
-import type { ProposalState } from "../second-word.rules.ts";
+import { RegulationDetails, SimulationResults } from "../rule-simulation.page.tsx";
+import type { RuleSimulation } from "../rule-simulation.rules.ts";
+import type { ProposalState } from "../second-approval.rules.ts";
 import { registryMessages } from "../show/registry.messages.ts";
 import { approvalMessages } from "./agree.messages.ts";
 

@@ -5,18 +5,18 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadManagedOrganisation } from "../kept-provinces.ts";
-import { notifyNewHolder } from "../ask-newcomer.ts";
-import { assignRoles } from "../give-roles.ts";
-import { findOrBuildPerson } from "../known-person.ts";
+import { loadManagedOrganisation } from "../managed-provinces.ts";
+import { notifyNewHolder } from "../notify-new-holder.ts";
+import { assignRoles } from "../assign-roles.ts";
+import { findOrBuildPerson } from "../find-or-build-person.ts";
 import { proposeChange } from "../propose-change.ts";
 import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
-import { needsSecondApproval } from "../second-word.ts";
-import { type RoleIneligibility, findRoleIneligibility } from "../unfit.rules.ts";
+import { needsSecondApproval } from "../second-approval.ts";
+import { type RoleIneligibility, findRoleIneligibility } from "../ineligibility.rules.ts";
 import { AppointPage } from "./appoint.page.tsx";
 import {
   type AppointError,

@@ -7,8 +7,8 @@ import { type PageContext, pagePathname } from "../../platform/pure/page-context
 import { registryMessages } from "../show/registry.messages.ts";
 import type { AppointError, AppointForm } from "./appoint.rules.ts";
 import { appointMessages } from "./appoint.messages.ts";
-import type { RoleIneligibility } from "../unfit.rules.ts";
-import { ineligibilityMessages } from "../unfit.messages.ts";
+import type { RoleIneligibility } from "../ineligibility.rules.ts";
+import { ineligibilityMessages } from "../ineligibility.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;

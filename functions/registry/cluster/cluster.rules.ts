@@ -1,6 +1,6 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry.ts";
-import { slugify } from "../../../schemas/values/plain-text.ts";
+import { slugify } from "../../../schemas/values/normalise-text.ts";
 
 type Field = "deputy" | "leader" | "members" | "name";
 

@@ -7,10 +7,10 @@ import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pur
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { endSeat } from "../end-seat.ts";
-import { loadManagedOrganisation } from "../kept-provinces.ts";
+import { loadManagedOrganisation } from "../managed-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
 import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
-import { needsSecondApproval, findSecondApprovers } from "../second-word.ts";
+import { needsSecondApproval, findSecondApprovers } from "../second-approval.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
 import { vacancyAfterLeaving, parseEndRoleForm, readEndRoleForm } from "./end-role.rules.ts";

@@ -1,4 +1,4 @@
-import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
@@ -8,8 +8,8 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seatMessages } from "../../votes/seats.messages.ts";
 import { registryMessages } from "../show/registry.messages.ts";
-import type { RoleIneligibility } from "../unfit.rules.ts";
-import { ineligibilityMessages } from "../unfit.messages.ts";
+import type { RoleIneligibility } from "../ineligibility.rules.ts";
+import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { type HandOverError, maxSeatReasonLength, isSigningRole } from "./hand-over.rules.ts";
 import { isVotingRole } from "../../../schemas/rules/voting-seats.rules.ts";
 

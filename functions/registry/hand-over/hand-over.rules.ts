@@ -1,11 +1,11 @@
 import {
   decisionSigningCapacities,
   type SigningCapacity,
-} from "../../../schemas/catalogue/signing-forms.ts";
+} from "../../../schemas/catalogue/signing-capacities.ts";
 import { Line, type LocalDate } from "../../../schemas/primitives.ts";
 import { Person, type PersonRole, type RoleName } from "../../../schemas/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
-import { legacyFormReason } from "../../platform/pure/reason-not-asked.ts";
+import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
 
 /** Field names of the hand-over form. `signsAs` and `reason` apply to some seats only. */
 export const handOverFields = ["from", "name", "email", "signsAs", "reason"] as const;

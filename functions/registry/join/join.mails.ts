@@ -1,6 +1,6 @@
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { verificationCodeMail } from "../../auth/proof.mails.ts";
+import { verificationCodeMail } from "../../auth/verify-email.mails.ts";
 
 const messages = {
   subject: "Mã xác nhận địa chỉ thư, Suy Tôn",

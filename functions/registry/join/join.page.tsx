@@ -2,7 +2,7 @@ import { Button } from "../../platform/components/button.tsx";
 import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { verifyEmailMessages } from "../../auth/proof.messages.ts";
+import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
 import type { JoinForm } from "./join.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 

@@ -1,7 +1,7 @@
 import type { JoinRequest } from "../../../schemas/joining.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import { type Organisation, Person } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 
 /** Paths of the join request form and of the page for entering its verification code. */
 export const joinPaths = { form: "/join", code: "/join/code" } as const;

@@ -8,8 +8,8 @@ import { deploymentStep } from "../../platform/deployment-step.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { step } from "../../platform/step.ts";
-import { hasSignedIn } from "../../auth/come-in.ts";
-import { findOrBuildPerson } from "../known-person.ts";
+import { hasSignedIn } from "../../auth/start-web-session.ts";
+import { findOrBuildPerson } from "../find-or-build-person.ts";
 import { firstAdministratorMail } from "./first-administrator.mails.ts";
 
 /**

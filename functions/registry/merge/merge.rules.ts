@@ -1,7 +1,7 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import { normaliseForSearch, slugify } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 
 const textFields = ["lead", "name", "province", "from", "reason"] as const;

@@ -5,7 +5,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadManagedProvinces } from "../kept-provinces.ts";
+import { loadManagedProvinces } from "../managed-provinces.ts";
 import {
   type PendingJoinRequests,
   maxUnitsShown,

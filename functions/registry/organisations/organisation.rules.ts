@@ -1,6 +1,6 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/twin.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 
 /**
  * Organisation kinds that can be added and edited in the web UI. Alliances come from the registry

@@ -7,14 +7,14 @@ import { Forbidden } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
-import { simulateRegulation } from "../rehearse.ts";
+import { simulateRegulation } from "../simulate-regulation.ts";
 import {
   parseRegulationForm,
   type RegulationError,
   readRegulationForm,
 } from "./regulation-form.rules.ts";
 import { RegulationPage } from "./regulation.page.tsx";
-import { SimulateRegulationPage } from "./rehearse-regulation.page.tsx";
+import { SimulateRegulationPage } from "./simulate-regulation.page.tsx";
 
 const dependencies = [
   providers.clock,

@@ -4,7 +4,7 @@ import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { slugify } from "../../../schemas/values/plain-text.ts";
+import { slugify } from "../../../schemas/values/normalise-text.ts";
 import { findRegulationConflict } from "../../../schemas/rules/regulation-conflicts.rules.ts";
 import { parseRuleChange } from "./rule-change-form.rules.ts";
 

@@ -6,7 +6,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { approvalMessages } from "../agree/agree.messages.ts";
-import { RegulationDetails } from "../rehearsal.page.tsx";
+import { RegulationDetails } from "../rule-simulation.page.tsx";
 import { regulationMessages } from "./regulate.messages.ts";
 
 type Props = {

@@ -2,8 +2,8 @@ import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Criterion } from "../../../schemas/scale.ts";
 import type { TableRow, Workbook } from "../../../schemas/papers/workbook.ts";
-import { normaliseForSearch, slugify } from "../../../schemas/values/plain-text.ts";
-import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-below-heads.ts";
+import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
+import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-by-header.ts";
 import { scaleSheetText } from "./scale.messages.ts";
 
 /** Columns of the scale spreadsheet, in order. `most` is a criterion's maximum points. */

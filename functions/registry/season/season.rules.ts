@@ -11,7 +11,7 @@ import {
   readCampaignForm,
 } from "../../campaigns/choose-campaign.rules.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import { slugify } from "../../../schemas/values/plain-text.ts";
+import { slugify } from "../../../schemas/values/normalise-text.ts";
 import { opensBeforeYear, parsePublicationDays } from "./season-days.rules.ts";
 
 type SeasonTextField = "kind" | "name" | "year" | "opens" | "closes" | "flags" | "published";

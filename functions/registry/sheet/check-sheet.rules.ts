@@ -1,12 +1,12 @@
 import { Person, type Organisation, type PersonRole } from "../../../schemas/registry.ts";
 import type { RegistryImportCounts, UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
-import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds, withNewName } from "../organisations/organisation.rules.ts";
-import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
+import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import {
   normaliseRegistrationNumber,
   isRegistrationNumber,
-} from "../../../schemas/rules/twin.rules.ts";
+} from "../../../schemas/rules/duplicate-unit.rules.ts";
 import {
   splitCellList,
   parseSheetDate,

@@ -1,6 +1,6 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { TableRow } from "../../../schemas/papers/workbook.ts";
-import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-below-heads.ts";
+import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-by-header.ts";
 
 /** Columns of the cooperatives spreadsheet, in order. */
 export const sheetColumns = [

@@ -1,4 +1,4 @@
-import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
 import { RoleName } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField, TextField } from "../../platform/components/field.tsx";

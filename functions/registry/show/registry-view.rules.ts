@@ -1,4 +1,4 @@
-import type { SigningCapacity } from "../../../schemas/catalogue/signing-forms.ts";
+import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import {
   type Campaign,
@@ -10,7 +10,7 @@ import {
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { normaliseUnitName } from "../../../schemas/values/plain-text.ts";
+import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import type { SetupTask } from "./setup.rules.ts";
 
 /** Data shown on the registry page for a given day. */

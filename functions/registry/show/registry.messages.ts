@@ -1,4 +1,4 @@
-import type { decisionSigningCapacities } from "../../../schemas/catalogue/signing-forms.ts";
+import type { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { OrganisationKind, RoleName, SeasonKind } from "../../../schemas/registry.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 

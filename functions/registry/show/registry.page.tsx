@@ -7,7 +7,7 @@ import { mergeMessages } from "../merge/merge.messages.ts";
 import { regulationMessages } from "../regulate/regulate.messages.ts";
 import { scaleMessages } from "../scale/scale.messages.ts";
 import { SetupChecklist } from "./setup-list.page.tsx";
-import { ProposalSentNotice, RegistryAuthority } from "./registry-power.page.tsx";
+import { ProposalSentNotice, RegistryAuthority } from "./registry-authority.page.tsx";
 import { RegistryRegulations, ValidityCell } from "./registry-regulations.page.tsx";
 import { RegistryRoles } from "./registry-roles.page.tsx";
 import type { RegistryView } from "./registry-view.rules.ts";

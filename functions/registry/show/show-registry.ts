@@ -6,13 +6,13 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { isListedOrganisation } from "../../platform/pure/listed.ts";
+import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import { filterOpenProposals } from "../proposal-state.ts";
-import { findSecondApprovers } from "../second-word.ts";
+import { findSecondApprovers } from "../second-approval.ts";
 import { pendingSetupChecklist, canSeeSetupTasks } from "./open-tasks.rules.ts";
 import {
   matchesRoleFilter,

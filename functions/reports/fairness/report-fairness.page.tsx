@@ -1,6 +1,6 @@
 import { getAward, awards } from "../../../schemas/catalogue/awards.ts";
 import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
-import { publishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";

@@ -3,7 +3,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import { formatPeriodInVietnamese, nextPeriod } from "./period.rules.ts";
 import type { ResultsReport } from "./results.rules.ts";
 import { buildResultTables } from "./result-tables.rules.ts";
-import { formatResultsProse } from "./written-out.rules.ts";
+import { formatResultsProse } from "./results-prose.rules.ts";
 
 /**
  * Builds the editable Word report, following the outline of the Alliance's report of 18/6/2021. The

@@ -13,7 +13,7 @@ import { lastDayOfPeriod, yearParts, resultsPeriodQuery } from "./period.rules.t
 import type { ResultsReport } from "./results.rules.ts";
 import { resultsMessages } from "./results.messages.ts";
 import { buildResultTables } from "./result-tables.rules.ts";
-import { formatResultsProse } from "./written-out.rules.ts";
+import { formatResultsProse } from "./results-prose.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;

@@ -7,9 +7,9 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
-import { tryWriteAuditCheckpoint } from "../../platform/seal-heads.ts";
+import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
 import { recordAnswerAndResume } from "../../nominations/answer-stage.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -18,8 +18,8 @@ import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { withCountedElectorate } from "../seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import type { SessionMailRecipient } from "../session.mails.ts";
-import { notifyDeferredNominations } from "../tell-kept-back.ts";
-import { buildAnnouncement } from "./announced-as.rules.ts";
+import { notifyDeferredNominations } from "../notify-deferred.ts";
+import { buildAnnouncement } from "./announcement.rules.ts";
 import {
   buildVoterResultMail,
   buildOpenerResultMail,

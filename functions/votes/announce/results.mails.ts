@@ -1,7 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { MailBlock } from "../../platform/mails/letter.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { finalResults, describeResult } from "../results.rules.ts";
 import {

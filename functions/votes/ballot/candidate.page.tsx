@@ -8,7 +8,7 @@ import { type PageContext, pagePathname } from "../../platform/pure/page-context
 import type { OfficeConsultation } from "../../nominations/ask/offices.rules.ts";
 import type { AnsweredObjection } from "../../nominations/objections/objections.rules.ts";
 import { awardTitle, formatAwardHistory } from "../../nominations/past-awards.rules.ts";
-import { PledgeSummary } from "../../campaigns/pledge-facts.page.tsx";
+import { PledgeSummary } from "../../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../../campaigns/pledge.messages.ts";
 import { ConsultationsSection, PublicObjections } from "../../nominations/questions.page.tsx";
 import { ScoreTable } from "../../nominations/scores.page.tsx";

@@ -11,7 +11,7 @@ import { loadCandidateAwards } from "../../nominations/past-awards.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resolveBallotLink } from "../ballot-link.ts";
 import { BallotStatePage, receiptMailStatuses } from "../ballot-state.page.tsx";
-import { submitBallot, resumeIfAllVoted } from "../drop-ballot.ts";
+import { submitBallot, resumeIfAllVoted } from "../submit-ballot.ts";
 import { absenceRuleFor } from "../seats.rules.ts";
 import { toMailId } from "../session.mails.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";

@@ -7,11 +7,11 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { finalizeCancellation } from "../alter-session.ts";
+import { finalizeCancellation } from "../update-session.ts";
 import { findFinalTie } from "../results.rules.ts";
 import { countRound } from "./count-round.ts";
-import { castWrittenOpinions } from "./put-opinions-in.ts";
-import { extendForUnreachedVoters } from "./wait-for-unreached.ts";
+import { castWrittenOpinions } from "./cast-written-opinions.ts";
+import { extendForUnreachedVoters } from "./extend-for-unreached.ts";
 
 const dependencies = [
   providers.ballotBoxes,

@@ -6,7 +6,7 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadVisibleSession, loadSessionActorNames } from "../find-session.ts";
 import { loadPendingBallots } from "../pending-ballots.ts";
-import { toOpinionSummary, type OpinionSummary } from "../opinion/opinion-story.rules.ts";
+import { toOpinionSummary, type OpinionSummary } from "../opinion/opinion-summary.rules.ts";
 import { sessionDisplayState, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import { loadMandates } from "../seats.ts";

@@ -1,6 +1,6 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { regulations } from "../../../schemas/catalogue/regulations.ts";
-import type { MinutesMember, MinutesDocument } from "../../../schemas/papers/paper.ts";
+import type { MinutesMember, MinutesDocument } from "../../../schemas/papers/document.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { VoteRule } from "../../../schemas/vote-rule.ts";
@@ -13,7 +13,7 @@ import {
 import { manualLegalBases, standardLegalBases } from "../../nominations/letter/bases.rules.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { summarizeOpinions } from "../opinion/opinion-story.rules.ts";
+import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
 import {

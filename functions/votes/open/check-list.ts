@@ -14,7 +14,7 @@ import { hasLimitedPlaces } from "../../../schemas/rules/rounds.rules.ts";
 import { findRecusals } from "../../../schemas/rules/current-voters.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingList } from "../session-nominations.ts";
-import { findIneligibilityReason, type IneligibilityReason } from "./why-not-listed.rules.ts";
+import { findIneligibilityReason, type IneligibilityReason } from "./eligibility.rules.ts";
 
 /** A waiting nomination that cannot be voted on now, with the reason. */
 type IneligibleNomination = {

@@ -7,18 +7,18 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildBallotInvitationMail } from "../ballot-asked.mails.ts";
+import { buildBallotInvitationMail } from "../ballot-invitation.mails.ts";
 import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../ballot-link.ts";
-import { transferSeatVotes, notifySuccessor } from "../pass-seats-on.ts";
+import { transferSeatVotes, notifySuccessor } from "../hand-over-seats.ts";
 import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { seatHandoverMailId } from "../seats.mails.ts";
 import { findDeputyObstacle } from "../seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../seats.ts";
 import { ballotInvitationMailId, listBallotRecipients } from "../session.mails.ts";
-import { notifyDeferredNominations } from "../tell-kept-back.ts";
+import { notifyDeferredNominations } from "../notify-deferred.ts";
 import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
 
 const dependencies = [

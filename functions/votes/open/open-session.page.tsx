@@ -13,7 +13,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
-import type { IneligibilityReason } from "./why-not-listed.rules.ts";
+import type { IneligibilityReason } from "./eligibility.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;

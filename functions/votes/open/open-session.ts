@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import { legacyFormReason } from "../../platform/pure/reason-not-asked.ts";
+import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listOpenableBodies, type SessionBody } from "../session-body.rules.ts";

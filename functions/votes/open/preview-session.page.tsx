@@ -17,7 +17,7 @@ import { voteMessages } from "../votes.messages.ts";
 import { IneligibleNominationList } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm } from "./session-form.rules.ts";
-import type { IneligibilityReason } from "./why-not-listed.rules.ts";
+import type { IneligibilityReason } from "./eligibility.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;

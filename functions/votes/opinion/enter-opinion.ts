@@ -21,7 +21,7 @@ import { roundCandidates, roundVoters } from "../../../schemas/rules/rounds.rule
 import { absenceRuleFor } from "../seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import type { OpinionReaderRole } from "../session-body.rules.ts";
-import { OpinionStatusPage, type DisplayedOpinionStatus } from "./opinion-standing.page.tsx";
+import { OpinionStatusPage, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import { OpinionPage } from "./opinion.page.tsx";
 import { getScanUploadStatus, buildScanPollQuery, getOpinionStatus } from "./opinion.rules.ts";
 import { loadScanBytes, recordReading } from "./record-reading.ts";

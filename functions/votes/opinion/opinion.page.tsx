@@ -17,7 +17,7 @@ import { ballotMessages } from "../ballot/ballot.messages.ts";
 import type { OpinionReaderRole } from "../session-body.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { OpinionScanSection } from "./opinion-scan.page.tsx";
-import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-standing.page.tsx";
+import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import type { ScanUploadStatus, ReadingDifference } from "./opinion.rules.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 

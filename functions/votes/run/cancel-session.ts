@@ -9,12 +9,12 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { finalizeCancellation } from "../alter-session.ts";
+import { finalizeCancellation } from "../update-session.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import { CancelSessionPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
-import { sessionActionMessages } from "./session-acts.messages.ts";
+import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { sessionActionMessages } from "./session-actions.messages.ts";
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 

@@ -5,11 +5,11 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { changeClosingTime } from "../alter-session.ts";
+import { changeClosingTime } from "../update-session.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { loadPendingBallots } from "../pending-ballots.ts";
-import { CloseSessionPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
-import { sessionActionMessages } from "./session-acts.messages.ts";
+import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { sessionActionMessages } from "./session-actions.messages.ts";
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "pageContext" | "viewer">;
 

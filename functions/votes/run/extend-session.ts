@@ -8,11 +8,11 @@ import { addSeconds, toLocalDate, secondsBetween } from "../../../schemas/values
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { changeClosingTime } from "../alter-session.ts";
+import { changeClosingTime } from "../update-session.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { parseVietnamDateTime } from "../open/session-form.rules.ts";
-import { ExtendSessionPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
-import { sessionActionMessages } from "./session-acts.messages.ts";
+import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { sessionActionMessages } from "./session-actions.messages.ts";
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 

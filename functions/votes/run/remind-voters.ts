@@ -3,10 +3,10 @@ import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildBallotInvitationMail } from "../ballot-asked.mails.ts";
+import { buildBallotInvitationMail } from "../ballot-invitation.mails.ts";
 import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../ballot-link.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { loadPendingBallots } from "../pending-ballots.ts";
@@ -16,8 +16,8 @@ import { loadMandates } from "../seats.ts";
 import { listBallotRecipients, toMailId } from "../session.mails.ts";
 import { listUnreachedVoters } from "../unreached.rules.ts";
 import { buildBallotReminderMail } from "./remind-voters.mails.ts";
-import { RemindVotersPage, SessionActionRefusedPage } from "./session-acts.page.tsx";
-import { sessionActionMessages } from "./session-acts.messages.ts";
+import { RemindVotersPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { sessionActionMessages } from "./session-actions.messages.ts";
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 

@@ -5,7 +5,7 @@ import { DefinitionBody, LogLevel, StateMachine } from "aws-cdk-lib/aws-stepfunc
 import { Construct } from "constructs";
 import { stateMachines, type MachineName, type TaskName } from "../../../workflows/definitions.ts";
 import { acknowledge } from "../acknowledge.ts";
-import { deployedMachineName } from "../places.ts";
+import { deployedMachineName } from "../resource-arns.ts";
 import type { ProductFunctions } from "./product-functions.ts";
 
 /** The nomination, session and decision state machines, wired to their task functions. */

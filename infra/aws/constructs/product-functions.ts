@@ -14,7 +14,7 @@ import type { FunctionName, FunctionSpec, Grants } from "../../../functions/mani
 import type { Env } from "../../../schemas/env.ts";
 import { acknowledge, acknowledgeWildcards } from "../acknowledge.ts";
 import { keyStatementsFor, statementsFor } from "../grants.ts";
-import type { ResourceArns } from "../places.ts";
+import type { ResourceArns } from "../resource-arns.ts";
 
 interface ProductFunctionsProps {
   readonly manifest: Readonly<Record<string, FunctionSpec>>;

@@ -4,9 +4,9 @@ import { join, relative } from "node:path";
 import { pipeline } from "node:stream/promises";
 import * as z from "zod";
 import { currentDataFormat } from "../../../schemas/data-format.ts";
-import { readTextFile } from "../kept-file.ts";
+import { readTextFile } from "../state-files.ts";
 import { readFolderMarker } from "../migrations/folder-marker.ts";
-import { StartFailure } from "../reason-of.ts";
+import { StartFailure } from "../errors.ts";
 
 /**
  * The `format` of a backup is the data format in it, so that an older release refuses what it cannot read.

@@ -2,7 +2,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync } from "nod
 import { dirname, join, resolve } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
 import { assertFolderUsable } from "../data-folder.ts";
-import { StartFailure } from "../reason-of.ts";
+import { StartFailure } from "../errors.ts";
 import { endpointVariables } from "../settings.ts";
 import { assertWritable } from "../writable-folder.ts";
 import { listFilesRecursively, writeBackupManifest } from "./contents.ts";

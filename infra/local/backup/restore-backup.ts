@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { lockDataFolder } from "../data-folder.ts";
-import { StartFailure } from "../reason-of.ts";
+import { StartFailure } from "../errors.ts";
 import { assertDataFolderWritable, assertWritable } from "../writable-folder.ts";
 import { verifyBackup } from "./contents.ts";
 

@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
-import type { DossierFile } from "./papers.ts";
+import type { DossierFile } from "./sample-documents.ts";
 import { submitSelfScores } from "./score.ts";
 import {
   type BrowserPage,
@@ -9,7 +9,7 @@ import {
   pollUntil,
   type SimulatedBrowser,
   createBrowser,
-} from "./visitor.ts";
+} from "./browser.ts";
 
 /** The data that a simulated officer enters and uploads for one nomination. */
 export type NominationInput = {

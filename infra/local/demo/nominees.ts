@@ -4,7 +4,7 @@ import * as z from "zod";
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { isGeneratedSlot } from "../../../schemas/catalogue/slots.ts";
 import type { NominationInput } from "./nominate.ts";
-import type { DossierFile } from "./papers.ts";
+import type { DossierFile } from "./sample-documents.ts";
 
 /** A demo nominee, as described in `data/nominees.json`. */
 const DemoNominee = z.object({

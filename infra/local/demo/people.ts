@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import * as z from "zod";
-import { readTextFile } from "../kept-file.ts";
+import { readTextFile } from "../state-files.ts";
 import type { SignInUser } from "./people-page.ts";
 
 /** The part of a registry file that the sign-in page needs. */

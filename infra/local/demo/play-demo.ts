@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { workFolder } from "../../installation.ts";
 import { exitOnSignal } from "../../signals.ts";
 import { startHost } from "../host.ts";
-import { describeError } from "../reason-of.ts";
-import { demoUsers } from "./cast.ts";
-import { collectDemoOutput } from "./gather-papers.ts";
+import { describeError } from "../errors.ts";
+import { demoUsers } from "./demo-users.ts";
+import { collectDemoOutput } from "./collect-output.ts";
 import { readDemoNominees } from "./nominees.ts";
 import { playDemoYear, demoYearStartMs } from "./play-year.ts";
-import { createScenarioContext, type CompletedScene } from "./play.ts";
-import { markScenarioStarted, markScenarioFinished, openSceneProgress } from "./plays.ts";
+import { createScenarioContext, type CompletedScene } from "./scenario.ts";
+import { markScenarioStarted, markScenarioFinished, openSceneProgress } from "./scenarios.ts";
 import { loadBaseRegistry, loadDemoRegistry } from "./start-demo.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { demoUsers, demoReviewerFor } from "./cast.ts";
+import { demoUsers, demoReviewerFor } from "./demo-users.ts";
 import {
   completeDossier,
   draftNomination,
@@ -7,9 +7,9 @@ import {
   submitNomination,
 } from "./nominate.ts";
 import { buildNominationInput, readDemoNominees } from "./nominees.ts";
-import { readSampleDossier } from "./papers.ts";
-import { answerObjection, fileObjection } from "./object.ts";
-import type { ScenarioContext } from "./play.ts";
+import { readSampleDossier } from "./sample-documents.ts";
+import { answerObjection, fileObjection } from "./objections.ts";
+import type { ScenarioContext } from "./scenario.ts";
 import { appraisalFieldsFor, crossCheckByMail, uploadScoringScale } from "./score.ts";
 import { reviewByMail } from "./reviews.ts";
 import { signByMail } from "./sign.ts";

@@ -1,7 +1,7 @@
-import { demoUsers } from "./cast.ts";
+import { demoUsers } from "./demo-users.ts";
 import { readDemoNominees } from "./nominees.ts";
 import { playTayNguyen, type TayNguyenResult } from "./play-tay-nguyen.ts";
-import type { ScenarioContext } from "./play.ts";
+import type { ScenarioContext } from "./scenario.ts";
 import { uploadScoringScale } from "./score.ts";
 import { openRegistration, pledgeByMail, pledgeSignedIn } from "./register.ts";
 

@@ -1,7 +1,7 @@
-import { demoUsers } from "./cast.ts";
+import { demoUsers } from "./demo-users.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
 import type { DemoNominee } from "./nominees.ts";
-import { signedInBrowser, type SimulatedBrowser, createBrowser } from "./visitor.ts";
+import { signedInBrowser, type SimulatedBrowser, createBrowser } from "./browser.ts";
 
 /** Opens the suggested registration campaign as the desk, which emails each alliance a link. */
 export const openRegistration = async (baseUrl: string): Promise<void> => {

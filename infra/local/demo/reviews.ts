@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import * as z from "zod";
-import { demoUsers } from "./cast.ts";
+import { demoUsers } from "./demo-users.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
 import {
   type Form,
@@ -9,7 +9,7 @@ import {
   pollUntil,
   type SimulatedBrowser,
   createBrowser,
-} from "./visitor.ts";
+} from "./browser.ts";
 
 type ReviewAnswer =
   | {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { demoUsers } from "./cast.ts";
+import { demoUsers } from "./demo-users.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
-import { type Form, signedInBrowser, createBrowser } from "./visitor.ts";
+import { type Form, signedInBrowser, createBrowser } from "./browser.ts";
 
 const folder = join(import.meta.dirname, "data/scores");
 const Points = z.array(z.int());

@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { demoUsers, demoReviewerFor } from "./cast.ts";
-import { waitForPublishedDecision } from "./gather-papers.ts";
+import { demoUsers, demoReviewerFor } from "./demo-users.ts";
+import { waitForPublishedDecision } from "./collect-output.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
 import {
   completeDossier,
@@ -10,9 +10,9 @@ import {
   submitNomination,
 } from "./nominate.ts";
 import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nominees.ts";
-import { fileObjection } from "./object.ts";
-import { readSampleDossier } from "./papers.ts";
-import type { ScenarioContext } from "./play.ts";
+import { fileObjection } from "./objections.ts";
+import { readSampleDossier } from "./sample-documents.ts";
+import type { ScenarioContext } from "./scenario.ts";
 import { openRegistration, pledgeByMail, pledgeSignedIn } from "./register.ts";
 import { crossCheckByMail, uploadScoringScale } from "./score.ts";
 import { reviewByMail } from "./reviews.ts";

@@ -1,5 +1,5 @@
 import { waitForEmailedLink } from "./mailbox.ts";
-import { signedInBrowser, pollUntil, createBrowser } from "./visitor.ts";
+import { signedInBrowser, pollUntil, createBrowser } from "./browser.ts";
 
 /** Signs a decision through the link in the email that contains `searchText`. */
 export const signByMail = async (

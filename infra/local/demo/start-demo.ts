@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import { registryLayoutVersion } from "../../../schemas/registry-file.ts";
 import type { Host } from "../host.ts";
-import { readTextFile, writeFileAtomically } from "../kept-file.ts";
-import { describeError, StartFailure } from "../reason-of.ts";
+import { readTextFile, writeFileAtomically } from "../state-files.ts";
+import { describeError, StartFailure } from "../errors.ts";
 import { registryMarkerPath } from "../used-folder.ts";
 
 /** When the seeded demo starts, in epoch milliseconds: Monday 3 October 2022, 08:30 in Vietnam. */
@@ -41,7 +41,7 @@ const maxAttempts = 3;
  * stop the host; retrying is safe because scenario actions are idempotent.
  */
 export const seedDemoWithRetries = async (host: Host): Promise<void> => {
-  const { resumeOrSeedDemo: playOn } = await import("./plays.ts");
+  const { resumeOrSeedDemo: playOn } = await import("./scenarios.ts");
   for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
     try {
       await playOn(host);

@@ -1,5 +1,5 @@
 import { waitForEmailedLink } from "./mailbox.ts";
-import { signedInBrowser, stableId, pollUntil, createBrowser } from "./visitor.ts";
+import { signedInBrowser, stableId, pollUntil, createBrowser } from "./browser.ts";
 
 /** The input for opening a voting session in a demo scenario. */
 export type SessionPlan = {

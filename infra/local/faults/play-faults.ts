@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { describeError } from "../reason-of.ts";
+import { describeError } from "../errors.ts";
 import { runFaults, type InjectedFault } from "./run-faults.ts";
 
 const usage = "usage: npm run faults -- [--times N] [--seed N] [--json]";

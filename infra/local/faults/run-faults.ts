@@ -6,8 +6,8 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import * as z from "zod";
 import { startHost } from "../host.ts";
-import { findSeasonViolations } from "./prove-season.ts";
-import { createSeededRandom } from "./seeded.ts";
+import { findSeasonViolations } from "./check-season.ts";
+import { createSeededRandom } from "./seeded-random.ts";
 
 /** A fault injected into a service or the host. `seconds` is its duration in virtual time. */
 export const InjectedFault = z.object({

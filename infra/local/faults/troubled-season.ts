@@ -1,13 +1,13 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../../functions/manifest.ts";
 import { playTayNguyen } from "../demo/play-tay-nguyen.ts";
-import { createScenarioContext } from "../demo/play.ts";
-import { openSceneProgress } from "../demo/plays.ts";
+import { createScenarioContext } from "../demo/scenario.ts";
+import { openSceneProgress } from "../demo/scenarios.ts";
 import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "../demo/start-demo.ts";
 import { startHost } from "../host.ts";
-import { describeError } from "../reason-of.ts";
-import { createSeededRandom } from "./seeded.ts";
-import { faultableServices, createFaultProxies, faultKinds } from "./troubled-services.ts";
+import { describeError } from "../errors.ts";
+import { createSeededRandom } from "./seeded-random.ts";
+import { faultableServices, createFaultProxies, faultKinds } from "./fault-proxies.ts";
 
 /*
  * Runs the Tây Nguyên flag season while injecting service faults one at a time. Simulated users

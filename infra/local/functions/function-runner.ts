@@ -4,14 +4,14 @@ import type { VirtualClock } from "../clock.ts";
 import type { DynamodbEmulator } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { LogFile } from "../log-file.ts";
 import type { Bundle } from "./bundler.ts";
-import { compileBundle, type CompiledBundle } from "./compiled.ts";
-import { toFunctionError } from "./error-of.ts";
-import { createInstancePool } from "./instances.ts";
+import { compileBundle, type CompiledBundle } from "./compile-bundle.ts";
+import { toFunctionError } from "./function-error.ts";
+import { createInstancePool } from "./instance-pool.ts";
 import type { Invocation, Invoke } from "./invocation.ts";
 import { loadFunction } from "./load-bundle.ts";
-import { invokeHandler } from "./run-once.ts";
-import { currentInvocation } from "./running.ts";
-import { createSemaphore } from "./turns.ts";
+import { invokeHandler } from "./invoke-handler.ts";
+import { currentInvocation } from "./current-invocation.ts";
+import { createSemaphore } from "./semaphore.ts";
 
 /** The in-process Lambda emulator. */
 export type FunctionRunner = {

@@ -1,4 +1,4 @@
-import { currentInvocation } from "./running.ts";
+import { currentInvocation } from "./current-invocation.ts";
 
 /**
  * Routes uncaught errors and unhandled rejections to the invocation that caused them, which fails

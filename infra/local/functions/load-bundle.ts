@@ -1,12 +1,12 @@
 import type { Agent } from "node:http";
 import type { VirtualClock } from "../clock.ts";
 import { isRecord } from "../is-record.ts";
-import type { SendDynamodbRequest } from "../emulators/dynamodb/gate.ts";
+import type { SendDynamodbRequest } from "../emulators/dynamodb/authorizer.ts";
 import { databaseGlobalKey } from "../emulators/dynamodb/near-client.ts";
-import type { CompiledBundle } from "./compiled.ts";
-import { createSandboxConsole } from "./own-console.ts";
-import { createSandboxProcess } from "./own-process.ts";
-import { createSandboxRequire } from "./own-require.ts";
+import type { CompiledBundle } from "./compile-bundle.ts";
+import { createSandboxConsole } from "./sandbox-console.ts";
+import { createSandboxProcess } from "./sandbox-process.ts";
+import { createSandboxRequire } from "./sandbox-require.ts";
 
 /** A Lambda handler function. */
 export type Handler = (event: unknown, context: unknown) => unknown;

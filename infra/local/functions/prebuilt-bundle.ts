@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { codeRoot, workFolder } from "../../installation.ts";
-import { errorCodeOf } from "../reason-of.ts";
+import { errorCodeOf } from "../errors.ts";
 
 /**
  * Where the package holds the bundle of all functions, relative to `dist/`. One variant calls the

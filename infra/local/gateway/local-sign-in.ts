@@ -7,7 +7,7 @@ import { createAwsCaller } from "../aws-call.ts";
 import type { VirtualClock } from "../clock.ts";
 import { renderPeoplePage, type SignInUser } from "../demo/people-page.ts";
 import { plainPageHeaders } from "../emulators/plain-page.ts";
-import { localConfig } from "../product.ts";
+import { localConfig } from "../local-config.ts";
 import type { Endpoints } from "../settings.ts";
 import { createCookieJar } from "./cookie-jar.ts";
 import { readLimitedBody } from "./limited-body.ts";

@@ -1,5 +1,5 @@
 import { createServer, type RequestListener, type Server } from "node:http";
-import { errorCodeOf } from "../reason-of.ts";
+import { errorCodeOf } from "../errors.ts";
 
 type LoopbackServers = { readonly port: number; readonly close: () => Promise<void> };
 

@@ -6,7 +6,7 @@ import type { Access } from "../access.ts";
 import { createAwsCaller } from "../aws-call.ts";
 import { startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
 import { ellipticKeyFiles } from "../emulators/kms/key-ring.ts";
-import { localConfig } from "../product.ts";
+import { localConfig } from "../local-config.ts";
 import { endpointVariables } from "../settings.ts";
 import { tableDefinitions } from "../tables.ts";
 

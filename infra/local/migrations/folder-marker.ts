@@ -5,8 +5,8 @@ import {
   newerFormatMessage,
 } from "../../../schemas/data-format.ts";
 import { productVersion } from "../../product-version.ts";
-import { readTextFile, writeFileAtomically } from "../kept-file.ts";
-import { StartFailure } from "../reason-of.ts";
+import { readTextFile, writeFileAtomically } from "../state-files.ts";
+import { StartFailure } from "../errors.ts";
 
 const markerPath = (folder: string) => join(folder, "format.json");
 

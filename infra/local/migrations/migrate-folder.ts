@@ -9,7 +9,7 @@ import {
 import { productVersion } from "../../product-version.ts";
 import type { Access } from "../access.ts";
 import { createMissingKeys } from "../emulators/kms/key-ring.ts";
-import { describeError, StartFailure } from "../reason-of.ts";
+import { describeError, StartFailure } from "../errors.ts";
 import { endpointVariables } from "../settings.ts";
 import { assertFolderComplete, wasFolderUsed } from "../used-folder.ts";
 import { detectFormat } from "./detect-format.ts";

@@ -6,8 +6,8 @@ import {
 } from "../../../schemas/data-format.ts";
 import type { Access } from "../access.ts";
 import { createAwsCaller } from "../aws-call.ts";
-import { localConfig } from "../product.ts";
-import { StartFailure } from "../reason-of.ts";
+import { localConfig } from "../local-config.ts";
+import { StartFailure } from "../errors.ts";
 
 const MarkerItem = z.object({
   format: z.object({ N: z.coerce.number() }),

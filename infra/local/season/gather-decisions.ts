@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { awards, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { VerifyRecordOutput } from "../../../schemas/verification.ts";
-import { signedInBrowser, pollUntil } from "../demo/visitor.ts";
-import { verifyOnRunningHost } from "../quiet-host.ts";
+import { signedInBrowser, pollUntil } from "../demo/browser.ts";
+import { verifyOnRunningHost } from "../verification-host.ts";
 import type { AwardFigure } from "./award-table.ts";
 import { nationalUsers } from "./clusters.ts";
 import { seasonRounds, type PlannedNomination } from "./plan-season.ts";

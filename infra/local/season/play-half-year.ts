@@ -8,8 +8,8 @@ import {
   type NominationInput,
   uploadFiles,
 } from "../demo/nominate.ts";
-import { type DossierFile, readSampleDocuments } from "../demo/papers.ts";
-import type { ScenarioContext } from "../demo/play.ts";
+import { type DossierFile, readSampleDocuments } from "../demo/sample-documents.ts";
+import type { ScenarioContext } from "../demo/scenario.ts";
 import { reviewAll } from "../demo/reviews.ts";
 import { signByLink } from "../demo/sign.ts";
 import { castByLink, openSession } from "../demo/vote.ts";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import { publishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
 import { workFolder } from "../../installation.ts";
-import { describeError } from "../reason-of.ts";
+import { describeError } from "../errors.ts";
 import { formatAwardTable, scaleFigures, findTotalMismatches } from "./award-table.ts";
-import { emptySeasonFolder, parseSeasonOptions, type SeasonName } from "./read-asked.ts";
+import { emptySeasonFolder, parseSeasonOptions, type SeasonName } from "./season-options.ts";
 import { type CountName, countNames, runSeason, type SeasonResult } from "./run-season.ts";
 
 /** The year under which the catalogue lists each season's published figures. */

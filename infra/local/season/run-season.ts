@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createScenarioContext, type CompletedScene } from "../demo/play.ts";
-import { signedInBrowser } from "../demo/visitor.ts";
+import { createScenarioContext, type CompletedScene } from "../demo/scenario.ts";
+import { signedInBrowser } from "../demo/browser.ts";
 import {
   type AwardFigure,
   compareAwards,

@@ -3,8 +3,8 @@ import { createAwsCaller } from "../aws-call.ts";
 import { loadBaseRegistry } from "../demo/start-demo.ts";
 import { routeUncaughtErrors } from "../functions/guard-process.ts";
 import { type Host, startHost } from "../host.ts";
-import { machineArn } from "../product.ts";
-import { describeError } from "../reason-of.ts";
+import { machineArn } from "../local-config.ts";
+import { describeError } from "../errors.ts";
 import { HostRequest, type HostCount, type HostMessage } from "./start-season-host.ts";
 
 /**

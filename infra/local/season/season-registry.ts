@@ -1,4 +1,4 @@
-import { StartFailure } from "../reason-of.ts";
+import { StartFailure } from "../errors.ts";
 import {
   allianceAsNominator,
   allianceUsers,

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import * as z from "zod";
 import { scriptPath } from "../../installation.ts";
-import { StartFailure } from "../reason-of.ts";
+import { StartFailure } from "../errors.ts";
 
 /** A handle on the child process that hosts a simulated season. */
 type SeasonHost = AsyncDisposable & {

@@ -1,6 +1,6 @@
 import type { DatabaseSync } from "node:sqlite";
 import { dueAt, earlierOf, type Execution, type ExecutionPosition } from "./execution.ts";
-import { type ExecutionEnding, historyEvents, type Transition } from "./move.ts";
+import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
 import { type ExecutionStore, type HistoryStore, inTransaction } from "./stores.ts";
 
 type Stores = {

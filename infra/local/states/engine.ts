@@ -5,9 +5,9 @@ import type { Checkpoint } from "./checkpoints.ts";
 import type { Execution } from "./execution.ts";
 import type { TaskResult, InvokeTask } from "./invoke.ts";
 import type { CompiledMachine } from "./machine.ts";
-import type { TransitionContext, Transition } from "./move.ts";
-import { nextTransition } from "./next-move.ts";
-import { transitionAfterCall, transitionWhenDue } from "./outside-moves.ts";
+import type { TransitionContext, Transition } from "./transition.ts";
+import { nextTransition } from "./next-transition.ts";
+import { transitionAfterCall, transitionWhenDue } from "./external-transitions.ts";
 import { fromJson } from "./payload.ts";
 import type { ExecutionStore } from "./stores.ts";
 

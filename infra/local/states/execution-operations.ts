@@ -13,7 +13,7 @@ import {
   toEpochSeconds,
   decodeCursor,
 } from "./operation.ts";
-import { stopTransition } from "./outside-moves.ts";
+import { stopTransition } from "./external-transitions.ts";
 import { fromJson } from "./payload.ts";
 import type { ExecutionStore, HistoryStore, StoredEvent, MachineStore } from "./stores.ts";
 

@@ -1,7 +1,7 @@
 import type { ExecutionPosition } from "./execution.ts";
 import type { ExpressionScope } from "./expressions.ts";
 import type { StateExit, CompiledMachine, MachineState } from "./machine.ts";
-import { historyEvents, type Transition } from "./move.ts";
+import { historyEvents, type Transition } from "./transition.ts";
 import { checkPayloadSize } from "./payload.ts";
 
 type LeaveStateInput = {

@@ -3,7 +3,7 @@ import { type StateFailure, StateError } from "./errors.ts";
 import type { ExecutionPosition } from "./execution.ts";
 import type { CompiledExpression, ExpressionScope } from "./expressions.ts";
 import type { TaskState } from "./machine.ts";
-import { type TransitionContext, historyEvents, type Transition } from "./move.ts";
+import { type TransitionContext, historyEvents, type Transition } from "./transition.ts";
 import { parseMachineName } from "./operation.ts";
 import { checkPayloadSize } from "./payload.ts";
 

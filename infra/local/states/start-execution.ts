@@ -6,7 +6,7 @@ import type { Engine } from "./engine.ts";
 import { positionAtEntry } from "./leave-state.ts";
 import { requireMachine } from "./machine-operations.ts";
 import type { CompiledMachine } from "./machine.ts";
-import { historyEvents } from "./move.ts";
+import { historyEvents } from "./transition.ts";
 import {
   ApiError,
   checkName,

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import * as z from "zod";
 import { Execution, ExecutionSummary, type ExecutionStatus } from "./execution.ts";
-import type { HistoryEvent } from "./move.ts";
+import type { HistoryEvent } from "./transition.ts";
 
 const schemaSql = `
   CREATE TABLE IF NOT EXISTS machines (

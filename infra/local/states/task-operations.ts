@@ -2,9 +2,9 @@ import * as z from "zod";
 import type { VirtualClock } from "../clock.ts";
 import type { Engine } from "./engine.ts";
 import type { ExecutionPosition } from "./execution.ts";
-import type { Transition } from "./move.ts";
+import type { Transition } from "./transition.ts";
 import { ApiError, defineOperation } from "./operation.ts";
-import { taskFailed, taskSucceeded } from "./outside-moves.ts";
+import { taskFailed, taskSucceeded } from "./external-transitions.ts";
 import { exceedsPayloadLimit } from "./payload.ts";
 import type { ExecutionStore } from "./stores.ts";
 

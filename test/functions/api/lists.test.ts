@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { AwardsResponse, listAwards } from "../../../functions/api/list-awards.ts";
 import { listSeasons, SeasonsResponse } from "../../../functions/api/list-seasons.ts";
 import type { Operation } from "../../../functions/api/operation.ts";
-import { signedInAs } from "../../support/invented.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 import { officerFixture } from "../../support/officer-fixture.ts";
 
 const callOperation = async (operation: Operation, params = {}) => {

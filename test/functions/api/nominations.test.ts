@@ -3,12 +3,12 @@ import { listNominations } from "../../../functions/api/list-nominations.ts";
 import {
   NominationResponse,
   NominationsResponse,
-} from "../../../functions/api/nomination-answer.ts";
+} from "../../../functions/api/nomination-response.ts";
 import { showNomination } from "../../../functions/api/show-nomination.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { requiredFlagSlots } from "../../support/a-nomination.ts";
-import { signedInAs } from "../../support/invented.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
 
 const returned: Partial<Nomination> = {

@@ -9,13 +9,13 @@ import { composeDecision } from "../../../functions/decisions/compose-decision.t
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { approveDecision } from "../../../functions/decisions/sign/approve-decision.ts";
-import { fingerprintDraft } from "../../../functions/decisions/sign/shown-draft.rules.ts";
+import { fingerprintDraft } from "../../../functions/decisions/sign/draft-fingerprint.rules.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import { aPageRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 const correcting = anId("d", 51);

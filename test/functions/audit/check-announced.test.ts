@@ -3,7 +3,7 @@ import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkAnnouncedResults } from "../../../functions/audit/check-announced.rules.ts";
 import type { NominationRecord } from "../../../functions/audit/check-nominations.rules.ts";
 import { genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
-import { buildAnnouncement } from "../../../functions/votes/announce/announced-as.rules.ts";
+import { buildAnnouncement } from "../../../functions/votes/announce/announcement.rules.ts";
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";

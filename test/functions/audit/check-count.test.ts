@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
-import { deriveEntryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { deriveEntryCode } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { checkCount } from "../../../functions/audit/check-count.rules.ts";
 import type { CandidateResult, SessionResult } from "../../../schemas/session.ts";
 import { aCountedSession, withResultDigest } from "../../support/a-counted-session.ts";

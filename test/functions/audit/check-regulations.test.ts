@@ -3,7 +3,7 @@ import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { verifyAppliedRegulations, verifySeats } from "../../../functions/audit/verify-seats.ts";
 import { regulationLogFacts } from "../../../functions/registry/regulate/regulation.rules.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { aSession } from "../../support/a-session.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";

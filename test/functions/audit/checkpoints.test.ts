@@ -10,14 +10,14 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { boxKeys } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkpointRecords } from "../../../functions/audit/seal-records.ts";
-import { writeAuditCheckpoint } from "../../../functions/platform/seal-heads.ts";
+import { writeAuditCheckpoint } from "../../../functions/platform/audit-checkpoint.ts";
 import { canonicalJson, chainEntries, genesisHash } from "../../../schemas/values/audit-chain.ts";
 import { tallySession } from "../../../functions/votes/count/tally-session.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import { SignedCheckpoint } from "../../../schemas/checkpoint.ts";
 import { createVotedSession } from "../../bench/voted-session.ts";
 import { anId } from "../../support/a-session.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 beforeAll(async () => {

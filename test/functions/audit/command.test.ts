@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { anId } from "../../support/a-session.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 const program = join(import.meta.dirname, "../../../infra/local/verify.ts");
 

@@ -2,13 +2,13 @@ import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, QueryCommand } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type ItemKey, keys } from "../../../functions/adapters/dynamodb/keys.ts";
-import { checkRecordDigests } from "../../../functions/audit/check-left.rules.ts";
+import { checkRecordDigests } from "../../../functions/audit/check-record-digests.rules.ts";
 import { checkAuditChains } from "../../../functions/audit/check-nominations.rules.ts";
 import { tryRead, loadNominationRecords } from "../../../functions/audit/read-records.ts";
 import { verifyCheckpoints } from "../../../functions/audit/verify-checkpoints.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import { anId } from "../../support/a-session.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 beforeAll(async () => {

@@ -8,10 +8,10 @@ import { verifyPdfSignature } from "../../../functions/adapters/signature/check-
 import { signPdf } from "../../../functions/adapters/signature/kms-decision-signer.ts";
 import { composeDecision } from "../../../functions/decisions/compose-decision.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import { aPageRequest } from "../../support/a-request.ts";
-import { createInMemorySigner } from "../adapters/pdf/key-in-memory.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { createInMemorySigner } from "../adapters/pdf/in-memory-signer.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 

@@ -5,14 +5,14 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { boxKeys } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
-import { encryptBallot } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { encryptBallot } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { signPdf } from "../../../functions/adapters/signature/kms-decision-signer.ts";
 import { canonicalJson, genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import type { Ballot } from "../../../schemas/session.ts";
 import { anId } from "../../support/a-session.ts";
-import { createInMemorySigner } from "../adapters/pdf/key-in-memory.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { createInMemorySigner } from "../adapters/pdf/in-memory-signer.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 

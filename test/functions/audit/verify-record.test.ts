@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { signingSeat } from "../../../functions/decisions/ask-signer.ts";
-import { startDecidedSeason } from "./a-decided-season.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 import { anId } from "../../support/a-session.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
-import { loadUndecidedNominations } from "../../../functions/decisions/draft/undecided-from.ts";
+import { loadUndecidedNominations } from "../../../functions/decisions/draft/undecided-nominations.ts";
 import { cancelUnsignedDecision } from "../../../functions/decisions/end-decision.ts";
 import { showDecision } from "../../../functions/decisions/follow/show-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
@@ -12,7 +12,7 @@ import { signDecision } from "../../../functions/decisions/sign/sign-decision.ts
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "../../support/freezing.ts";
-import { signedInAs } from "../../support/invented.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 import { decisionFixture } from "./decision-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;

@@ -8,7 +8,7 @@ import { sendReminders } from "../../../functions/desk/remind.ts";
 import { recordBounce } from "../../../functions/desk/sweep/record-bounce.ts";
 import { sweepDeadlines } from "../../../functions/desk/sweep/sweep-deadlines.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
-import { normaliseForSearch } from "../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
 import { aViewer, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";

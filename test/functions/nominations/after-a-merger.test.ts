@@ -4,7 +4,7 @@ import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import { loadReadableNomination } from "../../../functions/nominations/find-nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
-import { signedInAs } from "../../support/invented.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {

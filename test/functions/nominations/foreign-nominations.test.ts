@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import { requiredFlagSlots } from "../../support/a-nomination.ts";
-import { signedInAs } from "../../support/invented.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
 
 describe("another unit’s nomination", () => {

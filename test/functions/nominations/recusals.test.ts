@@ -11,7 +11,7 @@ import type { RoleName } from "../../../schemas/registry.ts";
 import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
-import { signedInAs } from "../../support/invented.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 

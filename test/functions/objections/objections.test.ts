@@ -13,7 +13,7 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import { aPageRequest, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 import { parsePage } from "../../support/page-reader.ts";
 
 const seasons = sampleRegistry.seasons.map((one) => ({ ...one, daysPublished: 5 }));

@@ -3,7 +3,7 @@ import { httpHandler } from "../../../functions/platform/http-handler.ts";
 import { page } from "../../../functions/platform/page.ts";
 import { NotFound, Unavailable } from "../../../functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../../functions/platform/reply.ts";
-import { createCsrfToken } from "../../../functions/platform/visitor.ts";
+import { createCsrfToken } from "../../../functions/platform/authentication.ts";
 import { captureLog, type LogLine } from "../../support/captured-log.ts";
 import { lambdaContext, anHttpEvent } from "./an-http-event.ts";
 

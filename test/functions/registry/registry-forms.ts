@@ -7,7 +7,7 @@ import { RegistryFile } from "../../../schemas/registry-file.ts";
 import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import type { StoredFixture } from "../../support/stored-fixture.ts";
-import { seatChangeDriver } from "./a-registry.ts";
+import { seatChangeDriver } from "./seat-change-fixture.ts";
 
 type Details = Pick<Person, "email" | "name">;
 

@@ -4,12 +4,12 @@ import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table
 import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
 import { showSeatLog } from "../../../functions/registry/log/show-seat-log.ts";
 import { seatsInLog } from "../../../schemas/rules/seat-log.rules.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
-import { sampleRegistry, signedInAs } from "../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
-import { seatChangeDriver } from "./a-registry.ts";
+import { seatChangeDriver } from "./seat-change-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 let seats: ReturnType<typeof seatChangeDriver>;

@@ -1,12 +1,12 @@
 import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
-import { deriveEntryCode } from "../../../functions/adapters/crypto/seal-ballot.ts";
+import { deriveEntryCode } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { countRound } from "../../../functions/votes/count/count-round.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Ballot, Session } from "../../../schemas/session.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
-import { stubDeps } from "../../support/a-fixture.ts";
+import { stubDeps } from "../../support/stub-deps.ts";
 
 const { session: counted, ballots, found } = aCountedSession();
 

@@ -16,7 +16,7 @@ import { anAcceptedFile, aNominationInStage, stageRecordFor } from "../../suppor
 import { aBallotRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import type { DatabaseInterceptor } from "../../support/embedded-stores.ts";
-import { sampleRegistry, provinces } from "../../support/invented.ts";
+import { sampleRegistry, provinces } from "../../support/sample-registry.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
 
 /**

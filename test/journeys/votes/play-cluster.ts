@@ -1,12 +1,12 @@
-import { demoUsers, demoReviewerFor } from "../../../infra/local/demo/cast.ts";
+import { demoUsers, demoReviewerFor } from "../../../infra/local/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../../infra/local/demo/mailbox.ts";
 import { readDemoNominees } from "../../../infra/local/demo/nominees.ts";
-import { createScenarioContext } from "../../../infra/local/demo/play.ts";
+import { createScenarioContext } from "../../../infra/local/demo/scenario.ts";
 import { reviewByMail } from "../../../infra/local/demo/reviews.ts";
-import { createBrowser } from "../../../infra/local/demo/visitor.ts";
+import { createBrowser } from "../../../infra/local/demo/browser.ts";
 import { openSession } from "../../../infra/local/demo/vote.ts";
-import type { SeasonHost } from "../a-season.ts";
-import { createSubmittedNomination } from "../nominated.ts";
+import type { SeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../create-nomination.ts";
 import { voteByMail, type KnownBallot, type ChoicePicker } from "./ballots.ts";
 
 const voters = Object.values(demoUsers.voters);

@@ -1,13 +1,13 @@
-import { demoUsers, demoReviewerFor } from "../../../infra/local/demo/cast.ts";
+import { demoUsers, demoReviewerFor } from "../../../infra/local/demo/demo-users.ts";
 import { readDemoNominees } from "../../../infra/local/demo/nominees.ts";
-import { createScenarioContext } from "../../../infra/local/demo/play.ts";
+import { createScenarioContext } from "../../../infra/local/demo/scenario.ts";
 import { reviewByMail } from "../../../infra/local/demo/reviews.ts";
-import { signedInBrowser, type BrowserPage } from "../../../infra/local/demo/visitor.ts";
+import { signedInBrowser, type BrowserPage } from "../../../infra/local/demo/browser.ts";
 import { openSession } from "../../../infra/local/demo/vote.ts";
 import type { VoteChoice } from "../../../schemas/session.ts";
-import type { SeasonHost } from "../a-season.ts";
-import { createSubmittedNomination } from "../nominated.ts";
-import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent.ts";
+import type { SeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../create-nomination.ts";
+import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent-members.ts";
 import { voteByMail, type ChoicePicker } from "./ballots.ts";
 import type { PlayedSession } from "./play-cluster.ts";
 

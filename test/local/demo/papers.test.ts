@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../functions/adapters/inspection/inspect-file.ts";
 import { sanitiseFileName } from "../../../functions/platform/pure/file-name.ts";
 import { readDemoNominees } from "../../../infra/local/demo/nominees.ts";
-import { readSampleDossier } from "../../../infra/local/demo/papers.ts";
+import { readSampleDossier } from "../../../infra/local/demo/sample-documents.ts";
 import { awards } from "../../../schemas/catalogue/awards.ts";
 
 const nominees = readDemoNominees();

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Mail } from "../../../infra/local/emulators/mail/mailbox.ts";
-import { startTestHost } from "./a-host.ts";
+import { startTestHost } from "./test-host.ts";
 
 let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {

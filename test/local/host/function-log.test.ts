@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { manifest } from "../../../functions/manifest.ts";
-import { startTestHost } from "./a-host.ts";
+import { startTestHost } from "./test-host.ts";
 
 type HostLine = {
   readonly requestId: string;

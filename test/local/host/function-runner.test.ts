@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { startTestHost } from "./a-host.ts";
+import { startTestHost } from "./test-host.ts";
 
 let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {

@@ -4,7 +4,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { startTestHost } from "./a-host.ts";
+import { startTestHost } from "./test-host.ts";
 
 let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {

@@ -4,10 +4,10 @@ import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
 import { createVirtualClock } from "../../../infra/local/clock.ts";
-import { compileBundle } from "../../../infra/local/functions/compiled.ts";
-import { createInstancePool } from "../../../infra/local/functions/instances.ts";
+import { compileBundle } from "../../../infra/local/functions/compile-bundle.ts";
+import { createInstancePool } from "../../../infra/local/functions/instance-pool.ts";
 import { loadFunction } from "../../../infra/local/functions/load-bundle.ts";
-import { createTempFolder } from "./a-host.ts";
+import { createTempFolder } from "./test-host.ts";
 
 /** A bundle whose handlers request a URL over a keep-alive connection, as SDK clients do. */
 const bundleSource = `

@@ -5,12 +5,12 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { demoUsers } from "../../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../../infra/local/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../../infra/local/demo/mailbox.ts";
-import { signedInBrowser } from "../../../infra/local/demo/visitor.ts";
-import { startVerificationHost } from "../../../infra/local/quiet-host.ts";
-import { createTempFolder, startTestHost } from "./a-host.ts";
-import { spawnHostProcess, hostCommands } from "./a-process.ts";
+import { signedInBrowser } from "../../../infra/local/demo/browser.ts";
+import { startVerificationHost } from "../../../infra/local/verification-host.ts";
+import { createTempFolder, startTestHost } from "./test-host.ts";
+import { spawnHostProcess, hostCommands } from "./spawn-host-process.ts";
 
 const post = (url: string, body: unknown) =>
   fetch(url, { method: "POST", body: JSON.stringify(body) });

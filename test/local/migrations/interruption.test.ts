@@ -4,9 +4,9 @@ import { beforeAll, expect, it } from "vitest";
 import { manifest } from "../../../functions/manifest.ts";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import { type Host, startHost } from "../../../infra/local/host.ts";
-import { localConfig } from "../../../infra/local/product.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
 import { currentDataFormat, formatMarkerKey, migrations } from "../../../schemas/data-format.ts";
-import { spawnHostProcess, hostCommands } from "../host/a-process.ts";
+import { spawnHostProcess, hostCommands } from "../host/spawn-host-process.ts";
 import { readFormatMarker, unpackOldFolder, readRows } from "./old-folder.ts";
 
 const start = (dataDir: string) =>

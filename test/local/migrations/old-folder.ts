@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { unmarshall } from "@aws-sdk/util-dynamodb";
-import { localConfig } from "../../../infra/local/product.ts";
-import { createTempFolder } from "../host/a-host.ts";
-import { spawnHostProcess } from "../host/a-process.ts";
+import { localConfig } from "../../../infra/local/local-config.ts";
+import { createTempFolder } from "../host/test-host.ts";
+import { spawnHostProcess } from "../host/spawn-host-process.ts";
 
 /**
  * Archive times of the data folders that earlier releases wrote (24cf0d7: format 1, 4440dd9a:

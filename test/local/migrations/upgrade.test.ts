@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../../infra/local/demo/cast.ts";
+import { demoUsers } from "../../../infra/local/demo/demo-users.ts";
 import { reviewByLink } from "../../../infra/local/demo/reviews.ts";
 import { signByLink } from "../../../infra/local/demo/sign.ts";
 import { loadBaseRegistry } from "../../../infra/local/demo/start-demo.ts";
-import { signedInBrowser, createBrowser } from "../../../infra/local/demo/visitor.ts";
+import { signedInBrowser, createBrowser } from "../../../infra/local/demo/browser.ts";
 import { castByLink } from "../../../infra/local/demo/vote.ts";
 import { type Host, startHost } from "../../../infra/local/host.ts";
 import { currentDataFormat, formatMarkerKey } from "../../../schemas/data-format.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readS3Response } from "./a-form.ts";
-import { startTestStore } from "./a-store.ts";
+import { readS3Response } from "./upload-form.ts";
+import { startTestStore } from "./test-store.ts";
 
 const Bucket = "the-dossiers";
 

@@ -2,10 +2,10 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { GetObjectCommand, ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { createUploadForm, submitForm } from "./a-form.ts";
-import { openRawConnection } from "./a-raw-exchange.ts";
-import { spawnStore } from "./a-store-process.ts";
-import { createS3Client, createTestFolder, presignPutUrl, startTestStore } from "./a-store.ts";
+import { createUploadForm, submitForm } from "./upload-form.ts";
+import { openRawConnection } from "./raw-connection.ts";
+import { spawnStore } from "./spawn-store.ts";
+import { createS3Client, createTestFolder, presignPutUrl, startTestStore } from "./test-store.ts";
 
 const Bucket = "the-dossiers";
 const boundary = "XX";

@@ -1,8 +1,8 @@
 import { HeadObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
 import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
-import { startTestStore } from "./a-store.ts";
-import { stubS3Environment } from "./seen-by-adapters.ts";
+import { startTestStore } from "./test-store.ts";
+import { stubS3Environment } from "./stub-s3-environment.ts";
 
 const Bucket = "the-decisions";
 const until = "2092-11-10T03:00:00.000Z";

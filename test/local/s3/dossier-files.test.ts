@@ -7,9 +7,9 @@ import { Altered } from "../../../functions/platform/pure/errors.ts";
 import type { UploadForm } from "../../../functions/ports/files.ts";
 import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/dossier.ts";
 import { anId } from "../../support/a-session.ts";
-import { submitForm } from "./a-form.ts";
-import { startTestStore } from "./a-store.ts";
-import { stubS3Environment } from "./seen-by-adapters.ts";
+import { submitForm } from "./upload-form.ts";
+import { startTestStore } from "./test-store.ts";
+import { stubS3Environment } from "./stub-s3-environment.ts";
 
 const Bucket = "the-dossiers";
 const home = "http://localhost:3000/nominations/n-1/files";

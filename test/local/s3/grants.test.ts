@@ -8,7 +8,7 @@ import {
   type S3Client,
 } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { startTestStore } from "./a-store.ts";
+import { startTestStore } from "./test-store.ts";
 
 const Bucket = "the-dossiers";
 

@@ -8,7 +8,7 @@ import {
   type PutObjectCommandInput,
 } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { createS3Client, startTestStore } from "./a-store.ts";
+import { createS3Client, startTestStore } from "./test-store.ts";
 
 const location = { Bucket: "the-dossiers", Key: "incoming/a" };
 

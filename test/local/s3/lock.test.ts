@@ -6,8 +6,8 @@ import {
   PutObjectCommand,
 } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { startTestStore } from "./a-store.ts";
-import { testBuckets } from "./the-buckets.ts";
+import { startTestStore } from "./test-store.ts";
+import { testBuckets } from "./test-buckets.ts";
 
 const location = { Bucket: "the-decisions", Key: "decisions/1.pdf" };
 const day = 86_400_000;

@@ -2,8 +2,8 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { createUploadForm, readS3Response, submitForm } from "./a-form.ts";
-import { startTestStore } from "./a-store.ts";
+import { createUploadForm, readS3Response, submitForm } from "./upload-form.ts";
+import { startTestStore } from "./test-store.ts";
 
 type Form = Awaited<ReturnType<typeof createUploadForm>>;
 type Policy = { readonly conditions: readonly unknown[] };

@@ -1,7 +1,7 @@
 import { GetObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { createUploadForm, submitForm } from "./a-form.ts";
-import { startTestStore } from "./a-store.ts";
+import { createUploadForm, submitForm } from "./upload-form.ts";
+import { startTestStore } from "./test-store.ts";
 
 const Bucket = "the-dossiers";
 

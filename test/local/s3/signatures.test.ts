@@ -1,9 +1,9 @@
 import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { describe, expect, it } from "vitest";
-import { readS3Response } from "./a-form.ts";
-import { startTestStore } from "./a-store.ts";
-import { testCallers } from "./the-callers.ts";
+import { readS3Response } from "./upload-form.ts";
+import { startTestStore } from "./test-store.ts";
+import { testCallers } from "./test-callers.ts";
 
 const location = { Bucket: "the-dossiers", Key: "dossiers/Hồ sơ + (1).pdf" };
 

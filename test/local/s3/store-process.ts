@@ -1,6 +1,6 @@
 import { startS3 } from "../../../infra/local/emulators/s3/start-s3.ts";
-import { testBuckets } from "./the-buckets.ts";
-import { testCallers } from "./the-callers.ts";
+import { testBuckets } from "./test-buckets.ts";
+import { testCallers } from "./test-callers.ts";
 
 /* Standalone S3 emulator for tests that kill it. Its notifications never complete. */
 const store = await startS3({

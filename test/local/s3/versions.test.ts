@@ -9,7 +9,7 @@ import {
   PutObjectCommand,
 } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { startTestStore } from "./a-store.ts";
+import { startTestStore } from "./test-store.ts";
 
 const Bucket = "the-dossiers";
 const Key = "incoming/Hồ sơ (1) + bản 'gốc'*~!.pdf";

@@ -8,7 +8,7 @@ import {
   findTotalMismatches,
   sumTotals,
 } from "../../../infra/local/season/award-table.ts";
-import { publishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
 
 const source = publishedAwardCounts.find(({ year }) => year === 2021)!;
 

@@ -6,7 +6,7 @@ import { planSeason } from "../../../infra/local/season/plan-season.ts";
 import { requiredSampleDocuments } from "../../../infra/local/season/play-half-year.ts";
 import { buildSeasonRegistry } from "../../../infra/local/season/season-registry.ts";
 import { awardCodes, awards } from "../../../schemas/catalogue/awards.ts";
-import { publishedAwardCounts } from "../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 
 const source = publishedAwardCounts.find(({ year }) => year === 2021)!;

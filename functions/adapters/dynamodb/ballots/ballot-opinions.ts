@@ -2,7 +2,7 @@ import { TransactWriteCommand } from "@aws-sdk/lib-dynamodb";
 import { WrittenOpinion } from "../../../../schemas/ballots/written-opinion.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
 import type { BallotBoxStore } from "../../../ports/ballots.ts";
-import { mapAwsError } from "../../aws-failure.ts";
+import { mapAwsError } from "../../aws-errors.ts";
 import {
   type BallotTable,
   boxKeys,
@@ -15,7 +15,7 @@ import {
   retryTransaction,
   getCancellationReasons,
 } from "./ballot-transaction.ts";
-import { buildOutboxWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
 
 type Tables = BallotTable & { readonly workTable: string };

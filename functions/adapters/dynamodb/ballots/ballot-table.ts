@@ -2,7 +2,7 @@ import { paginateQuery, type DynamoDBDocumentClient } from "@aws-sdk/lib-dynamod
 import type * as z from "zod";
 import type { Id } from "../../../../schemas/primitives.ts";
 import type { ItemKey } from "../keys.ts";
-import { createBatchReader, type ReadItem } from "../read-together.ts";
+import { createBatchReader, type ReadItem } from "../batch-reader.ts";
 
 /** Sort key prefixes of the items in a ballot box. */
 export const boxKeyPrefixes = {

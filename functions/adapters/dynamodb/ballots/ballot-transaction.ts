@@ -1,7 +1,7 @@
 import { TransactionCanceledException, type CancellationReason } from "@aws-sdk/client-dynamodb";
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { invalidateRequestCache } from "../../../platform/once.ts";
+import { invalidateRequestCache } from "../../../platform/request-cache.ts";
 
 const maxAttempts = 16;
 const maxBackoffMs = 1000;

@@ -14,7 +14,7 @@ import {
 import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
 import type { BallotBoxStore, CastOutcome } from "../../../ports/ballots.ts";
-import { callAws, mapAwsError } from "../../aws-failure.ts";
+import { callAws, mapAwsError } from "../../aws-errors.ts";
 import { createOpinionMethods } from "./ballot-opinions.ts";
 import {
   openBallotTable,
@@ -28,7 +28,7 @@ import {
   retryTransaction,
   getCancellationReasons,
 } from "./ballot-transaction.ts";
-import { buildOutboxWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../mail-outbox.ts";
 import type { ItemKey } from "../keys.ts";
 import { toTransactItem } from "../table-writes.ts";
 

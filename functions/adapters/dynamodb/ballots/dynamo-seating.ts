@@ -7,11 +7,11 @@ import {
 import { Mandate, Succession, type BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
-import { buildOutboxWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
 import type { Mail } from "../../../../schemas/mail.ts";
 import type { SeatingStore, SeatingOutcome } from "../../../ports/ballots.ts";
-import { mapAwsError } from "../../aws-failure.ts";
+import { mapAwsError } from "../../aws-errors.ts";
 import {
   openBallotTable,
   boxKeys,

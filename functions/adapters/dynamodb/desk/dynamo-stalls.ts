@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { Id } from "../../../../schemas/primitives.ts";
 import { Stall, stallKinds } from "../../../../schemas/stage.ts";
-import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { StallStore } from "../../../ports/desk.ts";
 import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";

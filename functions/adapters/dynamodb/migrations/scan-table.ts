@@ -1,7 +1,7 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, ScanCommand } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
-import { callAws } from "../../aws-failure.ts";
+import { callAws } from "../../aws-errors.ts";
 
 /** Selects rows by the beginnings of their keys. */
 type KeyPrefixes = {

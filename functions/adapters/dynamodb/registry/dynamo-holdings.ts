@@ -5,7 +5,7 @@ import type { Registry } from "../../../ports/registry.ts";
 import type { SeatChangeContext } from "../../../ports/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import { buildOutboxWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildProposalWrite } from "./dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "./dynamo-seat-log.ts";

@@ -1,6 +1,6 @@
 import { CampaignYear, Pledge, PledgeSum } from "../../../../schemas/pledge.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { normaliseForSearch } from "../../../../schemas/values/plain-text.ts";
+import { normaliseForSearch } from "../../../../schemas/values/normalise-text.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys, indexPartitions } from "../keys.ts";

@@ -4,7 +4,7 @@ import type { LocalDate } from "../../../../schemas/primitives.ts";
 import { RegistryImport, type UnitWithOfficers } from "../../../../schemas/registry-sheet.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "../../../ports/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";

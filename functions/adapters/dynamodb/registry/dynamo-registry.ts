@@ -12,9 +12,9 @@ import { isInForce } from "../../../../schemas/values/dates.ts";
 import { isDecidingRole, serialiseSeats } from "../../../../schemas/rules/seat-log.rules.ts";
 import type { Registry, SeatHolder } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { createJoinRequestMethods } from "./asking-units.ts";
+import { createJoinRequestMethods } from "./join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "./dynamo-seat-log.ts";
-import { buildOutboxWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../mail-outbox.ts";
 import {
   registryBatchSize,
   buildEditedRowWrites,
@@ -35,7 +35,7 @@ import {
   buildOrganisationWrite,
   SeatListRow,
 } from "./registry-writes.ts";
-import { searchSeatsByName } from "./seats-named.ts";
+import { searchSeatsByName } from "./search-seats.ts";
 import { createUnitNameMethods } from "./unit-names.ts";
 import type { WorkTable } from "../work-table.ts";
 

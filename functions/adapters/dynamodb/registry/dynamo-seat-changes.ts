@@ -1,7 +1,7 @@
 import { SeatEvent, SeatProposal } from "../../../../schemas/seat-change.ts";
 import type { SeatChangeStore } from "../../../ports/seat-changes.ts";
 import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
-import { buildOutboxWrites } from "../kept-mail.ts";
+import { buildOutboxWrites } from "../mail-outbox.ts";
 import { keys, indexPartitions } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";

@@ -3,7 +3,7 @@ import type { Instant } from "../../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { Person, PersonRole } from "../../../../schemas/registry.ts";
 import { type NewSeatEvent, SeatEvent, SeatLogHead } from "../../../../schemas/seat-change.ts";
-import { invalidateRequestCache } from "../../../platform/once.ts";
+import { invalidateRequestCache } from "../../../platform/request-cache.ts";
 import {
   canonicalJson,
   chainEntries,
@@ -17,7 +17,7 @@ import {
   serialiseSeats,
 } from "../../../../schemas/rules/seat-log.rules.ts";
 import type { Precondition } from "../../../ports/seat-log.ts";
-import { buildChainHeadWrite } from "../dynamo-moved-heads.ts";
+import { buildChainHeadWrite } from "../dynamo-pending-heads.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
 import { applyPendingSheetParts } from "./sheet-parts.ts";

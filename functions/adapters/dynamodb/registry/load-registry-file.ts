@@ -17,14 +17,14 @@ import {
   mergeLoadedDecisionMaker,
   mergeLoadedPerson,
   mergeLoadedRole,
-} from "../../../../schemas/rules/kept-changes.rules.ts";
+} from "../../../../schemas/rules/merge-loaded.rules.ts";
 import { isDecidingRole } from "../../../../schemas/rules/seat-log.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../../platform/pure/few-at-once.ts";
-import { isListedOrganisation } from "../../../platform/pure/listed.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
 import type { Registry } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./count-anew.ts";
+import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {
   buildImportEvent,
   loadSeatEvents,
@@ -32,8 +32,8 @@ import {
   writeWithSeatLog,
 } from "./dynamo-seat-log.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
-import { buildNameIndexKeys } from "../named.ts";
-import { buildObjectionWrite } from "../public-word.ts";
+import { buildNameIndexKeys } from "../name-index.ts";
+import { buildObjectionWrite } from "../publications.ts";
 import {
   buildSeatListWrites,
   buildAwardKey,

@@ -1,5 +1,8 @@
 import * as z from "zod";
-import { normaliseUnitName, normaliseForSearch } from "../../../../schemas/values/plain-text.ts";
+import {
+  normaliseUnitName,
+  normaliseForSearch,
+} from "../../../../schemas/values/normalise-text.ts";
 import type { RegistryFile } from "../../../../schemas/registry-file.ts";
 import {
   type Organisation,
@@ -8,10 +11,10 @@ import {
   PersonRole,
   type RoleName,
 } from "../../../../schemas/registry.ts";
-import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/listed.ts";
-import { normaliseRegistrationNumber } from "../../../../schemas/rules/twin.rules.ts";
+import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/join-status.ts";
+import { normaliseRegistrationNumber } from "../../../../schemas/rules/duplicate-unit.rules.ts";
 import { type ItemKey, keys, indexPartitions } from "../keys.ts";
-import { buildNameIndexKeys } from "../named.ts";
+import { buildNameIndexKeys } from "../name-index.ts";
 import type { TableWrite } from "../table-writes.ts";
 
 /** A write that replaces a whole row. */

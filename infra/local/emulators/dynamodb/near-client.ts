@@ -6,7 +6,7 @@
 import { marshall, unmarshall, type NativeAttributeValue } from "@aws-sdk/util-dynamodb";
 import { setTimeout as pause } from "node:timers/promises";
 import { isRecord } from "../../is-record.ts";
-import type { SendDynamodbRequest } from "./gate.ts";
+import type { SendDynamodbRequest } from "./authorizer.ts";
 
 /** The global key under which the host gives a function its in-process DynamoDB connection. */
 export const databaseGlobalKey: unique symbol = /* @__PURE__ */ Symbol.for("suy-ton.database");

@@ -12,9 +12,9 @@ import {
 import { findDatabaseBinary, superviseDatabase } from "./database.ts";
 import { claimDatabaseFolder } from "./folder-owner.ts";
 import { createForwarder } from "./forward.ts";
-import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./gate.ts";
+import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./authorizer.ts";
 import { ensureTable, type TableDefinition } from "./tables.ts";
-import { createRowShuffler } from "./unordered.ts";
+import { createRowShuffler } from "./row-shuffler.ts";
 
 const maxBodyBytes = 16 * 1024 * 1024;
 

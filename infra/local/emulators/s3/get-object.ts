@@ -1,11 +1,11 @@
-import type { S3Response } from "./answer.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
+import type { S3Response } from "./s3-response.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { checksumOf } from "./object-files.ts";
 import { metadataHeaders, requireHeaderText } from "./object-properties.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue } from "./s3-request.ts";
 import type { StoredVersion } from "./version-index.ts";
-import { etagOf, findVersion, isNotModified } from "./wanted-version.ts";
+import { etagOf, findVersion, isNotModified } from "./version-lookup.ts";
 
 /** Implements GetObject and HeadObject, with versions, byte ranges and conditional headers. */
 export const getObject = (context: OperationContext): S3Response => {

@@ -1,9 +1,15 @@
-import { type S3Response, s3Namespace, xmlResponse, xmlDocument, type XmlNode } from "./answer.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
+import {
+  type S3Response,
+  s3Namespace,
+  xmlResponse,
+  xmlDocument,
+  type XmlNode,
+} from "./s3-response.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
 import type { ListingPage } from "./version-index.ts";
-import { etagOf } from "./wanted-version.ts";
+import { etagOf } from "./version-lookup.ts";
 
 /** Implements ListObjectsV2. */
 export const listObjects = ({

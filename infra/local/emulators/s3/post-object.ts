@@ -1,6 +1,6 @@
 import type { Access } from "../../access.ts";
-import { type S3Response, xmlResponse, xmlDocument } from "./answer.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
+import { type S3Response, xmlResponse, xmlDocument } from "./s3-response.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { expandFilename, parseMultipartForm } from "./multipart-form.ts";
 import {
   parseClientChecksum,
@@ -18,7 +18,7 @@ import { S3Error } from "./s3-error.ts";
 import { requireKeyLength } from "./s3-request.ts";
 import { verifyFormSigner } from "./signature.ts";
 import type { StoredVersion } from "./version-index.ts";
-import { etagOf } from "./wanted-version.ts";
+import { etagOf } from "./version-lookup.ts";
 import { writeResultHeaders } from "./write-objects.ts";
 
 type PostContext = Omit<OperationContext, "caller" | "payload" | "settings"> & {

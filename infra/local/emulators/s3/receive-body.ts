@@ -1,5 +1,5 @@
 import { createByteReader, concatLimited, type BodySource } from "./body-source.ts";
-import type { OperationContext } from "./exchange.ts";
+import type { OperationContext } from "./operation-context.ts";
 import {
   type SizeLimit,
   type ClientChecksum,

@@ -1,5 +1,5 @@
-import { type S3Response, s3Namespace, xmlResponse, xmlDocument } from "./answer.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./exchange.ts";
+import { type S3Response, s3Namespace, xmlResponse, xmlDocument } from "./s3-response.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { checksumOf, parseChecksumAlgorithm } from "./object-files.ts";
 import {
   hasLockHeaders,
@@ -18,7 +18,7 @@ import {
   isNotModified,
   requireVersionId,
   createWriteGuard,
-} from "./wanted-version.ts";
+} from "./version-lookup.ts";
 
 /** Implements PutObject: stores the body as a new version. */
 export const putObject = async (context: OperationContext): Promise<S3Response> => {

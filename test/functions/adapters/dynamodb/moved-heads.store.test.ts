@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   dynamoPendingHeads,
   buildChainHeadWrite,
-} from "../../../../functions/adapters/dynamodb/dynamo-moved-heads.ts";
+} from "../../../../functions/adapters/dynamodb/dynamo-pending-heads.ts";
 import {
   dynamoWorkTable,
   type WorkTable,

@@ -4,8 +4,8 @@ import { inspectFile } from "../../../../functions/adapters/inspection/inspect-f
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { mediaTypes } from "../../../../schemas/inspection.ts";
-import { createInMemorySigner } from "../pdf/key-in-memory.ts";
-import { flagDecision } from "../pdf/sample-papers.ts";
+import { createInMemorySigner } from "../pdf/in-memory-signer.ts";
+import { flagDecision } from "../pdf/sample-decisions.ts";
 import { type PdfObjectBodies, makePdf, makeStream } from "./make-pdf.ts";
 
 const inspect = (bytes: Uint8Array) => inspectFile({ bytes, declaredType: mediaTypes.pdf });

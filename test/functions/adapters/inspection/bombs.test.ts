@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { FileInspection } from "../../../../schemas/inspection.ts";
 import { makePdf, makeObjectStream, makeStream } from "./make-pdf.ts";
-import { makePng } from "./make-pictures.ts";
+import { makePng } from "./make-images.ts";
 import { makeZip, wordParts } from "./make-zip.ts";
 
 const megabyte = 2 ** 20;

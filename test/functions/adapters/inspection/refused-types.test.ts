@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { FileInspection, mediaTypes } from "../../../../schemas/inspection.ts";
 import { makePdf } from "./make-pdf.ts";
-import { makeJpeg, makePng } from "./make-pictures.ts";
+import { makeJpeg, makePng } from "./make-images.ts";
 import { makeZip, wordParts } from "./make-zip.ts";
 
 const inspect = (bytes: Uint8Array | string, declaredType: string) =>

@@ -9,7 +9,7 @@ import {
   readPdf,
   objectsOfType,
   type ParsedPdf,
-} from "./archived-pdf.ts";
+} from "./pdf-objects.ts";
 
 const standardRoles = new Set([
   "Document",

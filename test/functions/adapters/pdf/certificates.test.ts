@@ -1,7 +1,7 @@
 import * as mupdf from "mupdf";
 import { describe, expect, it } from "vitest";
 import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certificates.ts";
-import { renderPages, type Area, type RenderedPage } from "./rendered.ts";
+import { renderPages, type Area, type RenderedPage } from "./render-pages.ts";
 import { longName, sampleCertificates } from "./sample-certificates.ts";
 
 const sheet: Area = { left: 0, top: 0, right: 297, bottom: 210 };

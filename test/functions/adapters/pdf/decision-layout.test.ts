@@ -1,18 +1,18 @@
 import * as mupdf from "mupdf";
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import type { DecisionDocument } from "../../../../schemas/papers/paper.ts";
+import type { DecisionDocument } from "../../../../schemas/papers/document.ts";
 import {
   findTypographyFaults,
   appendixRules,
   firstPageRules,
   lastPageRules,
-} from "./decree-letters.ts";
-import { findSignaturePage, layoutRules } from "./decree-places.ts";
-import { findLine, bodyLines } from "./measured-page.ts";
-import { renderPages, wholePage, type RenderedPage } from "./rendered.ts";
-import { flagDecision, medalDecision } from "./sample-papers.ts";
-import { corruptDecision, corruptions } from "./spoiled-decision.ts";
+} from "./decree-typography.ts";
+import { findSignaturePage, layoutRules } from "./decree-layout.ts";
+import { findLine, bodyLines } from "./page-measurements.ts";
+import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
+import { flagDecision, medalDecision } from "./sample-decisions.ts";
+import { corruptDecision, corruptions } from "./corrupt-decision.ts";
 
 const [article, ...rest] = flagDecision().articles as [DecisionDocument["articles"][0]];
 const decisionListing = (names: readonly string[]) =>

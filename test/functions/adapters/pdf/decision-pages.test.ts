@@ -2,9 +2,9 @@ import * as mupdf from "mupdf";
 import { create } from "qrcode";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import type { DecisionDocument } from "../../../../schemas/papers/paper.ts";
-import { renderPages, wholePage, type RenderedPage } from "./rendered.ts";
-import { flagDecision, medalDecision } from "./sample-papers.ts";
+import type { DecisionDocument } from "../../../../schemas/papers/document.ts";
+import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
+import { flagDecision, medalDecision } from "./sample-decisions.ts";
 
 const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ tổng hợp ".repeat(5).slice(0, 200);
 const unbroken = "Ẫ".repeat(200);

@@ -11,7 +11,7 @@ import { createAccess } from "../../../../infra/local/access.ts";
 import type { Emulator } from "../../../../infra/local/emulators/emulator.ts";
 import { startKms } from "../../../../infra/local/emulators/kms/start-kms.ts";
 import { aFunction } from "../../../support/embedded-tables.ts";
-import { flagDecision } from "./sample-papers.ts";
+import { flagDecision } from "./sample-decisions.ts";
 
 const access = createAccess("a secret", {
   Signer: aFunction({ keys: ["sign decisions"] }),

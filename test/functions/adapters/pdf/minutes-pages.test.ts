@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import type { MinutesDocument } from "../../../../schemas/papers/paper.ts";
+import type { MinutesDocument } from "../../../../schemas/papers/document.ts";
 import { clusterMinutes, councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
-import { renderPages, wholePage, type RenderedPage } from "./rendered.ts";
+import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 
 const renderMinutes = async (minutes: MinutesDocument) =>
   renderPages(await drawMinutes(minutes), 60);

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { decodeSnapshot, largestDifference, renderPageBitmaps } from "./page-pictures.ts";
-import { flagDecision } from "./sample-papers.ts";
+import { decodeSnapshot, largestDifference, renderPageBitmaps } from "./page-images.ts";
+import { flagDecision } from "./sample-decisions.ts";
 import { templates } from "./templates.ts";
 
 const folder = new URL("pictures/", import.meta.url);

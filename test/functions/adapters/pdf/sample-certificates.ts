@@ -1,10 +1,10 @@
 import {
   certificateHeadline,
   certificateMessages,
-} from "../../../../functions/decisions/certificates/certificates-paper.rules.ts";
+} from "../../../../functions/decisions/certificates/certificates-document.rules.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import { CertificatesDocument } from "../../../../schemas/papers/certificate-paper.ts";
-import { vietnameseLetters } from "./sample-papers.ts";
+import { CertificatesDocument } from "../../../../schemas/papers/certificate-document.ts";
+import { vietnameseLetters } from "./sample-decisions.ts";
 
 /** A very long name made of Vietnamese letters with every diacritic. */
 export const longName = vietnameseLetters

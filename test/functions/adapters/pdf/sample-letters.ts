@@ -1,8 +1,8 @@
 import { buildReturnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
 import { buildSubmissionLetter } from "../../../../functions/nominations/letter/submission-letter.rules.ts";
-import { buildAchievementReport } from "../../../../functions/nominations/report/report-papers.rules.ts";
+import { buildAchievementReport } from "../../../../functions/nominations/report/report-documents.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import { LetterDocument } from "../../../../schemas/papers/letter-paper.ts";
+import { LetterDocument } from "../../../../schemas/papers/letter-document.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 

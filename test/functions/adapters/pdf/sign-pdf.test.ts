@@ -7,8 +7,8 @@ import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.t
 import { verifyPdfSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { getSampleCertificate } from "../../../../functions/adapters/signature/mock-certificate.ts";
-import { createInMemorySigner } from "./key-in-memory.ts";
-import { flagDecision } from "./sample-papers.ts";
+import { createInMemorySigner } from "./in-memory-signer.ts";
+import { flagDecision } from "./sample-decisions.ts";
 
 const signer = createInMemorySigner();
 const signatureInfo = {

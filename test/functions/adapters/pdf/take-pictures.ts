@@ -1,5 +1,5 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { renderPageBitmaps } from "./page-pictures.ts";
+import { renderPageBitmaps } from "./page-images.ts";
 import { templates } from "./templates.ts";
 
 /** Run as a program, `node test/functions/adapters/pdf/take-pictures.ts`: takes the kept pictures anew, to be looked at before they are committed. */

@@ -5,7 +5,7 @@ import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts"
 import { councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
 import { sampleCertificates } from "./sample-certificates.ts";
 import { sampleReturnNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
-import { flagDecision, medalDecision } from "./sample-papers.ts";
+import { flagDecision, medalDecision } from "./sample-decisions.ts";
 
 /**
  * Renders one sample of each document template. Add a new template here to include it in the shared

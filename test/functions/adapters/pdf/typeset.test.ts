@@ -2,14 +2,14 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { paginate } from "../../../../functions/adapters/pdf/draw-pages.ts";
 import { textArea } from "../../../../functions/adapters/pdf/measures.ts";
-import type { LayoutBlock } from "../../../../functions/adapters/pdf/piece.ts";
+import type { LayoutBlock } from "../../../../functions/adapters/pdf/layout-block.ts";
 import { layoutParagraph } from "../../../../functions/adapters/pdf/text-block.ts";
 import {
   breakBalancedLines,
   type TextRun,
   breakLines,
 } from "../../../../functions/adapters/pdf/typeset.ts";
-import { vietnameseLetters } from "./sample-papers.ts";
+import { vietnameseLetters } from "./sample-decisions.ts";
 
 const letters = fc.constantFrom(...vietnameseLetters, ...Array.from("0123456789-/.,;()“”"));
 const wording = fc.array(fc.string({ unit: letters, minLength: 1, maxLength: 90 }), {

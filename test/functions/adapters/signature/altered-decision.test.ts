@@ -7,9 +7,9 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { verifyPdfSignature } from "../../../../functions/adapters/signature/check-signature.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
-import { aCertificateChain } from "../../../support/an-authority.ts";
-import { keyPairSigner } from "../../../support/signer-over.ts";
-import { flagDecision } from "../pdf/sample-papers.ts";
+import { aCertificateChain } from "../../../support/a-certificate-chain.ts";
+import { keyPairSigner } from "../../../support/key-pair-signer.ts";
+import { flagDecision } from "../pdf/sample-decisions.ts";
 
 const { own, middle } = aCertificateChain();
 const signing = {

@@ -9,7 +9,7 @@ import {
 } from "../../../support/a-certificate.ts";
 import { aPicture, aSealPicture, aSignaturePicture } from "../../../support/a-picture.ts";
 import { timestampCertificates } from "../../../support/a-time-authority.ts";
-import { aCertificateChain } from "../../../support/an-authority.ts";
+import { aCertificateChain } from "../../../support/a-certificate-chain.ts";
 
 const { root, middle, own } = aCertificateChain();
 

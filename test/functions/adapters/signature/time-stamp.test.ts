@@ -13,8 +13,8 @@ import {
   timestampCertificates,
   type TimestampResponder,
 } from "../../../support/a-time-authority.ts";
-import { keyPairSigner } from "../../../support/signer-over.ts";
-import { flagDecision } from "../pdf/sample-papers.ts";
+import { keyPairSigner } from "../../../support/key-pair-signer.ts";
+import { flagDecision } from "../pdf/sample-decisions.ts";
 
 const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 const certificates = timestampCertificates();

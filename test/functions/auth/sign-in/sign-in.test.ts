@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import type { ParsedRequest } from "../../../../functions/platform/request.ts";
-import { requestSignInCode } from "../../../../functions/auth/sign-in/ask-for-code.ts";
+import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
-import { signInWithPasskey } from "../../../../functions/auth/sign-in/use-passkey.ts";
+import { signInWithPasskey } from "../../../../functions/auth/sign-in/sign-in-with-passkey.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
-import { sampleRegistry } from "../../../support/invented.ts";
+import { sampleRegistry } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { createCsrfToken } from "../../../../functions/platform/visitor.ts";
+import { createCsrfToken } from "../../../../functions/platform/authentication.ts";
 import { signOut } from "../../../../functions/auth/sign-in/sign-out.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 
 let endedSessions: string[];
 const { webSessions } = stubDeps({

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { buildPledgeInvitations } from "../../../../functions/campaigns/ask-alliances.ts";
+import { buildPledgeInvitations } from "../../../../functions/campaigns/pledge-invitations.ts";
 import { admitLate } from "../../../../functions/campaigns/late/admit-late.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/submit-dossier.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
-import { setUpCampaign, registrationForm } from "../a-campaign.ts";
+import { setUpCampaign, registrationForm } from "../campaign-fixture.ts";
 
 let deps: StoredFixture;
 beforeEach(async () => {

@@ -3,7 +3,7 @@ import { launchCampaign } from "../../../../functions/campaigns/launch/launch-ca
 import { showRegistered } from "../../../../functions/campaigns/registered/show-registered.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 

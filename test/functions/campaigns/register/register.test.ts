@@ -7,10 +7,10 @@ import { showRegistered } from "../../../../functions/campaigns/registered/show-
 import { parsePledgeForm } from "../../../../functions/campaigns/register/register.rules.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
-import { setUpCampaign, registrationForm } from "../a-campaign.ts";
+import { setUpCampaign, registrationForm } from "../campaign-fixture.ts";
 
 let deps: StoredFixture;
 let campaign: Awaited<ReturnType<typeof setUpCampaign>>;

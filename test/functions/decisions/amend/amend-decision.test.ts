@@ -15,7 +15,7 @@ import { formatDecisionNumber } from "../../../../schemas/rules/decision-number.
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";
 
 const at = "2022-11-10T03:00:00.000Z";

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
 import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
-import { loadUndecidedNominations } from "../../../../functions/decisions/draft/undecided-from.ts";
+import { loadUndecidedNominations } from "../../../../functions/decisions/draft/undecided-nominations.ts";
 import { cancelUnsignedDecision } from "../../../../functions/decisions/end-decision.ts";
 import { showDecision } from "../../../../functions/decisions/follow/show-decision.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
@@ -12,10 +12,10 @@ import { approveDecision } from "../../../../functions/decisions/sign/approve-de
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
-import { reconcileDecisions } from "../../../../functions/desk/sweep/heal.ts";
+import { reconcileDecisions } from "../../../../functions/desk/sweep/reconcile-workflows.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";
 
 const at = "2022-11-10T03:00:00.000Z";

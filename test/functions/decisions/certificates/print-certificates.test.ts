@@ -8,7 +8,7 @@ import type { Viewer } from "../../../../functions/platform/pure/page-context.ts
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
 const officer: Viewer = {

@@ -5,14 +5,14 @@ import {
   draftDecisionForGroup,
 } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
-import { loadUndecidedNominations } from "../../../../functions/decisions/draft/undecided-from.ts";
+import { loadUndecidedNominations } from "../../../../functions/decisions/draft/undecided-nominations.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
 describe("drafting a decision at the desk", () => {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { digestAuditChains } from "../../../../functions/decisions/listed-nominations.ts";
 import { decisionArchiveFolder } from "../../../../functions/decisions/signed-file.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
 describe("issuing a decision", () => {

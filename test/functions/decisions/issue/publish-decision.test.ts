@@ -3,7 +3,7 @@ import { issueDecision } from "../../../../functions/decisions/issue/issue-decis
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { resumeWorkflow } from "../../../../functions/nominations/answer-stage.ts";
 import { formatDecisionNumber } from "../../../../schemas/rules/decision-number.rules.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
 describe("publishing a decision", () => {

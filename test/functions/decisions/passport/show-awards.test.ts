@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { describe, expect, it } from "vitest";
 import { showAwards } from "../../../../functions/decisions/passport/show-awards.ts";
-import { buildQrCode } from "../../../../functions/adapters/pdf/code-of.ts";
+import { buildQrCode } from "../../../../functions/adapters/pdf/qr-code.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
-import { resolveLink } from "../../../../functions/auth/follow-link.ts";
+import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import type { Mail } from "../../../../schemas/mail.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
 describe("requesting a signature", () => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showPendingSignatures } from "../../../../functions/decisions/to-sign/to-sign.ts";
-import { resolveLink } from "../../../../functions/auth/follow-link.ts";
+import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aSignedInRequest } from "../../../support/a-request.ts";

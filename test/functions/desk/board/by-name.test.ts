@@ -3,13 +3,13 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
-import { withRequestCache } from "../../../../functions/platform/once.ts";
-import { localConfig } from "../../../../infra/local/product.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { localConfig } from "../../../../infra/local/local-config.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { cloneRecords } from "../../../support/many-records.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;

@@ -6,7 +6,7 @@ import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry } from "../../../support/invented.ts";
+import { sampleRegistry } from "../../../support/sample-registry.ts";
 
 const shipped = RegistryFile.parse(
   JSON.parse(

@@ -2,13 +2,13 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
 import { dynamoMailRecords } from "../../../../functions/adapters/dynamodb/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { refreshQueuedEmail } from "../../../../functions/desk/sweep/still-wanted.ts";
+import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
 import { answerForOffice } from "../../../../functions/nominations/ask/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
 import { askOrAnswer } from "../../../../functions/nominations/ask/ask-or-answer.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { localConfig } from "../../../../infra/local/product.ts";
+import { localConfig } from "../../../../infra/local/local-config.ts";
 import {
   aReviewRequest,
   aSignedInRequest,
@@ -16,7 +16,7 @@ import {
 } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;

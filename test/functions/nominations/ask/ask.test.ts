@@ -12,7 +12,7 @@ import {
 } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;

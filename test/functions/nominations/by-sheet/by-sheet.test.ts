@@ -6,10 +6,10 @@ import { listNominations } from "../../../../functions/nominations/list/list-nom
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
-import { aPerson, peopleListDriver } from "./a-people-sheet.ts";
+import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
 
 let deps: StoredFixture;
 let lists: ReturnType<typeof peopleListDriver>;

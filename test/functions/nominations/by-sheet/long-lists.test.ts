@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { withRequestCache } from "../../../../functions/platform/once.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
-import { aPerson, peopleListDriver } from "./a-people-sheet.ts";
+import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
 
 const meter = inProcessReadMeter();
 let deps: StoredFixture;

@@ -4,14 +4,14 @@ import { parse } from "node-html-parser";
 import { beforeAll, expect, it } from "vitest";
 import { peopleSheetText } from "../../../../functions/nominations/by-sheet/by-sheet.messages.ts";
 import { peopleColumns } from "../../../../functions/nominations/by-sheet/people-sheet.rules.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
 import {
   aPerson,
   peopleListDriver,
   type PersonRow,
   buildPeopleWorkbook,
-} from "./a-people-sheet.ts";
+} from "./people-list-fixture.ts";
 
 /** Set `SHEETS=10000` for a longer manual run. */
 const numRuns = Number(process.env["SHEETS"] ?? 300);

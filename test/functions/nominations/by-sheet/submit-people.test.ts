@@ -5,11 +5,11 @@ import { checkFile } from "../../../../functions/nominations/uploads/check-file.
 import type { Slot } from "../../../../schemas/catalogue/slots.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
-import { aPerson, peopleListDriver } from "./a-people-sheet.ts";
+import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
 
 let deps: StoredFixture;
 let lists: ReturnType<typeof peopleListDriver>;

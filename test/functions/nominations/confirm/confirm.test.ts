@@ -5,13 +5,13 @@ import { describeNomination } from "../../../../functions/nominations/describe/d
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
-import { FactName } from "../../../../schemas/writing.ts";
+import { FactName } from "../../../../schemas/assisted-writing.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { anAcceptedFile, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { freezeAsDesk } from "../../../support/freezing.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 
 const hostile = `<script>alert(1)</script>"'=HYPERLINK("x")`;

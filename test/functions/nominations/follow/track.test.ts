@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { buildProgressTrack } from "../../../../functions/nominations/follow/standing.rules.ts";
-import { groupNominations } from "../../../../functions/nominations/list/work-order.rules.ts";
+import { buildProgressTrack } from "../../../../functions/nominations/follow/status.rules.ts";
+import { groupNominations } from "../../../../functions/nominations/list/nomination-groups.rules.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 

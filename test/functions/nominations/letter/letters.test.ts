@@ -4,7 +4,7 @@ import type { Viewer } from "../../../../functions/platform/pure/page-context.ts
 import { printReturnNotice } from "../../../../functions/nominations/letter/print-return-notice.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 
 const nominationPath = `/nominations/${id}`;

@@ -15,7 +15,7 @@ import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 import { filesInMemory, officerFixture } from "../../../support/officer-fixture.ts";
-import { makePng } from "../../adapters/inspection/make-pictures.ts";
+import { makePng } from "../../adapters/inspection/make-images.ts";
 
 type Upload = {
   readonly slot?: string;

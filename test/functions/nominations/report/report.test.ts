@@ -6,17 +6,17 @@ import { showNomination } from "../../../../functions/nominations/follow/show-no
 import { collectFiles } from "../../../../functions/nominations/papers/collect-files.ts";
 import { askHead } from "../../../../functions/nominations/report/ask-head.ts";
 import { confirmReport } from "../../../../functions/nominations/report/confirm-report.ts";
-import { validateUnitHead } from "../../../../functions/nominations/report/read-head.rules.ts";
+import { validateUnitHead } from "../../../../functions/nominations/report/unit-head.rules.ts";
 import type { Organisation } from "../../../../schemas/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { filesInMemory } from "../../../support/officer-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { scoreSelf } from "../../../../functions/nominations/scores/score-self.ts";
-import { sampleCriteria, seedScale } from "../scores/a-scale.ts";
+import { sampleCriteria, seedScale } from "../scores/scale-fixture.ts";
 
 const id = anId("n", 1);
 const nominationPath = `/nominations/${id}`;

@@ -3,7 +3,7 @@ import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerLinkedReview } from "../../../../functions/nominations/review/answer-linked-review.ts";
 import { redirectReviewedFile } from "../../../../functions/nominations/review/redirect-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
-import { sendDigestNow } from "../../../../functions/nominations/tell-today.ts";
+import { sendDigestNow } from "../../../../functions/nominations/daily-digest.ts";
 import { showPendingReviews } from "../../../../functions/nominations/waiting/show-waiting.ts";
 import { buildReviewPath } from "../../../../functions/nominations/waiting/waiting.rules.ts";
 import { linkTokenPlaceholder } from "../../../../schemas/mail.ts";

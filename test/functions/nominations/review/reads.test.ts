@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { withRequestCache } from "../../../../functions/platform/once.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { reviewPeopleList } from "../../../../functions/nominations/review/review-list.ts";
@@ -8,8 +8,8 @@ import { showPendingReviews } from "../../../../functions/nominations/waiting/sh
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
-import { expectChain } from "../../../support/reads-at-any-size.ts";
-import { peopleListDriver } from "../by-sheet/a-people-sheet.ts";
+import { expectChain } from "../../../support/read-budget.ts";
+import { peopleListDriver } from "../by-sheet/people-list-fixture.ts";
 
 const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof deskFixture>>;

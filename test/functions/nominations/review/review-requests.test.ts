@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { withRequestCache } from "../../../../functions/platform/once.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";

@@ -3,15 +3,15 @@ import { reviewDossier } from "../../../../functions/nominations/review/review-d
 import { checkScores } from "../../../../functions/nominations/scores/check-scores.ts";
 import { openScoredFile } from "../../../../functions/nominations/scores/open-scored-file.ts";
 import { pickCrossChecker } from "../../../../functions/nominations/scores/scores.rules.ts";
-import { refreshQueuedEmail } from "../../../../functions/desk/sweep/still-wanted.ts";
-import { buildScoreCheckMails } from "../../../../functions/nominations/stages/ask-to-check.ts";
+import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
+import { buildScoreCheckMails } from "../../../../functions/nominations/stages/score-check-mails.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleCriteria } from "./a-scale.ts";
+import { sampleCriteria } from "./scale-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeAll(async () => {

@@ -4,9 +4,9 @@ import { hashDossier } from "../../../../functions/nominations/submit/submission
 import { submitDossier } from "../../../../functions/nominations/submit-dossier.ts";
 import { anAcceptedFile, aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
-import { seedScale } from "./a-scale.ts";
+import { seedScale } from "./scale-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeAll(async () => {

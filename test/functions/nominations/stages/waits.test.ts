@@ -8,7 +8,7 @@ import type { StageOutcome } from "../../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 
 let fixture: Awaited<ReturnType<typeof deskFixture>>;
 let lastNumber = 100;

@@ -4,7 +4,7 @@ import { submitNomination } from "../../../../functions/nominations/submit/submi
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
 

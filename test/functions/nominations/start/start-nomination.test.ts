@@ -3,10 +3,10 @@ import { startNomination } from "../../../../functions/nominations/start/start-n
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { officerRoutes } from "../../../support/officer-routes.ts";
 import { parsePage } from "../../../support/page-reader.ts";
-import { seedScale } from "../scores/a-scale.ts";
+import { seedScale } from "../scores/scale-fixture.ts";
 
 const startForm = {
   id: anId("n", 7),

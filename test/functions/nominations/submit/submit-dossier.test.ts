@@ -6,7 +6,7 @@ import { submitDossier } from "../../../../functions/nominations/submit-dossier.
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
 
 const id = anId("n", 1);

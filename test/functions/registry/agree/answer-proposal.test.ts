@@ -6,13 +6,13 @@ import { Unavailable } from "../../../../functions/platform/pure/errors.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import { localConfig } from "../../../../infra/local/product.ts";
+import { localConfig } from "../../../../infra/local/local-config.ts";
 import { type Mail, MailRecord } from "../../../../schemas/mail.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
-import { seatChangeDriver } from "../a-registry.ts";
+import { seatChangeDriver } from "../seat-change-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 let seats: ReturnType<typeof seatChangeDriver>;

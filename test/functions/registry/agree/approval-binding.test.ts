@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { answerProposal } from "../../../../functions/registry/agree/answer-proposal.ts";
 import { saveCorrection } from "../../../../functions/registry/correct-record.ts";
-import { handOverSeat } from "../../../../functions/registry/pass-seat.ts";
+import { handOverSeat } from "../../../../functions/registry/hand-over-seat.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { actorFromSeat } from "../../../../functions/platform/pure/permissions.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
 import { registryFormDriver } from "../registry-forms.ts";
 

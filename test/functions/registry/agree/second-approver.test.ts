@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
 import { registryFormDriver } from "../registry-forms.ts";
 

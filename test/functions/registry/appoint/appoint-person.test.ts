@@ -8,9 +8,9 @@ import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
-import { seatChangeDriver } from "../a-registry.ts";
+import { seatChangeDriver } from "../seat-change-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeEach(async () => {

@@ -8,7 +8,7 @@ import { showSeatLog } from "../../../../functions/registry/log/show-seat-log.ts
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { aReviewRequest, aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {

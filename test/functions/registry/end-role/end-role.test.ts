@@ -7,9 +7,9 @@ import { seatsInLog } from "../../../../schemas/rules/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../../schemas/registry.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
-import { seatChangeDriver } from "../a-registry.ts";
+import { seatChangeDriver } from "../seat-change-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 let seats: ReturnType<typeof seatChangeDriver>;

@@ -7,8 +7,8 @@ import { nationalAllianceId } from "../../../../schemas/catalogue/national-allia
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/invented.ts";
-import { seatChangeDriver } from "../a-registry.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+import { seatChangeDriver } from "../seat-change-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 

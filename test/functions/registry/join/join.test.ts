@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
-import { createDraftNomination } from "../../../../functions/nominations/start/begin-nomination.ts";
+import { createDraftNomination } from "../../../../functions/nominations/start/create-draft.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/submit-dossier.ts";
-import { answerJoinRequestAsManager } from "../../../../functions/registry/admit/answer-as-keeper.ts";
+import { answerJoinRequestAsManager } from "../../../../functions/registry/admit/answer-as-manager.ts";
 import { answerJoinRequestByLink } from "../../../../functions/registry/admit/answer-by-link.ts";
-import { requestToJoin } from "../../../../functions/registry/join/ask-to-join.ts";
-import { verifyJoinCode } from "../../../../functions/registry/join/prove-address.ts";
+import { requestToJoin } from "../../../../functions/registry/join/request-to-join.ts";
+import { verifyJoinCode } from "../../../../functions/registry/join/verify-join-code.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
-import { requestSignInCode } from "../../../../functions/auth/sign-in/ask-for-code.ts";
+import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aPageRequest, aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {

@@ -3,7 +3,7 @@ import { loadRegistry } from "../../../../functions/registry/load/load-registry.
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
-import { sampleRegistry } from "../../../support/invented.ts";
+import { sampleRegistry } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;

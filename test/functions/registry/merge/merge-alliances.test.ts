@@ -7,8 +7,8 @@ import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../../support/invented.ts";
-import { seatChangeDriver } from "../a-registry.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { seatChangeDriver } from "../seat-change-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 let seats: ReturnType<typeof seatChangeDriver>;

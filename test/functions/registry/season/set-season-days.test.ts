@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { setSeasonDays } from "../../../../functions/registry/season/set-season-days.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 

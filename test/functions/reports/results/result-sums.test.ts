@@ -4,8 +4,8 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { recordAnswerAndResume } from "../../../../functions/nominations/answer-stage.ts";
 import { grantSumKey } from "../../../../schemas/rules/result-sums.rules.ts";
 import { loadResultsReport } from "../../../../functions/reports/results/show-results.ts";
-import { formatResultsProse } from "../../../../functions/reports/results/written-out.rules.ts";
-import { localConfig } from "../../../../infra/local/product.ts";
+import { formatResultsProse } from "../../../../functions/reports/results/results-prose.rules.ts";
+import { localConfig } from "../../../../infra/local/local-config.ts";
 import type { StageOutcome } from "../../../../schemas/nomination.ts";
 import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { anId } from "../../../support/a-session.ts";

@@ -14,7 +14,7 @@ import {
   nominations,
   readDocxParagraphs,
   fixtureFor2021,
-} from "./granted-in.ts";
+} from "./results-fixture.ts";
 
 let deps: StoredFixture;
 beforeAll(async () => {

@@ -3,7 +3,7 @@ import { planSeason, type PlannedNomination } from "../../../../infra/local/seas
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { isWorkingDay } from "../../../../schemas/values/working-days.ts";
 import type { StageHistory } from "../../../../functions/reports/season/forecast.rules.ts";
-import { publishedAwardCounts } from "../../../../schemas/catalogue/granted-figures.ts";
+import { publishedAwardCounts } from "../../../../schemas/catalogue/published-award-counts.ts";
 import { getStageRule, type StageName } from "../../../../schemas/catalogue/stages.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { WaitingCount } from "../../../../schemas/stage.ts";

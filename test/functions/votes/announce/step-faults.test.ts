@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { reconcileNomination } from "../../../../functions/desk/heal-nomination.ts";
+import { reconcileNomination } from "../../../../functions/desk/reconcile-nomination.ts";
 import { announceResult } from "../../../../functions/votes/announce/announce-result.ts";
 import { tallySession } from "../../../../functions/votes/count/tally-session.ts";
 import { inviteVoters } from "../../../../functions/votes/open/invite-voters.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { withEveryFault } from "../../../support/faulty.ts";
+import { withEveryFault } from "../../../support/fault-injection.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;

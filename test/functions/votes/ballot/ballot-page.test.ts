@@ -1,9 +1,9 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
-import { createCsrfToken } from "../../../../functions/platform/visitor.ts";
+import { createCsrfToken } from "../../../../functions/platform/authentication.ts";
 import { buildBallotPaper } from "../../../../functions/votes/ballot/ballot.rules.ts";
-import { stableId } from "../../../../infra/local/demo/visitor.ts";
+import { stableId } from "../../../../infra/local/demo/browser.ts";
 import { sampleCooperative, loadGroupsOf2021 } from "../../../../infra/local/season/clusters.ts";
 import { anId, aCandidate, aSession, aVoter } from "../../../support/a-session.ts";
 

@@ -5,7 +5,7 @@ import { showCandidateDossier } from "../../../../functions/votes/ballot/read-ca
 import type { AcceptedFile } from "../../../../schemas/dossier.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { voteFixture } from "../vote-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import { deriveEntryCode } from "../../../../functions/adapters/crypto/seal-ballot.ts";
+import { deriveEntryCode } from "../../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { FairnessReportPage } from "../../../../functions/reports/fairness/report-fairness.page.tsx";

@@ -7,7 +7,7 @@ import { buildMinutesRound } from "../../../../functions/votes/minutes/minutes-r
 import type { EncryptedBallot } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Session } from "../../../../schemas/session.ts";
 import { createVotedSession } from "../../../bench/voted-session.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { anId } from "../../../support/a-session.ts";
 import { startEmbeddedStores } from "../../../support/embedded-stores.ts";
 import { realStores } from "../../../support/stored-fixture.ts";

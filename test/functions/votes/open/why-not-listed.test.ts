@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   findIneligibilityReason,
   type EligibilityFacts,
-} from "../../../../functions/votes/open/why-not-listed.rules.ts";
+} from "../../../../functions/votes/open/eligibility.rules.ts";
 import { sessionRule } from "../../../../functions/votes/applicable-rule.rules.ts";
 import { aCandidate, aVoter } from "../../../support/a-session.ts";
 

@@ -5,9 +5,9 @@ import { recordReading } from "../../../../functions/votes/opinion/record-readin
 import type { BallotAnswer } from "../../../../schemas/session.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/invented.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
-import { createOpinionFixture } from "./paper-desk.ts";
+import { createOpinionFixture } from "./opinion-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 let opinions: ReturnType<typeof createOpinionFixture>;

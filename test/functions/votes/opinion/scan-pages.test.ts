@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { anId } from "../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
-import { createOpinionFixture } from "./paper-desk.ts";
+import { createOpinionFixture } from "./opinion-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 let opinions: ReturnType<typeof createOpinionFixture>;

@@ -3,7 +3,7 @@ import { checkReceipt } from "../../../../functions/votes/receipts/check-receipt
 import type { Session } from "../../../../schemas/session.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { stubDeps } from "../../../support/a-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
 const id = (number: number) => anId("n", number);

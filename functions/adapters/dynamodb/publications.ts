@@ -1,0 +1,61 @@
+import { type Nomination, PublishedNomination } from "../../../schemas/nomination.ts";
+import { Objection } from "../../../schemas/objection.ts";
+import type { NominationStore } from "../../ports/nominations.ts";
+import { listDeskAlerts } from "./desk/desk-alerts.ts";
+import { keys, indexPartitions } from "./keys.ts";
+import type { TableWrite } from "./table-writes.ts";
+import type { WorkTable } from "./work-table.ts";
+
+const pageSize = 50;
+
+/** Creates the nomination store's methods for published nominees and public objections to them. */
+export const createPublicationMethods = (
+  table: WorkTable,
+): Pick<NominationStore, "listObjections" | "listOpenObjections" | "listPublished"> => ({
+  listObjections: (id) =>
+    table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
+  listOpenObjections: async () =>
+    (await listDeskAlerts(table, Objection, "OBJECTION#")).toReversed().slice(0, pageSize),
+  listPublished: (at, cursor) =>
+    table.query(PublishedNomination, {
+      partition: keys.published("", "").PK,
+      prefix: at,
+      throughPrefix: "9",
+      limit: pageSize,
+      cursor,
+    }),
+});
+
+/**
+ * Builds the write for a nomination's public listing, if that changed during the publication
+ * period.
+ */
+export const buildPublicationWrites = (
+  before: Nomination | undefined,
+  after: Nomination,
+): TableWrite[] => {
+  if (!after.published || after.published.until < after.updatedAt) return [];
+  const entry = PublishedNomination.parse(after);
+  if (
+    before?.published &&
+    JSON.stringify(entry) === JSON.stringify(PublishedNomination.parse(before))
+  )
+    return [];
+  const { until } = entry.published;
+  const ttl = Math.ceil(Date.parse(until) / 1000);
+  return [{ put: { ...keys.published(until, after.id), ttl, ...entry } }];
+};
+
+/** Builds the write for an objection. It is indexed for the desk until it is answered. */
+export const buildObjectionWrite = (objection: Objection): TableWrite => ({
+  put: {
+    ...keys.objection(objection.nominationId, objection.number),
+    ...objection,
+    ...(objection.answeredAt === undefined && {
+      holderPK: indexPartitions.holderOfDeskAlerts(),
+      // Sorts after every email timestamp, so that undelivered emails cannot push an objection out
+      // of the list.
+      holderSK: `OBJECTION#${objection.at}#${objection.nominationId}`,
+    }),
+  },
+});

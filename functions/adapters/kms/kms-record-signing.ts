@@ -1,0 +1,54 @@
+import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
+import { createHash, createPublicKey, verify } from "node:crypto";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { Unavailable } from "../../platform/pure/errors.ts";
+import { callAws } from "../aws-errors.ts";
+
+/** Signs an object's canonical JSON and returns the signature in base64. */
+export type RecordSigner = (record: object) => Promise<string>;
+
+/** Creates a record signer that uses an ECDSA P-256 key in KMS. */
+export const kmsRecordSigner = (KeyId: string): RecordSigner => {
+  const client = new KMSClient({});
+  return async (record) => {
+    const { Signature } = await callAws(
+      client.send(
+        new SignCommand({
+          KeyId,
+          Message: hashRecord(record),
+          MessageType: "RAW",
+          SigningAlgorithm: "ECDSA_SHA_256",
+        }),
+      ),
+    );
+    if (!Signature) throw new Unavailable("KMS returned no signature");
+    return Buffer.from(Signature).toString("base64");
+  };
+};
+
+/** Returns whether a signature is valid for an object. */
+export type RecordVerifier = (record: object, signature: string) => boolean;
+
+/**
+ * Creates a loader for the verifier of a KMS signing key. The public key is fetched once and
+ * cached; signatures are verified locally.
+ */
+export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVerifier>) => {
+  const client = new KMSClient({});
+  const loadVerifier = async (): Promise<RecordVerifier> => {
+    const { PublicKey } = await callAws(client.send(new GetPublicKeyCommand({ KeyId })));
+    if (!PublicKey) throw new Unavailable("KMS returned no public key");
+    const key = createPublicKey({ key: Buffer.from(PublicKey), format: "der", type: "spki" });
+    return (record, signature) =>
+      verify("sha256", hashRecord(record), key, Buffer.from(signature, "base64"));
+  };
+  let cached: Promise<RecordVerifier> | undefined;
+  return () =>
+    (cached ??= loadVerifier().catch((error: unknown) => {
+      cached = undefined;
+      throw error;
+    }));
+};
+
+const hashRecord = (record: object): Uint8Array =>
+  createHash("sha256").update(canonicalJson(record)).digest();

@@ -1,0 +1,62 @@
+import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import { buildQrCode } from "./qr-code.ts";
+import { mm, type HorizontalSpan } from "./measures.ts";
+import { formatPdfNumber, type Pen } from "./pen.ts";
+import { stackBlocks, type LayoutBlock } from "./layout-block.ts";
+import type { StructureTag } from "./tag.ts";
+import { layoutText } from "./text-block.ts";
+
+const qrCodeSize = 21 * mm;
+
+type VerificationData = Pick<DecisionDocument, "verifyUrl" | "audit">;
+
+/**
+ * Lays out the QR code, URL and audit hashes with which a reader verifies the document. Empty if
+ * there is no URL.
+ */
+export const layoutVerificationBlock = (
+  { verifyUrl, audit }: VerificationData,
+  column: HorizontalSpan,
+): LayoutBlock[] => {
+  if (verifyUrl === undefined) return [];
+  const box = { x: column.x + qrCodeSize + 6, width: column.width - qrCodeSize - 6 };
+  const lines = [
+    `Kiểm tra văn bản: ${verifyUrl}`,
+    ...(audit?.tally === undefined ? [] : [`Kiểm phiếu: ${audit.tally}`]),
+    ...(audit?.chain === undefined ? [] : [`Nhật ký: ${audit.chain}`]),
+  ].flatMap((text) => layoutText([{ text, style: "regular", size: 7 }], box, { gap: 2 }));
+  const caption = stackBlocks(lines);
+
+  return [
+    {
+      height: Math.max(qrCodeSize, caption.height),
+      gap: 10,
+      draw: (pen, top) => {
+        const [x, y] = [column.x, pen.toPdfY(top)];
+        const figure: StructureTag = {
+          role: "Figure",
+          alt: `Mã QR dẫn đến ${verifyUrl}`,
+          box: [x, y - qrCodeSize, x + qrCodeSize, y],
+        };
+        pen.withTag(figure, () => {
+          pen.drawShared(`code ${verifyUrl}`, top, (sharedPen) => {
+            drawQrCode(sharedPen, verifyUrl, x, 0);
+          });
+        });
+        caption.draw(pen, top);
+      },
+    },
+  ];
+};
+
+/** Draws the QR code with its top left corner at the given point, in PDF coordinates. */
+const drawQrCode = (pen: Pen, url: string, x: number, y: number) => {
+  const code = buildQrCode(url);
+  const bars = code.bars.map(({ column, row, length }) => `${column} ${row} ${length} 1 re`);
+  // Use unit squares with rows running downwards, so that rounding leaves no gaps between
+  // neighbours.
+  const square = formatPdfNumber(qrCodeSize / code.size, 4);
+  pen.raw(
+    `${square} 0 0 -${square} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 0 g ${bars.join(" ")} f`,
+  );
+};

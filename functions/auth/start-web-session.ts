@@ -1,0 +1,32 @@
+import type { Person } from "../../schemas/registry.ts";
+import type { PageRequest } from "../platform/page.ts";
+import { readBrowserId } from "../platform/browser-cookie.ts";
+import { seeOther, type Reply } from "../platform/reply.ts";
+import type { Deps } from "../ports/deps.ts";
+
+const sessionSeconds = 12 * 3600;
+
+/** Placeholder browser id that records that an address has signed in from any browser. */
+const anyBrowser = "any";
+
+/** Returns whether the person's email address has been used to sign in within the past year. */
+export const hasSignedIn = (
+  { webSessions }: Pick<Deps, "webSessions">,
+  { email }: Pick<Person, "email">,
+): Promise<boolean> => webSessions.isKnownBrowser(anyBrowser, email);
+
+/**
+ * Starts a web session for an authenticated person and redirects to `returnTo` with the session
+ * cookie.
+ */
+export const startWebSession =
+  ({ webSessions }: Pick<Deps, "webSessions">) =>
+  async ({ cookies }: PageRequest, person: Person, returnTo: string): Promise<Reply> => {
+    // End any existing session: a browser is signed in as one person at a time.
+    if (cookies["session"]) await webSessions.end(cookies["session"]);
+    for (const browser of [anyBrowser, readBrowserId(cookies)]) {
+      if (browser !== undefined) await webSessions.rememberBrowser(browser, person.email);
+    }
+    const sessionToken = await webSessions.start(person);
+    return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge: sessionSeconds }]);
+  };

@@ -1,0 +1,72 @@
+import { Button } from "../platform/components/button.tsx";
+import { ErrorSummary, TextField } from "../platform/components/field.tsx";
+import { Layout, PageHead } from "../platform/components/layout.tsx";
+import type { PageContext } from "../platform/pure/page-context.ts";
+import { verifyEmailMessages } from "./verify-email.messages.ts";
+
+type Props = {
+  readonly pageContext: PageContext;
+  /** Path of the original form, and the path that the code is posted to. */
+  readonly paths: { readonly form: string; readonly code: string };
+  /** The original form's input; empty if the user arrived by the emailed link. */
+  readonly formInput: Readonly<Record<string, string>> & { readonly email: string };
+  readonly code?: string;
+  readonly refused?: "code" | "codesTooOften";
+};
+
+/** Renders the form for an email verification code, carrying the original form's input along. */
+export const VerifyEmailPage = ({ pageContext, paths, formInput, code = "", refused }: Props) => {
+  const { language } = pageContext;
+  const messages = verifyEmailMessages[language];
+  const errors = refused ? [{ field: "code", message: messages.errors[refused] }] : [];
+  const lead = formInput.email === "" ? messages.linkLead : messages.codeLead(formInput.email);
+  return (
+    <Layout pageContext={pageContext} title={messages.codeTitle}>
+      <ErrorSummary language={language} errors={errors} />
+      <PageHead title={messages.codeTitle} lead={lead} />
+      <form method="post" action={paths.code}>
+        <PreservedInput formInput={formInput} />
+        <TextField
+          language={language}
+          errors={errors}
+          name="code"
+          label={messages.code}
+          hint={messages.codeHint}
+          value={code}
+          inputmode="numeric"
+          autocomplete="one-time-code"
+          width="medium"
+        />
+        <Button>{messages.send}</Button>
+      </form>
+      <section aria-labelledby="no-mail">
+        <h2 id="no-mail">{messages.missingTitle}</h2>
+        {formInput.email === "" ? (
+          <p>
+            <a href={paths.form}>{messages.startAgain}</a>
+          </p>
+        ) : (
+          <form method="post" action={paths.form}>
+            <p>{messages.missing}</p>
+            <PreservedInput formInput={formInput} />
+            <div class="acts">
+              <Button kind="secondary">{messages.another}</Button>
+              <Button kind="secondary" name="change" value="yes">
+                {messages.change}
+              </Button>
+            </div>
+          </form>
+        )}
+      </section>
+    </Layout>
+  );
+};
+
+/** Hidden fields that preserve the original form's input. */
+const PreservedInput = ({ formInput }: Pick<Props, "formInput">) => (
+  <>
+    {Object.entries(formInput).map(([name, value]) => (
+      <input type="hidden" name={name} value={value} />
+    ))}
+  </>
+);

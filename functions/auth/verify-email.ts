@@ -1,0 +1,66 @@
+import type { Mail } from "../../schemas/mail.ts";
+import type { Instant } from "../../schemas/primitives.ts";
+import type { OneTimeCredential } from "../../schemas/web-session.ts";
+import { buildBrowserCookie, readBrowserId } from "../platform/browser-cookie.ts";
+import type { PageRequest } from "../platform/page.ts";
+import type { SetCookie } from "../platform/reply.ts";
+import type { Deps } from "../ports/deps.ts";
+import { sendOneTimeCode, type OneTimeCodeDeps, canRequestCode } from "./one-time-code.ts";
+import { codeRateLimits, parseCode } from "./sign-in/sign-in.rules.ts";
+
+/**
+ * What an address is verified for. A code is valid only for its own purpose and does not work as a
+ * sign-in code.
+ */
+type VerificationPurpose = "join" | "object";
+
+/** Longer than a sign-in code's lifetime, because the user has a filled-in form to lose. */
+const verificationCodeTtlSeconds = 3600;
+
+type SendCodeResult =
+  | { readonly outcome: "sent"; readonly cookies: readonly SetCookie[] }
+  | { readonly outcome: "notSent" | "tooOften" };
+
+/**
+ * Emails a verification code to an address entered by an unauthenticated user, subject to rate
+ * limits. Entering the code redeems `grant`.
+ */
+export const sendVerificationCode =
+  (deps: OneTimeCodeDeps) =>
+  async (
+    purpose: VerificationPurpose,
+    { cookies, network }: Pick<PageRequest, "cookies" | "network">,
+    grant: Omit<OneTimeCredential, "email" | "expires"> & { readonly email: string },
+    mail: (id: string, expires: Instant) => Mail,
+  ): Promise<SendCodeResult> => {
+    const browser = readBrowserId(cookies) ?? deps.random.token();
+    const codeRequest = { browser, email: grant.email, network };
+    if (!(await canRequestCode(deps, codeRequest))) return { outcome: "tooOften" };
+    const code = { grant, ttlSeconds: verificationCodeTtlSeconds, mail };
+    const sent = await sendOneTimeCode(deps)(`${purpose} ${browser}`, code);
+    return sent
+      ? { outcome: "sent", cookies: [buildBrowserCookie(browser)] }
+      : { outcome: "notSent" };
+  };
+
+/**
+ * Redeems a posted verification code, once. Returns its grant, `code` if it is invalid, or
+ * `codesTooOften` if the rate limit is exceeded.
+ */
+export const redeemVerificationCode =
+  ({ webSessions }: Pick<Deps, "webSessions">) =>
+  async (
+    purpose: VerificationPurpose,
+    { form, cookies }: Pick<PageRequest, "cookies" | "form">,
+  ): Promise<(OneTimeCredential & { readonly email: string }) | "code" | "codesTooOften"> => {
+    const browser = readBrowserId(cookies);
+    const parsed = parseCode(form.get("code") ?? "", browser);
+    if ("refused" in parsed || !parsed.guessable) return "code";
+    const isWithinLimit = await webSessions.tryConsumeRateLimit(
+      `codes typed by ${browser ?? ""}`,
+      codeRateLimits.code,
+    );
+    if (!isWithinLimit) return "codesTooOften";
+    const grant = await webSessions.consumePendingSignIn(`${purpose} ${parsed.secret}`);
+    return grant?.email === undefined ? "code" : { ...grant, email: grant.email };
+  };

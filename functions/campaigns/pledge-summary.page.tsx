@@ -1,0 +1,55 @@
+import type { Language } from "../../schemas/primitives.ts";
+import type { Pledge } from "../../schemas/pledge.ts";
+import type { ScoreLine } from "../../schemas/scores.ts";
+import { DataTable } from "../platform/components/data-table.tsx";
+import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { formatFigure } from "../platform/pure/number-input.ts";
+import { pledgeMessages } from "./pledge.messages.ts";
+import { matchTargetsToResults } from "./targets.rules.ts";
+
+type Props = {
+  readonly language: Language;
+  readonly pledge: Pledge;
+  /** The unit's self-assessment, which reports what it achieved. */
+  readonly lines?: readonly Pick<ScoreLine, "criterion" | "self">[] | undefined;
+};
+
+/**
+ * Renders the targets that a unit pledged at the start of the year next to the results it reports.
+ */
+export const PledgeSummary = ({ language, pledge, lines = [] }: Props) => {
+  const messages = pledgeMessages[language];
+  const { signed, late } = pledge;
+  const targets = matchTargetsToResults(pledge.targets, lines);
+  const hasResults = targets.some(({ reached }) => reached !== undefined);
+  return (
+    <>
+      <DataTable
+        caption={messages.target}
+        captionHidden
+        columns={[
+          { key: "target", title: messages.target },
+          { key: "pledged", title: messages.pledged, numeric: true },
+          ...(hasResults
+            ? [
+                { key: "reached" as const, title: messages.reached, numeric: true },
+                { key: "share" as const, title: messages.share, numeric: true },
+              ]
+            : []),
+        ]}
+        rows={targets.map(({ name, unit, figure, reached = "–", percent }) => ({
+          target: unit === "" ? name : `${name} (${unit})`,
+          pledged: formatFigure(figure, language),
+          reached,
+          share: percent === undefined ? "–" : messages.percent(percent),
+        }))}
+      />
+      {signed && (
+        <p class="hint">
+          {messages.signed(signed.name, signed.position, formatShortDate(toLocalDate(signed.at)))}
+        </p>
+      )}
+      {late && <p>{messages.late(late.reason, late.by)}</p>}
+    </>
+  );
+};

@@ -1,0 +1,146 @@
+import { getAward } from "../../schemas/catalogue/awards.ts";
+import { signingBodies } from "../../schemas/catalogue/signing-capacities.ts";
+import type { Decision, IssuedDocument } from "../../schemas/decision.ts";
+import type {
+  Article,
+  DecisionDocument,
+  PrintedAwardee,
+  DocumentMode,
+} from "../../schemas/papers/document.ts";
+import type { LocalDate } from "../../schemas/primitives.ts";
+import type { Organisation, SeasonKind } from "../../schemas/registry.ts";
+import {
+  formatAwardeeCount,
+  formatGrantPhrase,
+  formatAwardeeKinds,
+  formatMerits,
+  formatGrantSubject,
+} from "../nominations/letter/grant.rules.ts";
+import { decisionLegalBases, type CouncilResult } from "../nominations/letter/bases.rules.ts";
+import { decisionCode, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
+import { buildAmendmentText } from "./amending-paper.rules.ts";
+import { formatAwardeeLines } from "./awardee-lines.rules.ts";
+import { buildSignedRecord } from "./signed-record.rules.ts";
+import { signatureBlock, type Signer } from "./signer.rules.ts";
+
+/** The data from which a decision document is built. */
+export type DecisionFacts = {
+  readonly decision: Decision;
+  readonly season: { readonly kind: SeasonKind };
+  /** The awardees' organisations, which supply their locations. */
+  readonly organisations: readonly Organisation[];
+  readonly council: CouncilResult | undefined;
+  /** The signer, or the intended signer of a draft. */
+  readonly signer: Signer;
+  /** The day that determines which regulations are cited: the signing day, or today for a draft. */
+  readonly day: LocalDate;
+  readonly mode: DocumentMode;
+  readonly publicUrl: string;
+};
+
+/** Longer lists of awardees go into an appendix. */
+const maxInlineAwardees = 6;
+
+/**
+ * Builds the content of a decision document. A draft has no number, date or verification data. An
+ * amending decision has its own subject, legal bases, articles and appendix, and shares the rest.
+ */
+export const buildDecisionDocument = (facts: DecisionFacts): IssuedDocument => {
+  const { decision, season, day, mode } = facts;
+  const { amends } = decision;
+  const printed = amends?.lines ?? formatAwardeeLines(decision.awardees, facts.organisations);
+  const record = mode === "draft" ? undefined : buildSignedRecord(decision, printed);
+  const { appendix, ...text } = buildGrantingDocument(facts);
+  const base = { ...text, ...(record && { record }) };
+  if (!amends) return { ...base, ...(appendix && { appendix }) };
+  const { decidedBy } = signingBodies[getAward(decision.award).signedFor];
+  const context = {
+    season: season.kind,
+    bases: decisionLegalBases(day, undefined),
+    decidedBy,
+    maxInlineAwardees,
+    nameColumn: nameColumnHeading(decision),
+  };
+  return { ...base, ...buildAmendmentText(decision, amends, context) };
+};
+
+const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
+  const { decision, season, council, signer, day, mode, publicUrl } = facts;
+  const { authority, decidedBy } = signingBodies[getAward(decision.award).signedFor];
+  const { number, date, tallyDigest, chainHead } = decision;
+  const rows = formatAwardeeLines(decision.awardees, facts.organisations);
+  const grant = formatGrantPhrase(decision, season.kind);
+
+  return {
+    mode,
+    issuer: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
+    code: decisionCode,
+    place: "Hà Nội",
+    ...(mode !== "draft" && number !== undefined && date !== undefined
+      ? {
+          number,
+          date,
+          verifyUrl: `${publicUrl}${verifyPath(number, yearOf(date))}`,
+          audit: {
+            ...(tallyDigest !== undefined && { tally: tallyDigest }),
+            ...(chainHead !== undefined && { chain: chainHead }),
+          },
+        }
+      : { number: null, date: null }),
+    subject: formatGrantSubject(decision, season.kind),
+    authority,
+    bases: decisionLegalBases(day, council),
+    articles: [
+      buildFirstArticle(facts, grant, rows),
+      {
+        paragraphs: [
+          "Quyết định này có hiệu lực kể từ ngày ký. Tiền thưởng kèm theo được trích từ Quỹ Thi đua, khen thưởng của Liên minh Hợp tác xã Việt Nam.",
+        ],
+      },
+      {
+        paragraphs: [
+          `Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và các ${formatAwardeeKinds(decision.awardees)} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
+        ],
+      },
+    ],
+    recipients: ["Như Điều 3", "Thường trực Liên minh HTXVN", "Lưu: VT, TCCB"],
+    signature: signatureBlock(decision.award, signer),
+    ...(rows.length > maxInlineAwardees && {
+      appendix: {
+        title: `Danh sách ${formatAwardeeKinds(decision.awardees)} được ${grant}`,
+        decidedBy,
+        columns: { name: nameColumnHeading(decision) },
+        rows,
+      },
+    }),
+  };
+};
+
+const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
+
+/**
+ * Builds Article 1. A single awardee is named in the sentence; several are counted and then listed.
+ */
+const buildFirstArticle = (
+  { decision, season }: DecisionFacts,
+  grant: string,
+  rows: readonly PrintedAwardee[],
+): Article => {
+  const meritText = formatMerits(decision, season.kind);
+  const [only] = rows;
+  if (only && rows.length === 1) {
+    const { name, kind, place } = only;
+    const awardeeText = [name, kind, place].filter((part) => part !== undefined).join(", ");
+    return { paragraphs: [`${upperFirst(grant)} cho ${awardeeText}, ${meritText}.`] };
+  }
+  const act = `${upperFirst(grant)} cho ${formatAwardeeCount(decision.awardees)} ${meritText}`;
+  return rows.length <= maxInlineAwardees
+    ? { paragraphs: [`${act}, gồm:`], awardees: [...rows] }
+    : { paragraphs: [`${act} (có danh sách kèm theo).`] };
+};
+
+const nameColumnHeading = ({ awardees }: Decision): string => {
+  const kinds = new Set(awardees.map(({ nominee }) => nominee.kind));
+  if (kinds.size > 1) return "Tên tập thể, họ và tên cá nhân";
+  return kinds.has("individual") ? "Họ và tên" : "Tên tập thể";
+};

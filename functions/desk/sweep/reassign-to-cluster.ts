@@ -1,0 +1,57 @@
+import type { Cluster, Seat } from "../../../schemas/registry.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { canRemindHolder, seatKey } from "../desk.rules.ts";
+import type { NominationWorkflowState } from "../reconcile-nomination.ts";
+
+/**
+ * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current
+ * leader. This is needed when a nomination predates its year's clusters or the leader changes.
+ * Nominations in a running vote are skipped. The function returns the new holder, or undefined if
+ * nothing changed.
+ */
+export const createClusterReassigner = (
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+  unfinished: readonly SessionSummary[],
+) => {
+  const clustersBySeason = new Map<string, Promise<readonly Cluster[]>>();
+  const cachedClusters = (seasonId: string) => {
+    const clusters = clustersBySeason.get(seasonId) ?? loadSeasonClusters(deps, seasonId);
+    clustersBySeason.set(seasonId, clusters);
+    return clusters;
+  };
+  return async ({ nomination, stage }: NominationWorkflowState): Promise<Seat | undefined> => {
+    if (stage?.stage !== "cluster-vote" || stage.kind !== "vote" || stage.answer) return undefined;
+    if (!canRemindHolder(nomination, unfinished)) return undefined;
+    const next = clusterSeat(await cachedClusters(nomination.seasonId), nomination);
+    if (seatKey(next.holder) === seatKey(stage.holder)) return undefined;
+    const at = deps.clock.now();
+    const due = dueAfterWorkingDays(at, getStageRule(stage.stage).workingDays);
+    const after = { ...nomination, ...next, due, updatedAt: at };
+    const updatedStage = { ...stage, holder: next.holder, due };
+    const facts = {
+      stage: stage.stage,
+      from: stage.holder.organisationId,
+      due,
+      organisation: next.holder.organisationId,
+    };
+    await deps.nominations.save({
+      before: nomination,
+      after,
+      stage: updatedStage,
+      events: [{ kind: "reassigned", at, actor: { kind: "system" }, facts }],
+    });
+    return next.holder;
+  };
+};
+
+const loadSeasonClusters = async (
+  { registry }: Pick<Deps, "registry">,
+  seasonId: string,
+): Promise<readonly Cluster[]> => {
+  const season = await registry.findSeason(seasonId);
+  return season ? registry.listClusters(season.year) : [];
+};

@@ -1,0 +1,109 @@
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import type { Session } from "../../../schemas/session.ts";
+import { cancelIfNoAwardeesLeft, resumeDecisionWorkflow } from "../../decisions/end-decision.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { sweepSteps, type SweepSteps } from "./sweep-steps.ts";
+
+/**
+ * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
+ * resumes those that missed a cancellation or the chair's decision. A complete vote needs nothing,
+ * since its workflow counts at closing time. Returns the number of sessions recovered.
+ */
+export const reconcileSessions =
+  (deps: Pick<Deps, "clock" | "executions" | "sessions">) =>
+  async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
+    const unfinished = await deps.sessions.listUnfinished();
+    const results = await mapInBatches(unfinished, ({ id }) =>
+      attempt("Reconcile session", () => reconcileSession(deps, id), id),
+    );
+    return results.filter(Boolean).length;
+  };
+
+const reconcileSession = async (
+  { sessions, executions, clock }: Pick<Deps, "clock" | "executions" | "sessions">,
+  id: Id,
+): Promise<boolean> => {
+  const session = await sessions.find(id);
+  // The session may have finished since it was listed.
+  if (!session || session.done) return false;
+  if (session.state === "cancelled" && session.taskToken === undefined) return false;
+  const seconds = secondsBetween(clock.now(), session.closesAt);
+  switch (await executions.getStatus("session", session)) {
+    case "running":
+      return resumeIfSettled({ executions }, session);
+    case "absent":
+      await executions.startSession(session, seconds);
+      return true;
+    case "ended": {
+      const next = await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
+      await executions.startSession(next, seconds);
+      return true;
+    }
+  }
+};
+
+/**
+ * Resumes a workflow that missed a cancellation or the chair's decision. An expired task token is
+ * harmless.
+ */
+const resumeIfSettled = async (
+  { executions }: Pick<Deps, "executions">,
+  { state, taskToken, chairDecision }: Session,
+): Promise<boolean> => {
+  const outcome =
+    state === "cancelled" ? "cancelled" : state === "tied" && chairDecision ? "settled" : undefined;
+  if (taskToken === undefined || outcome === undefined) return false;
+  return (await executions.resume(taskToken, { outcome })) === "resumed";
+};
+
+/**
+ * Reconciles unfinished decisions with their workflows: delivers saved signatures, starts missing
+ * executions, restarts ended ones, and cancels decisions without awardees. Returns the number of
+ * decisions changed.
+ */
+export const reconcileDecisions =
+  (deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
+  async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
+    const open = await deps.decisions.listUnfinished();
+    const reconcile = async (decision: Decision) =>
+      (await cancelIfNoAwardeesLeft(deps)(decision.id)) ||
+      reconcileDecisionWorkflow(deps, decision);
+    const results = await mapInBatches(open, (decision) =>
+      attempt("Reconcile decision", () => reconcile(decision), decision.id),
+    );
+    return results.filter(Boolean).length;
+  };
+
+const reconcileDecisionWorkflow = async (
+  { decisions, executions }: Pick<Deps, "decisions" | "executions">,
+  decision: Decision,
+): Promise<boolean> => {
+  const { state, resumed, runs = 1 } = decision;
+  const seconds = workingDaysToTimeoutSeconds(getStageRule("decision").workingDays);
+  const executionStatus = await executions.getStatus("decision", decision);
+  if (executionStatus === "absent") {
+    await executions.startDecision(decision, seconds);
+    return true;
+  }
+  if (executionStatus === "running") {
+    if (state !== "approved" || resumed) return false;
+    await resumeDecisionWorkflow({ executions })(decision);
+    return true;
+  }
+  try {
+    // Save the run count first: if the start fails, the next sweep finds the execution absent and
+    // starts it.
+    const next = await decisions.save({ ...decision, runs: runs + 1 });
+    await executions.startDecision(next, seconds);
+  } catch (error) {
+    if (error instanceof StaleWrite) return false; // The decision has changed since the list was read.
+    throw error;
+  }
+  return true;
+};

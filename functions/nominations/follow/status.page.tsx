@@ -1,0 +1,151 @@
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import { HolderLine } from "../../platform/components/holder-line.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { lacksCluster } from "../../../schemas/rules/cluster.rules.ts";
+import { isFrozen } from "../freeze.rules.ts";
+import {
+  verifyPathForCitation,
+  formatDecisionNumber,
+} from "../../../schemas/rules/decision-number.rules.ts";
+import { amendmentMessages, nominationMessages } from "./nomination.messages.ts";
+import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+
+/** Renders a nomination's status: its state, holder, due date and next stage. */
+export const StatusSummary = (view: NominationView) => {
+  switch (view.nomination.state) {
+    case "draft":
+      return <Draft {...view} />;
+    case "returned":
+      return <Returned {...view} />;
+    case "in-stage":
+      return <InStage {...view} />;
+    case "closed":
+      return <Closed {...view} />;
+  }
+};
+
+const Draft = ({ pageContext: { language }, season, is }: NominationView) => {
+  const messages = nominationMessages[language];
+  return is.owner ? (
+    <>
+      <p class="holder">
+        <strong>{messages.draftTitle}</strong>
+      </p>
+      <p>{messages.draftLead(formatLongDate(season.closes, language))}</p>
+    </>
+  ) : (
+    <p class="holder">
+      <strong>{messages.prepare}</strong>
+    </p>
+  );
+};
+
+const Returned = (view: NominationView) => {
+  const { pageContext, nomination, is } = view;
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
+  const stage = nomination.route[nomination.current];
+  return (
+    <>
+      <Notice kind="warning" title={messages.returnedTitle}>
+        {is.owner && stage && (
+          <p>{messages.returnedLead(getStageRule(stage.name).title[language])}</p>
+        )}
+        <p>
+          <a href={`/nominations/${nomination.id}/returns/${nomination.visit}/notice.pdf`}>
+            {messages.returnNotice}
+          </a>
+        </p>
+      </Notice>
+      <Holder {...view} />
+    </>
+  );
+};
+
+const InStage = (view: NominationView) => {
+  const { pageContext, nomination, season, holder, is } = view;
+  const { language } = pageContext;
+  const messages = nominationMessages[language];
+  const following = nomination.route[nomination.current + 1];
+  return (
+    <>
+      {nomination.visit === 0 && holder && <p>{messages.movingTo(holder.organisationName)}</p>}
+      <Holder {...view} />
+      {lacksCluster(nomination) && (
+        <Notice kind="info" title={messages.noCluster(season.year)}>
+          <p>{messages.noClusterNext}</p>
+          {is.desk && (
+            <p>
+              <a href={`/registry?year=${season.year}#clusters`}>{messages.seeClusters}</a>
+            </p>
+          )}
+        </Notice>
+      )}
+      <p>
+        {following
+          ? messages.next(getStageRule(following.name).title[language])
+          : messages.nextIsLast}{" "}
+        {is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination) && messages.ownerRests}
+        {is.reviewer &&
+          !is.owner &&
+          nomination.holder?.role === "reviewer" &&
+          messages.reviewByMail}
+      </p>
+    </>
+  );
+};
+
+const Holder = ({ pageContext, nomination, holder }: NominationView) =>
+  holder ? (
+    <HolderLine
+      language={pageContext.language}
+      place={holder.organisationName}
+      person={holder.person}
+      since={nomination.since}
+      due={isFrozen(nomination) ? undefined : nomination.due}
+      workingDaysLeft={isFrozen(nomination) ? undefined : holder.daysLeft}
+    />
+  ) : null;
+
+const Closed = ({ pageContext: { language }, nomination, amended }: NominationView) => {
+  const messages = nominationMessages[language];
+  const ending = nomination.ending ?? "lapsed";
+  const number = nomination.decisionNumber;
+  const revoked = amended.some(({ act }) => act === "revoke");
+  const title = revoked ? amendmentMessages[language].revokedAward : messages.ended[ending];
+  return (
+    <Notice kind={revoked ? "warning" : ending === "decided" ? "done" : "info"} title={title}>
+      {nomination.endingReason !== undefined && (
+        <p class="as-typed">
+          {messages.reason}: {nomination.endingReason}
+        </p>
+      )}
+      {!revoked && <p>{messages.endedNext[ending]}</p>}
+      {number !== undefined && (
+        <p>
+          <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>
+            {messages.seeDecision(number)}
+          </a>
+        </p>
+      )}
+      {ending === "decided" && !revoked && (
+        <p>
+          <a href={`/nominations/${nomination.id}/certificate.pdf`}>{messages.certificate}</a>
+        </p>
+      )}
+      {amended.map((amendment) => (
+        <p>
+          {amendmentMessages[language].amendedBy[amendment.act]}{" "}
+          <a href={verifyPathForCitation(formatDecisionNumber(amendment.number), amendment.date)}>
+            {amendmentMessages[language].related(
+              formatDecisionNumber(amendment.number),
+              formatShortDate(amendment.date),
+            )}
+          </a>
+          .
+        </p>
+      ))}
+    </Notice>
+  );
+};

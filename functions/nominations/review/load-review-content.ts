@@ -1,0 +1,76 @@
+import type { AcceptedFile, DossierVersion } from "../../../schemas/dossier.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { extractConsultations } from "../ask/offices.rules.ts";
+import { findDoubts } from "../describe/doubts.rules.ts";
+import { loadAwardHistories } from "../past-awards.ts";
+import { findSignedPledge } from "../../campaigns/find-pledge.ts";
+import { extractQuestions } from "../ask/questions.rules.ts";
+import { extractAnsweredObjections } from "../objections/objections.rules.ts";
+import { filesOfVersion } from "../file-order.rules.ts";
+import type { ReviewContext } from "./load-review.ts";
+import type { ReviewContent } from "./review-content.rules.ts";
+
+/**
+ * Gathers what a reviewer reads: the bound version, the history, and what is doubtful in it.
+ * Returns `undefined` if the link is bound to another version of the dossier.
+ */
+export const loadReviewContent =
+  (deps: Pick<Deps, "clock" | "nominations" | "registry">) =>
+  async ({ link, nomination, stage }: ReviewContext): Promise<ReviewContent | undefined> => {
+    const { registry, clock } = deps;
+    const now = clock.now();
+    const { kind, name, organisationId } = nomination.nominee;
+    const nominee = { nominationId: nomination.id, kind, name, organisationId };
+    const [{ dossier, files }, season, person, body, owner, histories, events] = await Promise.all([
+      loadLinkedDossier(deps)({ link, nomination }),
+      registry.findSeason(nomination.seasonId),
+      registry.findPerson(link.personId),
+      registry.findOrganisation(stage.holder.organisationId),
+      registry.findOrganisation(nomination.ownerId),
+      loadAwardHistories(deps)([nominee]),
+      deps.nominations.listEvents(nomination.id),
+    ]);
+    if (!dossier) return undefined;
+    const pledge = await findSignedPledge(deps)(season, owner);
+    return {
+      nomination,
+      stage,
+      now,
+      seasonName: season?.name ?? nomination.seasonId,
+      reviewer: { name: person?.name ?? "", body: body?.name ?? "" },
+      ownerName: owner?.name ?? "",
+      pledge,
+      dossier,
+      files,
+      history: histories.get(nomination.id) ?? [],
+      questions: extractQuestions(events),
+      consulted: extractConsultations(events, now),
+      objections: extractAnsweredObjections(events),
+      doubts: findDoubts(dossier, toLocalDate(dossier.submittedAt)),
+    };
+  };
+
+/** A dossier version with its files; both are empty when its hash differs from the link's. */
+type LinkedDossier = {
+  readonly dossier: DossierVersion | undefined;
+  readonly files: readonly AcceptedFile[];
+};
+
+/**
+ * Loads the nomination's latest dossier version and its files, but only if it is the version that
+ * the link is bound to.
+ */
+export const loadLinkedDossier =
+  ({ nominations }: Pick<Deps, "nominations">) =>
+  async ({
+    link,
+    nomination: { id, dossierVersion },
+  }: Pick<ReviewContext, "link" | "nomination">): Promise<LinkedDossier> => {
+    const dossier = await nominations.findDossier(id, dossierVersion);
+    if (dossier === undefined || dossier.hash !== link.dossierHash) {
+      return { dossier: undefined, files: [] };
+    }
+    const files = filesOfVersion(dossier, await nominations.listFiles(id));
+    return { dossier, files };
+  };

@@ -1,0 +1,89 @@
+import { slots } from "../../../schemas/catalogue/slots.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { StageOutcome } from "../../../schemas/nomination.ts";
+import { ButtonLink } from "../../platform/components/button.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
+import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import type { RecordedReview } from "./review-content.rules.ts";
+import { nextStageTitle } from "./review.rules.ts";
+import { reviewMessages } from "./review.messages.ts";
+
+type Props = {
+  readonly pageContext: PageContext;
+  readonly recorded: RecordedReview;
+  /** A different answer was just posted and was not recorded. */
+  readonly tooLate: boolean;
+  /** URL of the reviewer's pending list. */
+  readonly listUrl: string;
+};
+
+/** Renders a review's recorded answer: what it was, who gave it and when, and what happens next. */
+export const RecordedReviewPage = ({ pageContext, recorded, tooLate, listUrl }: Props) => {
+  const { language } = pageContext;
+  const messages = reviewMessages[language].recorded;
+  const { nomination, stage, answer } = recorded;
+  const title = messages.titles[answer.outcome];
+  const next =
+    answer.outcome === "advanced"
+      ? messages.then.advanced(nextStageTitle(nomination, stage.stage, language))
+      : messages.then[answer.outcome];
+  const newVersion = linkProblemMessages[language].reasons["new-version"];
+  return (
+    <Layout pageContext={pageContext} title={title}>
+      {tooLate && (
+        <Notice kind="warning" title={messages.notRecorded}>
+          <p>{messages.notRecordedWhy}</p>
+        </Notice>
+      )}
+      <PageHead
+        title={title}
+        caption={`${nomination.nominee.name} – ${getStageRule(stage.stage).title[language]}`}
+        lead={formatAnsweredBy(recorded, language)}
+      />
+      <SummaryList
+        rows={[
+          ...reasonRows(answer, language),
+          ...(stage.stage === "appraisal" &&
+          answer.outcome === "advanced" &&
+          nomination.appraisedScore !== undefined
+            ? [{ label: messages.score, value: `${nomination.appraisedScore}/100` }]
+            : []),
+          { label: messages.next, value: next },
+        ]}
+      />
+      {recorded.newVersion && (
+        <Notice kind="info" title={newVersion.title}>
+          <p>{newVersion.next}</p>
+        </Notice>
+      )}
+      <div class="acts">
+        <ButtonLink href={listUrl}>{pendingReviewMessages[language].back}</ButtonLink>
+      </div>
+    </Layout>
+  );
+};
+
+const formatAnsweredBy = ({ by, stage }: RecordedReview, language: PageContext["language"]) => {
+  const messages = reviewMessages[language].recorded;
+  const at = stage.answeredAt === undefined ? "" : formatDateTime(stage.answeredAt, language);
+  if (by.isReader) return messages.byReader(at);
+  return by.name === undefined ? messages.bySystem(at) : messages.byOther(by.name, at);
+};
+
+const reasonRows = (answer: StageOutcome, language: PageContext["language"]): SummaryRow[] => {
+  const messages = reviewMessages[language];
+  if (answer.outcome === "returned") {
+    return answer.reasons.map(({ slot, reason }) => ({
+      label: slot === undefined ? messages.returnDossier.text : slots[slot][language],
+      value: reason,
+    }));
+  }
+  return answer.outcome === "rejected" || answer.outcome === "not-chosen"
+    ? [{ label: messages.recorded.reasons, value: answer.reason }]
+    : [];
+};

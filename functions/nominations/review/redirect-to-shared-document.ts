@@ -1,0 +1,33 @@
+import type { PageRequest } from "../../platform/page.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { seeOther, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveReviewerLink } from "../resolve-review-link.ts";
+import { loadListForReviewer } from "./load-list-for-reviewer.ts";
+
+/**
+ * The path segment that replaces a dossier version in the URL of a people list's shared document.
+ */
+export const sharedDocumentsSegment = "all";
+
+type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
+
+/** Redirects a reviewer to a document shared by everyone on a people list. */
+export const redirectToSharedDocument =
+  (
+    deps: Pick<
+      Deps,
+      "clock" | "digester" | "files" | "links" | "nominations" | "peopleLists" | "registry"
+    >,
+  ) =>
+  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
+    const resolved = await resolveReviewerLink(deps)(token);
+    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+    const { list } = await loadListForReviewer(deps)(resolved.link, params["nomination"]);
+    const listFiles = await deps.peopleLists.listFiles(list.id);
+    const file = listFiles.find(({ id, removed }) => id === params["file"] && !removed);
+    if (file?.state !== "accepted")
+      throw new NotFound(`The requested file was not found in people list ${list.id}`);
+    return seeOther(await deps.files.createViewUrl(file));
+  };

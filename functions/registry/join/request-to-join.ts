@@ -1,0 +1,115 @@
+import type { Organisation } from "../../../schemas/registry.ts";
+import * as providers from "../../adapters/providers.ts";
+import { withBrowserCookie } from "../../platform/browser-cookie.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
+import { sendVerificationCode } from "../../auth/verify-email.ts";
+import { joinCodeMail } from "./join.mails.ts";
+import { JoinPage } from "./join.page.tsx";
+import { type JoinForm, joinPaths, parseJoinForm, readJoinForm } from "./join.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.random,
+  providers.registry,
+  providers.webSessions,
+];
+
+/**
+ * Handles the form by which an unregistered cooperative asks to join, and emails a verification
+ * code; entering the code submits the request. The response does not reveal whether the address or
+ * the cooperative is already known.
+ */
+export const requestToJoin =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, form } = request;
+    const provinces = await listJoinableProvinces(deps);
+    if (method === "GET") {
+      const formInput = await loadPrefilledForm(deps, pageContext.viewer);
+      const reply = await htmlReply(JoinPage({ pageContext, provinces, formInput }));
+      return withBrowserCookie(request, deps.random, reply);
+    }
+    const formInput = readJoinForm(form);
+    if (form.has("change")) return htmlReply(JoinPage({ pageContext, provinces, formInput }));
+    const parsed = parseJoinForm(formInput, provinces);
+    if (parsed.outcome === "incomplete") {
+      return htmlReply(JoinPage({ pageContext, provinces, formInput, errors: parsed.errors }), 422);
+    }
+    const { email, joining } = parsed;
+    const verification = { email, returnTo: "/nominations", joining };
+    const codeRequest = await sendVerificationCode(deps)(
+      "join",
+      request,
+      verification,
+      (id, expires) => joinCodeMail(id, email, { publicUrl: deps.publicUrl, expires }),
+    );
+    if (codeRequest.outcome !== "sent") {
+      const status = codeRequest.outcome === "tooOften" ? 429 : 503;
+      return htmlReply(
+        JoinPage({ pageContext, provinces, formInput, errors: [codeRequest.outcome] }),
+        status,
+      );
+    }
+    const codePageContext = { ...pageContext, path: joinPaths.code };
+    const reply = await htmlReply(
+      VerifyEmailPage({ pageContext: codePageContext, paths: joinPaths, formInput }),
+    );
+    return { ...reply, cookies: codeRequest.cookies };
+  };
+
+/** Lists the provinces that currently have an alliance, which can confirm join requests. */
+export const listJoinableProvinces = async ({
+  registry,
+  clock,
+}: Pick<Deps, "clock" | "registry">): Promise<readonly string[]> => {
+  const today = toLocalDate(clock.now());
+  return (await registry.listAlliances())
+    .filter((alliance) => isInForce(alliance, today))
+    .map(({ province }) => province)
+    .toSorted((a, b) => a.localeCompare(b, "vi"));
+};
+
+/**
+ * Prefills the form from a signed-in person's earlier request, so that they can correct and resend
+ * it.
+ */
+const loadPrefilledForm = async (
+  { registry }: Pick<Deps, "registry">,
+  viewer: Viewer | undefined,
+): Promise<JoinForm> => {
+  const emptyForm = readJoinForm(new URLSearchParams());
+  if (!viewer) return emptyForm;
+  const { name, email } = viewer.person;
+  const ids = viewer.seats
+    .filter(({ role }) => role === "officer")
+    .map(({ organisationId }) => organisationId);
+  const unit = (await registry.findOrganisations(ids)).find(
+    (entry) => !isListedOrganisation(entry),
+  );
+  return { ...emptyForm, name, email, ...(unit && toJoinForm(unit)) };
+};
+
+const toJoinForm = ({ name, registrationNumber, province, place, joining }: Organisation) => ({
+  unit: name,
+  registrationNumber: registrationNumber ?? "",
+  province,
+  place: place ?? "",
+  position: joining?.position ?? "",
+  phone: joining?.phone ?? "",
+});
+
+export const handler = page({
+  name: "request-to-join",
+  for: "everyone",
+  run: inject(dependencies, requestToJoin),
+});

@@ -1,0 +1,166 @@
+import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
+import type { JoinRequest } from "../../../schemas/joining.ts";
+import type { Organisation, Person } from "../../../schemas/registry.ts";
+import * as providers from "../../adapters/providers.ts";
+import { buildJoinApprovalEmails } from "../../desk/join-approval.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { startWebSession } from "../../auth/start-web-session.ts";
+import { findOrBuildPerson } from "../find-or-build-person.ts";
+import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
+import { redeemVerificationCode } from "../../auth/verify-email.ts";
+import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
+import { listJoinableProvinces } from "./request-to-join.ts";
+import { JoinPage } from "./join.page.tsx";
+import {
+  joinPaths,
+  inferOrganisationKind,
+  maxJoinRequestsPerHour,
+  readJoinForm,
+} from "./join.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.webSessions,
+];
+
+type VerifyJoinCodeDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Verifies the emailed code of a join request, submits the request to the province's managers and
+ * signs the applicant in.
+ */
+export const verifyJoinCode =
+  (deps: VerifyJoinCodeDeps) =>
+  async (request: PageRequest): Promise<Reply> => {
+    const { pageContext, method, query, form } = request;
+    const pageProps = { pageContext, paths: joinPaths, formInput: readJoinForm(form) };
+    if (method === "GET") {
+      return htmlReply(
+        VerifyEmailPage({ ...pageProps, code: sanitiseLinkCode(query.get("code")) }),
+      );
+    }
+    const verification = await redeemVerificationCode(deps)("join", request);
+    const failure = typeof verification === "string" ? verification : "code";
+    if (typeof verification === "string" || !verification.joining) {
+      const code = form.get("code") ?? "";
+      return htmlReply(
+        VerifyEmailPage({ ...pageProps, code, refused: failure }),
+        failure === "code" ? 422 : 429,
+      );
+    }
+    const { email, joining } = verification;
+    const person = await findOrBuildPerson(deps)({ name: joining.name, email });
+    if (!(await submitJoinRequest(deps, person, joining))) {
+      const provinces = await listJoinableProvinces(deps);
+      const restoredInput = { ...joining, email };
+      return htmlReply(
+        JoinPage({ pageContext, provinces, formInput: restoredInput, errors: ["busy"] }),
+        429,
+      );
+    }
+    return startWebSession(deps)(request, person, verification.returnTo);
+  };
+
+/**
+ * Stores a join request, or updates the applicant's open one, and notifies the province's managers.
+ * Does nothing if the applicant is already an officer of that cooperative. Returns false if the
+ * province's rate limit is exceeded.
+ */
+const submitJoinRequest = async (
+  deps: VerifyJoinCodeDeps,
+  person: Person,
+  joinRequest: JoinRequest,
+): Promise<boolean> => {
+  const { registry, clock, digester } = deps;
+  const at = clock.now();
+  const today = toLocalDate(at);
+  const seats = (await registry.listSeatsByPerson(person.id, today)).filter(
+    ({ role }) => role === "officer",
+  );
+  const ownUnits = await registry.findOrganisations(
+    seats.map(({ organisationId }) => organisationId),
+  );
+  const details = toUnitDetails(joinRequest);
+  const duplicate = await registry.findDuplicateUnit(details, today);
+  if (duplicate && ownUnits.some(({ id }) => id === duplicate.id)) return true;
+  const existing = ownUnits.find((unit) => !isListedOrganisation(unit));
+  const unit: Organisation = {
+    id: existing?.id ?? `o-${digester(JSON.stringify([person.id, at])).slice(0, 16)}`,
+    ...details,
+    from: existing?.from ?? today,
+    predecessors: [],
+    sample: false,
+    joining: {
+      personId: person.id,
+      position: joinRequest.position,
+      unit: joinRequest.unit,
+      at,
+      ...(joinRequest.phone !== "" && { phone: joinRequest.phone }),
+      ...(duplicate && { twin: duplicate.id }),
+      due: dueAfterWorkingDays(at, seatRules.workingDaysToConfirm),
+      version: (existing?.joining?.version ?? 0) + 1,
+    },
+  };
+  // The same form was resubmitted.
+  if (
+    existing &&
+    !existing.joining?.answer &&
+    requestFingerprint(existing) === requestFingerprint(unit)
+  )
+    return true;
+  if (
+    !(await deps.webSessions.tryConsumeRateLimit(
+      `requests of ${joinRequest.province}`,
+      maxJoinRequestsPerHour,
+    ))
+  )
+    return false;
+  const seat = { role: "officer", organisationId: unit.id, personId: person.id } as const;
+  const mails = await buildJoinApprovalEmails(deps)(unit, person, "1");
+  try {
+    await registry.saveJoinRequest(unit, {
+      people: [person],
+      mails,
+      roles: existing ? [] : [{ ...seat, from: today }],
+    });
+  } catch (error) {
+    // The request was answered concurrently; the next page shows the answer.
+    if (error instanceof StaleWrite) return true;
+    throw error;
+  }
+  await deps.mailer.sendQueued(...mails);
+  return true;
+};
+
+const toUnitDetails = ({ unit, registrationNumber, province, place }: JoinRequest) => ({
+  kind: inferOrganisationKind(unit),
+  name: unit,
+  province,
+  ...(place !== "" && { place }),
+  ...(registrationNumber !== "" && { registrationNumber }),
+});
+
+const requestFingerprint = ({
+  name,
+  province,
+  place,
+  registrationNumber,
+  joining,
+}: Organisation): string =>
+  JSON.stringify([name, province, place, registrationNumber, joining?.position, joining?.phone]);
+
+export const handler = page({
+  name: "verify-join-code",
+  for: "everyone",
+  run: inject(dependencies, verifyJoinCode),
+});

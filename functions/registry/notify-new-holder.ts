@@ -1,0 +1,35 @@
+import type { Id } from "../../schemas/primitives.ts";
+import type { Person, RoleName } from "../../schemas/registry.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import type { DailyDigestDeps } from "../nominations/daily-digest.ts";
+import type { Deps } from "../ports/deps.ts";
+import { forwardPendingWork } from "./forward-pending-work.ts";
+
+/** Dependencies for sending a newly appointed holder their pending work. */
+export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions">;
+
+/**
+ * Notifies a newly appointed holder of the work pending for their roles, which may have arrived
+ * while the seat was vacant. A decision that another holder was already asked to sign stays with
+ * that holder. Idempotent.
+ */
+export const notifyNewHolder =
+  (deps: NotifyNewHolderDeps) =>
+  async (organisationId: string, roles: readonly RoleName[], newHolder: Person): Promise<void> => {
+    const { registry, clock, mailRecords } = deps;
+    const day = toLocalDate(clock.now());
+    for (const role of roles) {
+      const seat = { role, organisationId };
+      const holderIds = (await registry.listSeatHolders(seat, day)).map(({ person }) => person.id);
+      if (!holderIds.includes(newHolder.id)) continue;
+      const isUnassigned = async (decisionId: Id) =>
+        !(await mailRecords.listBySubject(decisionId)).some(
+          ({ kind, personId, state }) =>
+            kind === "sign-asked" &&
+            state !== "bounced" &&
+            personId !== newHolder.id &&
+            holderIds.includes(personId),
+        );
+      await forwardPendingWork(deps)(seat, newHolder, undefined, isUnassigned);
+    }
+  };

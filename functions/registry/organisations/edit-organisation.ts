@@ -1,0 +1,194 @@
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Organisation } from "../../../schemas/registry.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import {
+  hasNominationsInProgress,
+  managerActor,
+  requireManagedOrganisation,
+  loadManagedProvinces,
+} from "../managed-provinces.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import { OrganisationPage } from "./organisation.page.tsx";
+import {
+  toOrganisationForm,
+  isEditableOrganisation,
+  type OrganisationError,
+  parseOrganisationForm,
+  withNewName,
+  readOrganisationForm,
+} from "./organisation.rules.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.nominations,
+  providers.registry,
+];
+
+type EditOrganisationDeps = DepsFrom<typeof dependencies>;
+
+/**
+ * Handles the page that adds a unit, or corrects or ends an existing one. Resubmitting the form
+ * makes no further change.
+ */
+export const editOrganisation =
+  (deps: EditOrganisationDeps) =>
+  async ({ pageContext, viewer, method, params, query, form }: SignedInRequest): Promise<Reply> => {
+    const { registry } = deps;
+    const id = params["organisation"] ?? "new";
+    const [provinces, found, holders] = await Promise.all([
+      loadManagedProvinces(deps)(viewer),
+      id === "new" ? undefined : registry.findOrganisation(id),
+      id === "new" ? [] : registry.listHoldersByOrganisation(id, toLocalDate(deps.clock.now())),
+    ]);
+    const existing =
+      id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
+    const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
+    const previousSuccessor =
+      existing?.mergedInto === undefined
+        ? undefined
+        : await registry.findOrganisation(existing.mergedInto);
+    const pageProps = { pageContext, existing, people, provinces };
+    if (method === "GET") {
+      const notice = (["added", "appointed", "ended", "kept"] as const).find(
+        (value) => value === query.get("said"),
+      );
+      const form = {
+        ...toOrganisationForm(existing, provinces),
+        heir: previousSuccessor?.name ?? "",
+      };
+      return htmlReply(OrganisationPage({ ...pageProps, notice, form }));
+    }
+    if (existing && !isEditableOrganisation(existing))
+      throw new Forbidden(
+        `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
+      );
+    const formInput = readOrganisationForm(form);
+    const refuse = (
+      errors: readonly OrganisationError[],
+      duplicate?: Pick<Organisation, "id" | "name">,
+    ) => htmlReply(OrganisationPage({ ...pageProps, form: formInput, errors, duplicate }), 422);
+    const parsed = parseOrganisationForm(formInput, provinces, existing);
+    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+
+    const today = toLocalDate(deps.clock.now());
+    const { facts: details, reason } = parsed;
+    const organisation = existing
+      ? applyCorrection(existing, details)
+      : newOrganisation(deps, details, today);
+    const [alreadyAdded, duplicate] = await Promise.all([
+      existing ? undefined : registry.findOrganisation(organisation.id),
+      registry.findDuplicateUnit(organisation, today),
+    ]);
+    // The form was resubmitted and the unit already exists.
+    if (alreadyAdded) return seeOther(`/registry/organisations/${organisation.id}?said=added`);
+    if (duplicate) return refuse([{ field: "name", problem: "taken" }], duplicate);
+    const successorQuery = formInput.heir.trim();
+    const successor = await findSuccessor(deps, {
+      organisation,
+      successorQuery,
+      today,
+      previousSuccessor,
+    });
+    if (successorQuery !== "" && !successor) return refuse([{ field: "heir", problem: "heir" }]);
+    if (organisation.until !== undefined && (await hasNominationsInProgress(deps)(organisation.id)))
+      return refuse([{ field: "until", problem: "busy" }]);
+    const kind = existing ? "corrected" : "added";
+    await registry.saveEdit(
+      { organisations: withSuccessorLinks(organisation, successor, previousSuccessor) },
+      {
+        kind,
+        actor: managerActor(viewer),
+        facts: { name: organisation.name, organisation: organisation.id, reason },
+      },
+    );
+    return seeOther(
+      `/registry/organisations/${organisation.id}?said=${existing ? "kept" : "added"}`,
+    );
+  };
+
+type SuccessorSearch = {
+  readonly organisation: Organisation;
+  readonly successorQuery: string;
+  readonly today: LocalDate;
+  readonly previousSuccessor: Organisation | undefined;
+};
+
+/** Finds the successor of an ending unit in its province, by name or registration number. */
+const findSuccessor = async (
+  { registry }: Pick<Deps, "registry">,
+  {
+    organisation: { id, until, province },
+    successorQuery,
+    today,
+    previousSuccessor,
+  }: SuccessorSearch,
+): Promise<Organisation | undefined> => {
+  if (successorQuery === "" || until === undefined) return undefined;
+  // The recorded successor may itself have ended since, so it is not looked up again.
+  if (successorQuery === previousSuccessor?.name) return previousSuccessor;
+  const registrationNumber = isRegistrationNumber(successorQuery) ? successorQuery : undefined;
+  const candidate = {
+    id,
+    province,
+    name: successorQuery,
+    ...(registrationNumber && { registrationNumber }),
+  };
+  const match = await registry.findDuplicateUnit(candidate, today);
+  const found = match && (await registry.findOrganisation(match.id));
+  return found && isEditableOrganisation(found) ? found : undefined;
+};
+
+/**
+ * Returns the records to save for a unit: the unit, its new successor if any, and its former
+ * successor if that changed.
+ */
+const withSuccessorLinks = (
+  unit: Organisation,
+  successor: Organisation | undefined,
+  previousSuccessor: Organisation | undefined,
+): Organisation[] => {
+  const otherPredecessors = (organisation: Organisation) =>
+    organisation.predecessors.filter((id) => id !== unit.id);
+  return [
+    { ...unit, ...(successor && { mergedInto: successor.id }) },
+    ...(previousSuccessor && previousSuccessor.id !== successor?.id
+      ? [{ ...previousSuccessor, predecessors: otherPredecessors(previousSuccessor) }]
+      : []),
+    ...(successor
+      ? [{ ...successor, predecessors: [...otherPredecessors(successor), unit.id] }]
+      : []),
+  ];
+};
+
+const applyCorrection = (
+  existing: Organisation,
+  details: Omit<Organisation, "from" | "id" | "joining" | "predecessors" | "sample">,
+): Organisation => {
+  const { id, from, predecessors, sample, joining } = existing;
+  const unchanged = { id, from, predecessors, sample, ...(joining && { joining }) };
+  return { ...unchanged, ...details, ...withNewName(existing, details.name) };
+};
+
+const newOrganisation = (
+  { digester }: Pick<Deps, "digester">,
+  details: Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber">,
+  today: string,
+): Organisation => {
+  const idParts = [details.kind, normaliseForSearch(details.name), details.province, today];
+  const id = `o-${digester(JSON.stringify(idParts)).slice(0, 16)}`;
+  return { ...details, id, from: today, predecessors: [], sample: false };
+};
+
+export const handler = page({
+  name: "edit-organisation",
+  for: "signed-in",
+  run: inject(dependencies, editOrganisation),
+});

@@ -1,0 +1,82 @@
+import type { Criterion, ScoringScale } from "../../../schemas/scale.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
+import { readUploadedTable } from "../../platform/uploaded-table.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { parseScaleSheet, buildScaleWorkbook } from "./scale-sheet.rules.ts";
+import { ScalePage } from "./scale.page.tsx";
+import { scaleSheetText } from "./scale.messages.ts";
+
+const dependencies = [providers.makeWorkbook, providers.readTable, providers.registry];
+
+/**
+ * Lets a cluster's leader or the desk set its scoring scale for a year, until the first points are
+ * given.
+ */
+export const editScale =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { pageContext, viewer, method, params, path, query, form, readUpload } = request;
+    const { registry } = deps;
+    const year = Number(params["year"]);
+    const id = params["cluster"] ?? "";
+    const cluster = Number.isInteger(year) ? await registry.findCluster(id, year) : undefined;
+    const seat =
+      cluster &&
+      (findViewerSeat(viewer, ["cluster-voter"], cluster.leader) ?? findDeskSeat(viewer));
+    if (!cluster || !seat)
+      throw new NotFound("Cluster was not found, or the viewer may not edit its scale");
+    const [scale, previousYear] = await Promise.all([
+      registry.findScale(id, year),
+      registry.findScale(id, year - 1),
+    ]);
+    const previousScale = scale ? undefined : previousYear;
+    if (path.split("?")[0]?.endsWith(".xlsx")) {
+      const { criteria } = scale ?? previousScale ?? { criteria: [] };
+      return xlsxReply(
+        await deps.makeWorkbook(buildScaleWorkbook(criteria)),
+        scaleSheetText.fileName(year),
+      );
+    }
+    const pageProps = { pageContext, cluster, year, scale, previousScale };
+    if (method === "GET")
+      return htmlReply(ScalePage({ ...pageProps, justSaved: query.has("kept") }));
+    const saveCriteria = async (criteria: Criterion[]): Promise<Reply> => {
+      const newScale = { clusterId: id, year, criteria };
+      const facts = { name: `${scaleSheetText.list}: ${cluster.name}, ${year}` };
+      try {
+        await registry.saveScale(newScale, { actor: actorFromSeat(seat), facts });
+      } catch (error) {
+        if (!(error instanceof IllegalMove) && !(error instanceof StaleWrite)) throw error;
+        // The scale was used or changed concurrently; show its current state.
+        return htmlReply(
+          ScalePage({ ...pageProps, ...(await reloadScale(deps, pageProps.scale, newScale)) }),
+          409,
+        );
+      }
+      return seeOther(`/registry/clusters/${year}/${id}/scale?kept`);
+    };
+    if (form.get("take") === "last" && previousScale) return saveCriteria(previousScale.criteria);
+    const table = await readUploadedTable(deps)(readUpload);
+    const parsed = table.outcome === "read" ? parseScaleSheet(table.rows) : table;
+    return parsed.outcome === "read"
+      ? saveCriteria(parsed.criteria)
+      : htmlReply(ScalePage({ ...pageProps, problem: parsed }), 422);
+  };
+
+const reloadScale = async (
+  { registry }: Pick<Deps, "registry">,
+  fallback: ScoringScale | undefined,
+  { clusterId, year }: Pick<ScoringScale, "clusterId" | "year">,
+) => ({ scale: (await registry.findScale(clusterId, year)) ?? fallback, previousScale: undefined });
+
+export const handler = page({
+  name: "edit-scale",
+  for: "signed-in",
+  files: true,
+  run: inject(dependencies, editScale),
+});

@@ -1,0 +1,70 @@
+import { Id, Line } from "../../../schemas/primitives.ts";
+import type { RegistryImport } from "../../../schemas/registry-sheet.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { managerActor, loadManagedProvinces } from "../managed-provinces.ts";
+import { CommitSheetPage, SheetProgressPage } from "./commit-sheet.page.tsx";
+
+/**
+ * Time that one request spends writing. The user then sees the progress, and the next request
+ * continues.
+ */
+const writeBudgetSeconds = 15;
+
+const dependencies = [providers.clock, providers.registry, providers.registrySheets];
+
+/**
+ * Previews a validated spreadsheet import and commits all of it at once. The rows are then written
+ * by this page, the next registry change or the sweep, whichever comes first, so a partial import
+ * is never visible for long.
+ */
+export const commitSheet =
+  (deps: DepsFrom<typeof dependencies>) =>
+  async ({ pageContext, viewer, method, params, form, path }: SignedInRequest): Promise<Reply> => {
+    const { registrySheets } = deps;
+    const provinces = await loadManagedProvinces(deps)(viewer);
+    const { data: id = "" } = Id.safeParse(params["sheet"]);
+    const sheet = id === "" ? undefined : await registrySheets.find(id);
+    const isOwn = sheet?.by === viewer.person.id;
+    if (!isOwn || !sheet.provinces.every((province) => provinces.includes(province)))
+      throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
+    if (sheet.state === "counted") {
+      const progress = await registrySheets.resumeImport(writeBudgetSeconds, sheet.id);
+      if (progress === 1) return htmlReply(CommitSheetPage({ pageContext, sheet }));
+      const reply = await htmlReply(SheetProgressPage({ pageContext, progress }));
+      return { ...reply, headers: { ...reply.headers, refresh: "1" } };
+    }
+    if (method === "GET") return htmlReply(CommitSheetPage({ pageContext, sheet }));
+    const reason = Line.parse(form.get("reason") ?? "");
+    if (reason.length < 5 || reason.length > 500)
+      return htmlReply(CommitSheetPage({ pageContext, sheet, reason }), 422);
+    try {
+      await registrySheets.commit(sheet, {
+        kind: "listed",
+        actor: managerActor(viewer),
+        facts: { ...toLogFacts(sheet), reason },
+      });
+    } catch (error) {
+      if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
+      // After a double click, the first request has already committed it.
+      const current = await registrySheets.find(id);
+      if (current?.state !== "counted")
+        return htmlReply(CommitSheetPage({ pageContext, sheet, stale: true }), 409);
+    }
+    return seeOther(path);
+  };
+
+const toLogFacts = ({ id, provinces, counts }: RegistryImport) => ({
+  sheet: id,
+  provinces: provinces.join(", "),
+  ...Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, String(count)])),
+});
+
+export const handler = page({
+  name: "commit-sheet",
+  for: "signed-in",
+  run: inject(dependencies, commitSheet),
+});

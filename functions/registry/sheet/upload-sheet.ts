@@ -1,0 +1,180 @@
+import type { RegistryImportChange } from "../../../schemas/registry-sheet.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
+import { readUploadedTable } from "../../platform/uploaded-table.ts";
+import { hasNominationsInProgress, loadManagedProvinces } from "../managed-provinces.ts";
+import { rolesAssignedMail } from "../people.mails.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import { validateSheet, countSheetChanges, type RowChange } from "./check-sheet.rules.ts";
+import { buildCooperativesWorkbook } from "./list-workbook.rules.ts";
+import {
+  splitCellList,
+  readSheetRows,
+  type SheetRow,
+  type InvalidSheetCell,
+} from "./read-sheet.rules.ts";
+import { UploadSheetPage } from "./upload-sheet.page.tsx";
+import { maxOfficersNotified, cooperativeSheetText } from "./sheet.messages.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.digester,
+  providers.makeWorkbook,
+  providers.nominations,
+  providers.publicUrl,
+  providers.random,
+  providers.readTable,
+  providers.registry,
+  providers.registrySheets,
+  providers.seatChanges,
+];
+
+type UploadSheetDeps = DepsFrom<typeof dependencies>;
+
+/** Exports the list of cooperatives as a spreadsheet, and validates and stages an uploaded one. */
+export const uploadSheet =
+  (deps: UploadSheetDeps) =>
+  async ({
+    pageContext,
+    viewer,
+    method,
+    path,
+    query,
+    readUpload,
+  }: SignedInRequest): Promise<Reply> => {
+    const provinces = await loadManagedProvinces(deps)(viewer);
+    if (path.split("?")[0]?.endsWith(".xlsx")) return downloadSheet(deps, provinces, query);
+    const pageProps = { pageContext, provinces };
+    if (method === "GET") return htmlReply(UploadSheetPage(pageProps));
+    const table = await readUploadedTable(deps)(readUpload);
+    if (table.outcome !== "read")
+      return htmlReply(UploadSheetPage({ ...pageProps, problem: table.outcome }), 422);
+    const rows = readSheetRows(table.rows, cooperativeSheetText.heads);
+    if (!rows || rows.length === 0) {
+      const problem = rows ? "empty" : "no-heads";
+      return htmlReply(UploadSheetPage({ ...pageProps, problem }), 422);
+    }
+    const result = await validateAndStage(deps, viewer, provinces, rows);
+    return "wrong" in result
+      ? htmlReply(UploadSheetPage({ ...pageProps, invalidCells: result.wrong }), 422)
+      : seeOther(`/registry/sheet/${result.id}`);
+  };
+
+const downloadSheet = async (
+  { clock, makeWorkbook, registrySheets }: UploadSheetDeps,
+  provinces: readonly string[],
+  query: URLSearchParams,
+): Promise<Reply> => {
+  const today = toLocalDate(clock.now());
+  const province = provinces.find((entry) => entry === query.get("province"));
+  const selectedProvinces = province === undefined ? provinces : [province];
+  const empty = query.has("empty");
+  const units = empty ? [] : await registrySheets.listUnits(selectedProvinces, today);
+  const bytes = await makeWorkbook(buildCooperativesWorkbook(units, provinces));
+  const day = formatShortDate(today).replaceAll("/", "-");
+  const name = empty
+    ? cooperativeSheetText.emptyName
+    : cooperativeSheetText.fileName(province, day);
+  return xlsxReply(bytes, name);
+};
+
+/**
+ * Validates a spreadsheet against the registry and stages its changes for the uploader to review.
+ */
+const validateAndStage = async (
+  deps: UploadSheetDeps,
+  viewer: Viewer,
+  provinces: readonly string[],
+  rows: readonly SheetRow[],
+): Promise<{ readonly wrong: readonly InvalidSheetCell[] } | { readonly id: string }> => {
+  const { clock, digester, registrySheets } = deps;
+  const at = clock.now();
+  const today = toLocalDate(at);
+  // Read the log version first, so that any later registry change is detected when the import is
+  // committed.
+  const { version: seen } = await deps.seatChanges.getLogHead();
+  const id = deps.random.id("l");
+  const units = await registrySheets.listUnits(provinces, today);
+  const people = new Map(
+    units.flatMap(({ officers }) => officers.map((entry) => [entry.email.toLowerCase(), entry])),
+  );
+  const sheetEmails = new Set(rows.flatMap(({ emails }) => splitCellList(emails.toLowerCase())));
+  const unknownEmails = [...sheetEmails].filter((email) => !people.has(email));
+  const others = await registrySheets.findPeopleByEmail(unknownEmails);
+  for (const person of others) people.set(person.email.toLowerCase(), person);
+  const officeHolders = await deps.registry.listNonOfficerHolders(today);
+  // Sequential ids, because adjacent rows are stored together and are written faster.
+  const idSequence = (kind: "o" | "p") => {
+    let last = 0;
+    return () => `${kind}-${digester(id).slice(0, 10)}${String((last += 1)).padStart(6, "0")}`;
+  };
+  const { wrong, changes } = validateSheet(rows, {
+    officeHolderIds: new Set(officeHolders.map(({ person }) => person.id)),
+    units,
+    people,
+    provinces,
+    today,
+    kinds: registryMessages.vi.kinds,
+    by: viewer.person.id,
+    nextUnitId: idSequence("o"),
+    personId: idSequence("p"),
+  });
+  const ended = changes.filter(({ effect }) => effect === "ended");
+  const busy = await mapInBatches(ended, ({ organisation }) =>
+    hasNominationsInProgress(deps)(organisation.id),
+  );
+  const busyCells = ended.flatMap(({ until }, index) =>
+    busy[index] === true ? [{ ...until, problem: "busy" as const }] : [],
+  );
+  if (wrong.length + busyCells.length > 0) return { wrong: [...wrong, ...busyCells] };
+  const counts = countSheetChanges(changes);
+  const notifyOfficers = counts.officers <= maxOfficersNotified;
+  await registrySheets.save(
+    {
+      id,
+      at,
+      seen,
+      counts,
+      tells: notifyOfficers,
+      by: viewer.person.id,
+      provinces: [...new Set(changes.map(({ organisation }) => organisation.province))],
+      ending: ended.slice(0, 20).map(({ organisation }) => organisation.name),
+    },
+    changes
+      .filter(({ effect }) => effect !== "unchanged")
+      .map((change) =>
+        toSheetChange(
+          change,
+          notifyOfficers ? { day: today, publicUrl: deps.publicUrl } : undefined,
+        ),
+      ),
+  );
+  return { id };
+};
+
+/** Returns the records to write for one row, with the emails to its new officers. */
+const toSheetChange = (
+  { organisation, people, officers }: RowChange,
+  mailContext: { readonly day: string; readonly publicUrl: string } | undefined,
+): RegistryImportChange => ({
+  organisations: [organisation],
+  people: [...people],
+  roles: officers.map(({ role }) => role),
+  mails: officers.flatMap(({ person }) =>
+    mailContext === undefined
+      ? []
+      : [rolesAssignedMail({ roles: ["officer"], organisation, next: person, ...mailContext })],
+  ),
+});
+
+export const handler = page({
+  name: "upload-sheet",
+  for: "signed-in",
+  files: true,
+  run: inject(dependencies, uploadSheet),
+});

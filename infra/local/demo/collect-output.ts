@@ -1,0 +1,93 @@
+import * as z from "zod";
+import { fetchEmailsTo } from "./mailbox.ts";
+import { signedInBrowser, pollUntil } from "./browser.ts";
+
+/** The records to collect, and the desk user who may view them. */
+type OutputQuery = {
+  readonly desk: string;
+  readonly season: string;
+  readonly sessions: readonly string[];
+  readonly nominations: readonly string[];
+};
+
+/**
+ * The result of a demo run: documents to save, the awardees' names, the decision number and a
+ * timeline.
+ */
+export type DemoOutput = {
+  readonly files: readonly { readonly name: string; readonly bytes: Uint8Array }[];
+  readonly awardeeNames: readonly string[];
+  readonly number: string;
+  readonly timeline: object;
+};
+
+const PublishedDecision = z.object({
+  number: z.string(),
+  state: z.string(),
+  awardees: z.array(z.object({ name: z.string() })),
+});
+
+const toBuffer = (bytes: Uint8Array) => Buffer.from(bytes);
+
+/**
+ * Waits until a season's decision is published. Returns the path of its public page and its data.
+ */
+export const waitForPublishedDecision = async (
+  baseUrl: string,
+  address: string,
+  season: string,
+) => {
+  const desk = await signedInBrowser(baseUrl, address);
+  const path = await pollUntil("an issued decision", async () => {
+    const { links } = await desk.open(`/decisions?season=${season}`);
+    for (const { href } of links.filter((link) => /\/decisions\/d-\w+$/.test(link.href))) {
+      const { links: decisionLinks } = await desk.open(new URL(href).pathname);
+      const issued = decisionLinks.find((link) => /\/verify\/\d+\/\d{4}$/.test(link.href));
+      if (issued) return new URL(issued.href).pathname;
+    }
+    return undefined;
+  });
+  const published = await pollUntil("its publication", async () => {
+    const response = await fetch(baseUrl + path, { headers: { accept: "application/json" } });
+    const parsed = PublishedDecision.safeParse(await response.json());
+    return parsed.success && parsed.data.state === "published" ? parsed.data : undefined;
+  });
+  return { path, published };
+};
+
+/** Downloads the issued decision, the minutes and the timelines, signed in as the desk. */
+export const collectDemoOutput = async (
+  baseUrl: string,
+  query: OutputQuery,
+): Promise<DemoOutput> => {
+  const { path, published } = await waitForPublishedDecision(baseUrl, query.desk, query.season);
+  const desk = await signedInBrowser(baseUrl, query.desk);
+  const files = [
+    { name: "decision.pdf", bytes: toBuffer(await desk.download(`${path}/decision.pdf`)) },
+    ...(await Promise.all(
+      query.sessions.map(async (id, position) => ({
+        name: position === 0 ? "minutes-cluster.pdf" : "minutes-council.pdf",
+        bytes: toBuffer(await desk.download(`/sessions/${id}/minutes.pdf`)),
+      })),
+    )),
+  ];
+  const nominations = await Promise.all(
+    query.nominations.map(async (id) => {
+      const page = await desk.open(`/nominations/${id}`);
+      return { id, title: page.title, told: page.text.split("\n").map((line) => line.trim()) };
+    }),
+  );
+  const mails = await fetchEmailsTo(baseUrl, "");
+  return {
+    files,
+    awardeeNames: published.awardees.map(({ name }) => name),
+    number: published.number,
+    timeline: {
+      decision: published,
+      nominations,
+      mails: mails
+        .map(({ at: position, to, subject }) => ({ at: position, to, subject }))
+        .toReversed(),
+    },
+  };
+};

@@ -1,0 +1,64 @@
+import * as z from "zod";
+import { closeBrowsers } from "./browser.ts";
+
+/** A completed step of a demo scenario: its virtual time, description and real duration. */
+export type CompletedScene = {
+  readonly at: string;
+  readonly what: string;
+  readonly milliseconds: number;
+};
+
+/** The context in which a demo scenario drives the product through its pages and emails. */
+export type ScenarioContext = {
+  readonly baseUrl: string;
+  /**
+   * Advances the clock to `at` (Vietnam time) and runs one step, unless it has already completed.
+   */
+  readonly scene: (at: string, what: string, act: () => Promise<void>) => Promise<void>;
+};
+
+/** Tracks which scenes of a demo scenario have completed, so that an interrupted run can resume. */
+export type SceneProgress = {
+  readonly isCompleted: (at: string) => boolean;
+  readonly markCompleted: (scene: CompletedScene) => void;
+};
+
+const untrackedProgress: SceneProgress = {
+  isCompleted: () => false,
+  markCompleted: () => undefined,
+};
+
+/**
+ * Creates the scenario context for a host. Completed scenes are skipped and an interrupted one
+ * restarts, so every action in a scene must be idempotent.
+ */
+export const createScenarioContext = (
+  baseUrl: string,
+  progress: SceneProgress = untrackedProgress,
+): ScenarioContext => ({
+  baseUrl,
+  scene: async (at, what, act) => {
+    if (progress.isCompleted(at)) return;
+    await advanceClockTo(baseUrl, at);
+    closeBrowsers();
+    const startedAt = performance.now();
+    await act();
+    progress.markCompleted({ at, what, milliseconds: Math.round(performance.now() - startedAt) });
+  },
+});
+
+const ClockResponse = z.object({ now: z.string() });
+
+/** Advances the virtual clock to a Vietnam time such as `2022-10-16T16:20`. Never moves it back. */
+const advanceClockTo = async (baseUrl: string, vietnamTime: string): Promise<void> => {
+  const to = new Date(`${vietnamTime}:00+07:00`).toISOString();
+  const { now } = ClockResponse.parse(await (await fetch(`${baseUrl}/_local/clock`)).json());
+  if (now >= to) return;
+  const response = await fetch(`${baseUrl}/_local/clock`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ to }),
+  });
+  if (!response.ok)
+    throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
+};

@@ -1,0 +1,48 @@
+import * as z from "zod";
+import { SignatureBlock } from "./document.ts";
+import { StoredLine, LocalDate } from "../primitives.ts";
+
+const line = StoredLine.pipe(z.string().min(1).max(400));
+
+/** The recipient named on one certificate page. */
+export const CertificateHolder = z.object({
+  name: StoredLine.pipe(z.string().min(1).max(200)),
+  /** Position, unit and place, as the decision names them. */
+  about: StoredLine.pipe(z.string().min(1).max(700)).optional(),
+  /** The entry number in the roll of honour: `05.02/2023`. */
+  rollNumber: line,
+});
+export type CertificateHolder = z.infer<typeof CertificateHolder>;
+
+/** The complete input for rendering a decision's certificates, one page per holder. */
+export const CertificatesDocument = z.object({
+  /** `mock` prints the sample seal. `configured` leaves space to sign and seal by hand. */
+  mode: z.enum(["mock", "configured"]),
+  /** The Alliance's name as it appears on its seal. */
+  issuer: z.array(line).min(1).max(3),
+  /** The awarding authority, in capitals: `CHỦ TỊCH LIÊN MINH HỢP TÁC XÃ VIỆT NAM`. */
+  authority: line,
+  /** The conferring verb: `TẶNG` or `TẶNG DANH HIỆU`. */
+  act: line,
+  /** The award, in large letters: `BẰNG KHEN`. */
+  award: line,
+  /** The line below the award: `“Vì sự nghiệp phát triển hợp tác xã”`. */
+  inscription: line.optional(),
+  /** The citation: `Đã có thành tích xuất sắc trong phong trào thi đua năm 2022`. */
+  merit: line,
+  number: z.int().positive(),
+  code: line,
+  date: LocalDate,
+  place: line,
+  signature: SignatureBlock,
+  verifyUrl: z.url().max(300),
+  /** The document's title and the fixed labels printed on each page. */
+  words: z.object({
+    title: line,
+    decision: line,
+    roll: line,
+    sample: line,
+  }),
+  holders: z.array(CertificateHolder).min(1),
+});
+export type CertificatesDocument = z.infer<typeof CertificatesDocument>;

@@ -1,0 +1,53 @@
+import * as z from "zod";
+import { DocumentMode } from "./document.ts";
+import { StoredLine, LocalDate } from "../primitives.ts";
+
+const longLine = StoredLine.pipe(z.string().min(1).max(9_000));
+const shortLine = StoredLine.pipe(z.string().min(1).max(400));
+
+/**
+ * A numbered section of an official letter: a heading, paragraphs and an optional table with
+ * numbered rows.
+ */
+export const LetterSection = z.object({
+  heading: longLine.optional(),
+  paragraphs: z.array(longLine),
+  table: z
+    .object({
+      columns: z.array(z.object({ title: shortLine, share: z.number().positive() })).min(2),
+      rows: z.array(z.array(longLine)).min(1),
+    })
+    .optional(),
+});
+export type LetterSection = z.infer<typeof LetterSection>;
+
+/** The complete input for rendering an official letter, such as a submission or a notice. */
+export const LetterDocument = z.object({
+  mode: DocumentMode,
+  parent: z.array(shortLine).max(2).optional(),
+  issuer: z.array(shortLine).min(1).max(3),
+  /** Left blank for the issuer's clerk to fill in when the letter is sent. */
+  number: z.null(),
+  /** Absent if the letter will not be numbered by hand. */
+  code: shortLine.optional(),
+  place: shortLine,
+  /** Null leaves a blank to be filled in at signing. */
+  date: LocalDate.nullable(),
+  /** The document type: `TỜ TRÌNH` or `THÔNG BÁO`. */
+  kind: shortLine,
+  subject: longLine,
+  /** The addressee line: `Kính gửi: Liên minh HTX tỉnh Kon Tum`. */
+  address: shortLine.optional(),
+  bases: z.array(longLine),
+  parts: z.array(LetterSection).min(1),
+  recipients: z.array(longLine).min(1),
+  signature: z.object({
+    instead: shortLine.optional(),
+    title: shortLine,
+    /** An instruction printed in the signature space of an unsigned letter. */
+    hint: shortLine.optional(),
+    /** Empty if the signer writes it by hand. */
+    name: StoredLine.pipe(z.string().max(200)),
+  }),
+});
+export type LetterDocument = z.infer<typeof LetterDocument>;

@@ -1,0 +1,29 @@
+import type { Organisation } from "../registry.ts";
+import { normaliseUnitName } from "../values/normalise-text.ts";
+
+type UnitIdentity = Pick<Organisation, "name" | "registrationNumber">;
+
+/** Finds another unit with the same registration number or the same name, ignoring accents. */
+export const findDuplicateUnit = <Unit extends UnitIdentity & Pick<Organisation, "id">>(
+  units: readonly Unit[],
+  candidate: UnitIdentity & Partial<Pick<Organisation, "id">>,
+): Unit | undefined =>
+  units.find(
+    (unit) =>
+      unit.id !== candidate.id &&
+      (normaliseUnitName(unit.name) === normaliseUnitName(candidate.name) ||
+        (candidate.registrationNumber !== undefined &&
+          normaliseRegistrationNumber(candidate.registrationNumber) ===
+            normaliseRegistrationNumber(unit.registrationNumber ?? ""))),
+  );
+
+/** Normalises a registration number by removing separators and converting it to lower case. */
+export const normaliseRegistrationNumber = (number: string): string =>
+  number.replaceAll(/[^\da-z]/giu, "").toLowerCase();
+
+/**
+ * Returns whether a text looks like a registration number: letters, digits and separators, with at
+ * least three consecutive digits.
+ */
+export const isRegistrationNumber = (text: string): boolean =>
+  /^[\p{L}\d][\p{L}\d ./-]{2,29}$/u.test(text) && /\d{3}/.test(normaliseRegistrationNumber(text));

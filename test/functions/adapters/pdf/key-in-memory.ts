@@ -1,7 +1,0 @@
-import { generateKeyPairSync } from "node:crypto";
-import type { DigestSigner } from "../../../../functions/adapters/signature/kms-signer.ts";
-import { keyPairSigner } from "../../../support/signer-over.ts";
-
-/** Creates a signer with a new in-memory RSA key. Like KMS, it receives only digests. */
-export const createInMemorySigner = (bits = 2048): DigestSigner =>
-  keyPairSigner(generateKeyPairSync("rsa", { modulusLength: bits }));

@@ -1,0 +1,113 @@
+import { describe, expect, it } from "vitest";
+import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
+import { buildReturnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
+import type { StageName } from "../../../../schemas/catalogue/stages.ts";
+import type { LetterDocument } from "../../../../schemas/papers/letter-document.ts";
+import type { StageRecord } from "../../../../schemas/stage.ts";
+import { renderPages } from "./render-pages.ts";
+import { longName } from "./sample-certificates.ts";
+import {
+  sampleCooperative,
+  returnNoticeInput,
+  sampleReturnNotice,
+  sampleSubmission,
+} from "./sample-letters.ts";
+
+const textOf = async (content: LetterDocument) => {
+  const pages = renderPages(await drawLetter(content), 72);
+  return pages.map(({ lines }) => lines.map(({ text }) => text.trim()).join(" ")).join(" ");
+};
+
+describe("the submission letter of a cooperative", () => {
+  it("names sender, recipient, legal basis and nominee, and leaves number, date and signer blank", async () => {
+    const text = await textOf(sampleSubmission());
+    for (const part of [
+      "HTX PÔ KÔ",
+      "/TTr-HTX",
+      "Kon Tum, ngày ….. tháng ….. năm 20…..",
+      "TỜ TRÌNH Về việc đề nghị tặng Cờ thi đua của Ban Chấp hành",
+      "Kính gửi: Liên minh HTX tỉnh Kon Tum",
+      "Căn cứ Luật Thi đua, khen thưởng",
+      "Doanh thu tăng 20 %. Liên kết 120 hộ đồng bào.",
+      "3. Các hình thức khen thưởng đã được nhận Chưa có.",
+      "Báo cáo thành tích; Biên bản bình xét của đơn vị",
+      "xem xét, quyết định./.",
+      "NGƯỜI ĐẠI DIỆN THEO PHÁP LUẬT",
+      "(Ký, ghi rõ họ tên, đóng dấu)",
+      "- Lưu: VT, hồ sơ.",
+    ]) {
+      expect(text).toContain(part);
+    }
+    expect(text).not.toContain("MẪU");
+    expect(text).not.toContain("Tờ trình;");
+  });
+
+  it("is addressed to the national alliance when a provincial alliance sends it", () => {
+    const provincialLetter = sampleSubmission({ allianceId: sampleCooperative.id });
+    expect(provincialLetter.address).toBe("Kính gửi: Liên minh Hợp tác xã Việt Nam");
+  });
+
+  it("prints a 200-character name and 8,000 characters of text in full, over several pages", async () => {
+    const achievements = "Thành tích tiêu biểu của đơn vị trong năm. ".repeat(185).slice(0, 8000);
+    const nominee = {
+      kind: "collective",
+      name: longName,
+      organisationId: sampleCooperative.id,
+    } as const;
+    const content = sampleSubmission({ achievements, nominee }, longName);
+    const pages = renderPages(await drawLetter(content), 72);
+    expect(pages.length).toBeGreaterThan(2);
+    const text = pages
+      .flatMap(({ letters }) => letters.map((letter) => letter.text))
+      .join("")
+      .replaceAll(/\s/gu, "");
+    expect(text).toContain(longName.toLocaleUpperCase("vi").replaceAll(" ", ""));
+    expect(text.split("Thànhtíchtiêubiểu").length - 1).toBe(achievements.split("Thành").length - 1);
+    for (const { right, text: letter } of pages.flatMap(({ letters }) => letters)) {
+      // Skips the invisible trailing space that separates lines for screen readers.
+      if (letter !== " ") expect(right).toBeLessThan(193);
+    }
+  });
+});
+
+describe("the return notice", () => {
+  it("states what was returned, the reason per document and the deadline, reproducibly", async () => {
+    const text = await textOf(sampleReturnNotice("province-review"));
+    for (const part of [
+      "LIÊN MINH HTX TỈNH KON TUM",
+      "/TB-LMHTX",
+      "Kon Tum, ngày 05 tháng 10 năm 2022",
+      "THÔNG BÁO",
+      "Kính gửi: HTX Pô Kô",
+      "nộp lần thứ 1 ngày 04 tháng 10 năm 2022",
+      "Biên bản bình xét của đơn vị",
+      "Thiếu chữ ký của thư ký cuộc họp.",
+      "Nội dung khai trong đề nghị",
+      "chậm nhất là hết ngày 19 tháng 10 năm 2022",
+      "TL. CHỦ TỊCH",
+      "Y Minh",
+    ]) {
+      expect(text).toContain(part);
+    }
+    const [first, second] = [
+      sampleReturnNotice("province-review"),
+      sampleReturnNotice("province-review"),
+    ];
+    expect(Buffer.compare(await drawLetter(first), await drawLetter(second))).toBe(0);
+  });
+
+  it.each<[StageName, string, string, string]>([
+    ["appraisal", "LIÊN MINH HỢP TÁC XÃ VIỆT NAM", "TB-LMHTXVN", "BAN TỔ CHỨC CÁN BỘ"],
+    ["cluster-vote", "CỤM THI ĐUA 5 TỈNH TÂY NGUYÊN", "TB-CTĐ", "CỤM TRƯỞNG"],
+    ["council-vote", "HỘI ĐỒNG THI ĐUA - KHEN THƯỞNG", "TB-HĐTĐKT", "THƯỜNG TRỰC HỘI ĐỒNG"],
+  ])("for stage %s is issued by %s", (stage, issuer, code, title) => {
+    const notice = sampleReturnNotice(stage, { reviewer: undefined });
+    expect(notice.issuer.join(" ")).toBe(issuer);
+    expect([notice.code, notice.signature.title, notice.signature.name]).toEqual([code, title, ""]);
+  });
+
+  it("is not produced for a stage that did not return the dossier", () => {
+    const returned = { answer: { outcome: "advanced" } } as StageRecord;
+    expect(buildReturnNotice({ ...returnNoticeInput("appraisal"), returned })).toBeUndefined();
+  });
+});

@@ -1,0 +1,58 @@
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
+import type { Mail } from "../../../../schemas/mail.ts";
+import { aReviewRequest } from "../../../support/a-request.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { sampleRegistry } from "../../../support/sample-registry.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+let queuedMail: Mail;
+
+beforeEach(async () => {
+  deps = await deskFixture();
+  await deps.nominate(1);
+  queuedMail = deps.mails.find(({ kind }) => kind === "daily")!;
+});
+afterEach(() => deps.close());
+
+describe("a delayed email", () => {
+  it("is sent unchanged while the recipient's action is still pending", async () => {
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toEqual(queuedMail);
+  });
+
+  it("is dropped once the stage has been answered", async () => {
+    await reviewDossier(deps)(aReviewRequest(deps.tokens("lan")[0]!, { answer: "approve" }));
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toBeUndefined();
+  });
+
+  it("is dropped once the nomination has another holder or is closed", async () => {
+    const before = await deps.nomination(1);
+    const holder = { role: "desk", organisationId: "vca" } as const;
+    const passed = await deps.nominations.save({
+      before,
+      after: { ...before, holder },
+      events: [],
+    });
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toBeUndefined();
+    const after = { ...before, state: "closed" as const, version: passed.version };
+    await deps.nominations.save({ before: passed, after, events: [] });
+    expect(await refreshQueuedEmail(deps)(queuedMail)).toBeUndefined();
+  });
+
+  it("goes to the recipient's current address", async () => {
+    const people = sampleRegistry.people.filter(({ id }) => id === "lan");
+    const email = "lan.moi@kon-tum.example";
+    await deps.registry.importFile({
+      ...sampleRegistry,
+      people: people.map((one) => ({ ...one, email })),
+    });
+    const refreshed = await refreshQueuedEmail(deps)(queuedMail);
+    expect([refreshed?.to.email, refreshed?.link?.email]).toEqual([email, email]);
+  });
+
+  it("is dropped if it is a reminder about a dossier that has been resubmitted", async () => {
+    const { link: _none, ...reminder } = { ...queuedMail, kind: "reminder" as const };
+    expect(await refreshQueuedEmail(deps)(reminder)).toBeUndefined();
+  });
+});

@@ -1,0 +1,128 @@
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { loadPastAwards } from "../../../../functions/nominations/past-awards.ts";
+import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
+import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+beforeEach(async () => {
+  deps = await deskFixture();
+});
+afterEach(() => deps.close());
+
+const requestOrganisation = (fields?: Record<string, string>, organisation?: string, who = "lan") =>
+  editOrganisation(deps)(
+    aSignedInRequest(signedInAs(who), {
+      method: fields ? "POST" : "GET",
+      params: organisation === undefined ? {} : { organisation },
+      form: new URLSearchParams(fields),
+    }),
+  );
+const searchList = async (query: string, who = "lan") =>
+  String(
+    (
+      await listOrganisations(deps)(
+        aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) }),
+      )
+    ).body,
+  );
+const namYang = { kind: "cooperative", name: "HTX Nam Yang", province: "Kon Tum", place: "" };
+
+describe("a provincial reviewer managing the province's cooperatives", () => {
+  it("adds one idempotently, which is immediately searchable without diacritics", async () => {
+    const reply = await requestOrganisation(namYang);
+    expect(reply).toMatchObject({ status: 303 });
+    expect((await requestOrganisation(namYang)).headers).toEqual(reply.headers);
+    const found = await searchList("q=nam+yang");
+    expect(found.match(/HTX Nam Yang/g)).toHaveLength(1);
+    const log = await deps.seatChanges.listEvents();
+    expect(log.at(-1)).toMatchObject({ kind: "added", actor: { personId: "lan" } });
+  });
+
+  it("shows field errors and preserves the form input", async () => {
+    const reply = await requestOrganisation({ ...namYang, name: "HTX pô kô", place: "xã Đắk Hà" });
+    expect(reply.status).toBe(422);
+    expect(String(reply.body)).toContain("Đã có đơn vị tên này trong tỉnh");
+    expect(String(reply.body)).toContain("xã Đắk Hà");
+    expect((await requestOrganisation({ ...namYang, province: "Gia Lai" })).status).toBe(422);
+  });
+
+  it("corrects one, with a reason that is logged", async () => {
+    expect(
+      (await requestOrganisation({ name: "HTX Pô Kô mới", place: "", until: "" }, "htx-po-ko"))
+        .status,
+    ).toBe(422);
+    const fields = { name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
+    expect((await requestOrganisation(fields, "htx-po-ko")).status).toBe(303);
+    expect(await deps.registry.findOrganisation("htx-po-ko")).toMatchObject({
+      name: "HTX Pô Kô mới",
+      from: "2020-01-01",
+      province: "Kon Tum",
+    });
+    expect((await deps.seatChanges.listEvents()).at(-1)?.facts).toMatchObject({
+      reason: "Đổi tên",
+    });
+  });
+
+  it("keeps the earlier awards of a renamed cooperative", async () => {
+    const loadAwards = (name: string) =>
+      loadPastAwards(deps)({ kind: "collective", organisationId: "htx-po-ko", name });
+    const before = await loadAwards("HTX Pô Kô");
+    expect(before.map(({ award, nominee }) => [award, nominee])).toContainEqual([
+      "MERIT_BCH",
+      "HTX Pô Kô",
+    ]);
+    for (const name of ["HTX Pô Kô mới", "HTX Pô Kô xanh"])
+      await requestOrganisation({ name, place: "", until: "", reason: "Đổi tên" }, "htx-po-ko");
+    expect(await loadAwards("HTX Pô Kô xanh")).toEqual(before);
+  });
+
+  it("passes a merged cooperative's awards to its successor, until the merger is corrected", async () => {
+    const added = await requestOrganisation({ ...namYang, registrationNumber: "6100 123 456" });
+    const heir = added.headers?.["location"]?.match(/o-[0-9a-f]+/)?.[0] ?? "";
+    const awards = () =>
+      loadPastAwards(deps)({ kind: "collective", organisationId: heir, name: "HTX Nam Yang" });
+    const ending = { name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Sáp nhập" };
+    for (const wrong of [{ heir: "HTX Không có" }, { heir: "HTX Pô Kô" }, { heir, until: "" }])
+      expect((await requestOrganisation({ ...ending, ...wrong }, "htx-po-ko")).status).toBe(422);
+    for (const named of ["hợp tác xã nam yang", "6100123456"]) {
+      expect((await requestOrganisation({ ...ending, heir: named }, "htx-po-ko")).status).toBe(303);
+      expect(await awards()).toMatchObject([{ nominee: "HTX Pô Kô" }]);
+    }
+    expect(String((await requestOrganisation(undefined, "htx-po-ko")).body)).toContain(
+      'value="HTX Nam Yang"',
+    );
+    await requestOrganisation({ ...ending, until: "" }, "htx-po-ko");
+    expect(await awards()).toEqual([]);
+  });
+
+  it("cannot end one with dossiers in progress", async () => {
+    const fields = { name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Giải thể" };
+    await deps.nominate(1, { ownerId: "htx-po-ko" });
+    expect(String((await requestOrganisation(fields, "htx-po-ko")).body)).toContain(
+      "còn hồ sơ đang xét",
+    );
+    expect((await requestOrganisation({ ...fields, name: "HTX khác" }, "htx-khac")).status).toBe(
+      303,
+    );
+  });
+
+  it("cannot see or edit another province's cooperative, or edit an alliance", async () => {
+    await expect(requestOrganisation(undefined, "htx-quy-anh")).rejects.toMatchObject({
+      name: "NotFound",
+    });
+    await expect(requestOrganisation({ name: "LMHTX" }, "lm-kon-tum")).rejects.toMatchObject({
+      name: "Forbidden",
+    });
+    await expect(requestOrganisation(namYang, undefined, "hoa")).rejects.toMatchObject({
+      name: "Forbidden",
+    });
+    expect(await searchList("province=Gia+Lai")).not.toContain("HTX gia-lai");
+    expect(await searchList("province=Gia+Lai", "desk")).toContain("HTX gia-lai");
+    const elsewhere = "Đơn vị ở tỉnh khác thì chọn tỉnh đó";
+    expect(await searchList("province=Gia+Lai&q=po+ko", "desk")).toContain(elsewhere);
+    expect(await searchList("q=quy+anh")).not.toContain(elsewhere);
+  });
+});

@@ -1,0 +1,121 @@
+import { afterEach, describe, expect, it } from "vitest";
+import { appointPerson } from "../../../functions/registry/appoint/appoint-person.ts";
+import { editCluster } from "../../../functions/registry/cluster/edit-cluster.ts";
+import { handOverRole } from "../../../functions/registry/hand-over/hand-over-role.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { RegistryFile } from "../../../schemas/registry-file.ts";
+import type { RoleName } from "../../../schemas/registry.ts";
+import { aSignedInRequest } from "../../support/a-request.ts";
+import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
+import { storedFixture } from "../../support/stored-fixture.ts";
+import { voteFixture } from "../votes/vote-fixture.ts";
+import { seatChangeDriver } from "./seat-change-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof storedFixture>>;
+afterEach(() => deps.close());
+
+const appoint = async (
+  organisation: string,
+  role: RoleName,
+  { email, name = "Người Quen" }: { readonly email: string; readonly name?: string },
+  who = "admin",
+): Promise<string> => {
+  const form = new URLSearchParams({ role, name, email, reason: "Phân công mới" });
+  const request = aSignedInRequest(signedInAs(who), {
+    method: "POST",
+    params: { organisation },
+    form,
+  });
+  const { status, headers } = await appointPerson(deps)(request);
+  return headers?.["location"]?.replace(/\?.*/, "") ?? String(status);
+};
+const proposalRedirect = "/registry";
+
+describe("one person acting alone", () => {
+  it("cannot add a second chairman, even when all leaders were just replaced after a congress", async () => {
+    deps = await storedFixture();
+    const seats = seatChangeDriver(deps);
+    for (const [role, from] of [
+      ["chairman", "chu-tich"],
+      ["council-chair", "council-1"],
+      ["desk", "desk"],
+    ] as const) {
+      const next = { from, name: `Mới ${role}`, email: `${role}@vca.example`, signsAs: "own" };
+      await seats.propose(signedInAs("admin"), role, next);
+      await seats.answer(from, "agreed");
+    }
+    for (const role of ["chairman", "council-chair", "desk", "administrator"] as const)
+      expect(await appoint(nationalAllianceId, role, { email: `${role}@kin.example` })).toBe("422");
+  });
+
+  it("cannot take a seat by using its holder's name: the holder is still asked", async () => {
+    deps = await storedFixture();
+    const seats = seatChangeDriver(deps);
+    const impostor = { name: "Nguyễn Văn Ký", email: "ky@kin.example", signsAs: "own" };
+    await seats.propose(signedInAs("admin"), "chairman", { from: "chu-tich", ...impostor });
+    expect(seats.approversAsked()).toContain("chu-tich");
+  });
+
+  it("cannot grant a vote on any day, even with concurrent forms", async () => {
+    deps = await storedFixture();
+    for (const day of ["2022-10-10", "2022-12-11", "2023-01-05"]) {
+      deps.setNow(`${day}T03:00:00.000Z`);
+      const forms = ["a", "b", "c"].map((prefix) =>
+        appoint(nationalAllianceId, "council-member", { email: `${prefix}-${day}@kin.example` }),
+      );
+      expect(await Promise.all(forms)).toEqual([
+        proposalRedirect,
+        proposalRedirect,
+        proposalRedirect,
+      ]);
+    }
+    expect(await deps.registry.listHoldersByRole("council-member", "2023-01-05")).toHaveLength(4);
+  });
+
+  it("cannot force a decision-maker's recusal by making them an officer", async () => {
+    deps = await storedFixture();
+    const chairman = { email: "chutich@vca.example" };
+    expect(await appoint("htx-kon-tum", "officer", chairman, "lan")).toBe("422");
+    await appoint("htx-kon-tum", "officer", { email: "mai@x.example" }, "lan");
+    const { id } = (await deps.registry.findPersonByEmail("mai@x.example"))!;
+    const form = new URLSearchParams({ from: id, name: "Nguyễn Văn Ký", ...chairman });
+    const params = { organisation: "htx-kon-tum", role: "officer" };
+    const passed = aSignedInRequest(signedInAs("admin"), { method: "POST", params, form });
+    expect((await handOverRole(deps)(passed)).status).toBe(422);
+  });
+
+  it("cannot take over an account by reusing its former address", async () => {
+    deps = await storedFixture();
+    const before = { email: "vanphong@vca.example", name: "Y Mai" };
+    await appoint("htx-kon-tum", "officer", before);
+    const { id, name } = (await deps.registry.findPersonByEmail(before.email))!;
+    const moved = { id, name, email: "mai@vca.example" };
+    await deps.registry.importFile(RegistryFile.parse({ people: [moved] }));
+    await appoint("htx-gia-lai", "officer", { ...before, name: "Thư Ký" });
+    expect(await deps.registry.findPerson(id)).toEqual(moved);
+    expect(await deps.registry.findPersonByEmail(before.email)).toMatchObject({ name: "Thư Ký" });
+  });
+
+  it("cannot change a cluster that has started voting", async () => {
+    const votes = await voteFixture();
+    deps = votes;
+    const [cluster] = sampleRegistry.clusters;
+    const setLeader = async (leader: string) => {
+      const form = new URLSearchParams({ name: "Cụm Tây Nguyên", leader });
+      for (const member of cluster!.members) form.append("members", member);
+      const params = { year: "2022", cluster: cluster!.id };
+      return editCluster(deps)(
+        aSignedInRequest(signedInAs("desk"), { method: "POST", params, form }),
+      );
+    };
+    expect((await setLeader("lm-dak-lak")).status).toBe(303);
+    await votes.nominate(1, "kon-tum");
+    expect(await votes.open(1)).toMatchObject({ outcome: "opened" });
+    const refused = await setLeader("lm-lam-dong");
+    expect([refused.status, String(refused.body).includes("giữ nguyên đến hết năm")]).toEqual([
+      422,
+      true,
+    ]);
+    expect((await setLeader("lm-dak-lak")).status).toBe(303);
+  });
+});

@@ -1,0 +1,57 @@
+import {
+  completeDossier,
+  draftNomination,
+  submitNomination,
+} from "../../infra/local/demo/nominate.ts";
+import { buildNominationInput, readDemoNominees } from "../../infra/local/demo/nominees.ts";
+import { readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
+import type { AwardCode } from "../../schemas/catalogue/awards.ts";
+import type { Host } from "../../infra/local/host.ts";
+
+/** The nominee: a demo organisation, or a person in it. */
+export type NominationOptions = {
+  readonly nominee?: string;
+  readonly season?: string;
+  readonly award?: AwardCode;
+  /** An individual's name. Each person can be nominated once. */
+  readonly person?: string;
+  readonly position?: string;
+};
+
+/** A nomination created through the officer's pages. */
+export type TestNomination = {
+  readonly id: string;
+  readonly name: string;
+  readonly officer: string;
+};
+
+const buildProposal = ({ nominee = "htx-nam-yang", person, ...options }: NominationOptions) => {
+  const { season = "dot-xuat-2022", award = "MERIT_CHAIR", position = "Giám đốc" } = options;
+  const facts = readDemoNominees().find(({ id }) => id === nominee)!;
+  const proposal = buildNominationInput(facts, season, award, readSampleDossier(nominee, award));
+  return person === undefined
+    ? proposal
+    : { ...proposal, name: person, person: { name: person, position } };
+};
+
+/** Creates a draft nomination with all its attachments. */
+export const createDraftNomination = async (
+  { url }: Pick<Host, "url">,
+  options: NominationOptions,
+): Promise<TestNomination> => {
+  const proposal = buildProposal(options);
+  const id = await draftNomination(url, proposal);
+  await completeDossier(url, id, proposal);
+  return { id, name: proposal.name, officer: proposal.officer };
+};
+
+/** Creates and submits a nomination, then waits until its first holder has been notified. */
+export const createSubmittedNomination = async (
+  season: Pick<Host, "settled" | "url">,
+  options: NominationOptions,
+): Promise<TestNomination> => {
+  const created = await createDraftNomination(season, options);
+  await submitNomination(season.url, created.id, created.officer);
+  await season.settled();
+  return created;
+};

@@ -1,0 +1,83 @@
+import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { DynamoDBDocumentClient, paginateScan } from "@aws-sdk/lib-dynamodb";
+import { operator } from "../../infra/local/access.ts";
+import {
+  demoStartMs,
+  loadBaseRegistry,
+  loadDemoRegistry,
+} from "../../infra/local/demo/start-demo.ts";
+import { closeBrowsers } from "../../infra/local/demo/browser.ts";
+import { startHost, type Host, type HostOptions } from "../../infra/local/host.ts";
+import { localConfig } from "../../infra/local/local-config.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
+
+/** A raw DynamoDB item. */
+export type TableItem = Readonly<Record<string, unknown>> & {
+  readonly PK: string;
+  readonly SK: string;
+};
+
+/** A running host whose clock starts in the demo's autumn, with direct access to its tables. */
+export type SeasonHost = Host &
+  AsyncDisposable & {
+    /** Returns all items of a table in key order. */
+    readonly items: (table: keyof typeof localConfig.tables) => Promise<TableItem[]>;
+    /**
+     * Advances the clock and waits for everything that falls due. Signed-in test clients are
+     * discarded.
+     */
+    readonly advanceTime: (milliseconds: number) => Promise<void>;
+  };
+
+/** Starts a host in a temporary folder and loads the demo's people and seasons. */
+export const startSeasonHost = async (options: Partial<HostOptions> = {}): Promise<SeasonHost> => {
+  const folder = await createTempFolder();
+  const host = await startHost({
+    dataDir: folder.path,
+    port: 0,
+    clockStart: demoStartMs,
+    env: {},
+    maxIdleFunctions: 100,
+    ...options,
+  });
+  await loadBaseRegistry(host);
+  await loadDemoRegistry(host);
+  return {
+    ...host,
+    items: (table) => scanTable(host, localConfig.tables[table]),
+    advanceTime: async (milliseconds) => {
+      await host.clock.advance(milliseconds);
+      await host.settled();
+      closeBrowsers();
+    },
+    [Symbol.asyncDispose]: async () => {
+      await host.close();
+      await folder[Symbol.asyncDispose]();
+    },
+  };
+};
+
+/**
+ * Returns the SDK client configuration for one of the host's services, with operator credentials.
+ */
+export const operatorClientConfig = (host: Host, service: keyof Host["endpoints"]) => ({
+  endpoint: host.endpoints[service],
+  region: localConfig.region,
+  credentials: host.access.credentialsFor(operator),
+});
+
+const scanTable = async (host: Host, TableName: string): Promise<TableItem[]> => {
+  const client = DynamoDBDocumentClient.from(
+    new DynamoDBClient(operatorClientConfig(host, "dynamodb")),
+  );
+  const items: TableItem[] = [];
+  for await (const { Items = [] } of paginateScan(
+    { client },
+    { TableName, ConsistentRead: true },
+  )) {
+    items.push(...(Items as TableItem[]));
+  }
+  client.destroy();
+  const key = ({ PK, SK }: TableItem) => `${PK} ${SK}`;
+  return items.sort((one, two) => (key(one) < key(two) ? -1 : 1));
+};
