@@ -109,14 +109,14 @@ describe("a state machine", () => {
 });
 
 describe("fixed monthly costs", () => {
-  it("match the README's counts of KMS keys and alarm metrics", () => {
+  it("match the AWS page's counts of KMS keys and alarm metrics", () => {
     const watched = ofType("AWS::CloudWatch::Alarm").flatMap(({ properties: alarm }) => {
       const metrics = (alarm["Metrics"] ?? [{ MetricStat: alarm["MetricName"] }]) as object[];
       return metrics.filter((metric) => "MetricStat" in metric);
     });
     const keys = ofType("AWS::KMS::Key").length;
-    const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
-    expect(readme).toContain(`Fixed are ${keys} KMS keys`);
+    const readme = readFileSync(new URL("../../infra/aws/README.md", import.meta.url), "utf8");
+    expect(readme).toContain(`The fixed cost is ${keys} KMS keys`);
     expect(readme).toContain(`alarms on ${watched.length} metrics`);
     // Detailed metrics are billed per route as custom metrics.
     expect(JSON.stringify(ofType("AWS::ApiGatewayV2::Stage"))).not.toContain(
