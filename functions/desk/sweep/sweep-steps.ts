@@ -21,11 +21,11 @@ export const sweepSteps = (): SweepSteps => {
       try {
         return await run();
       } catch (error) {
-        failureCount += 1;
         if (error instanceof StaleWrite) {
           // A user changed the record during the sweep. That is expected and must raise no alarm.
-          log("warn", `${operation} lost to a concurrent write`, { recordId }, error);
+          log("info", `${operation} lost to a concurrent write`, { recordId }, error);
         } else {
+          failureCount += 1;
           reportFailure(error, {
             metric: "SweepFailures",
             operation,

@@ -57,7 +57,8 @@ describe("a failed step of the sweep", () => {
 
   it("raises no alarm for a write conflict", async () => {
     await sweepWithFailing("stalls", "note", new StaleWrite("condition"));
-    expect(lines[0]).toMatchObject({ level: "WARN", error: { name: "StaleWrite" } });
+    expect(lines[0]).toMatchObject({ level: "INFO", error: { name: "StaleWrite" } });
+    expect(lines.at(-1)).toMatchObject({ failures: 0 });
     expect(countMetric("SweepFailures")).toBe(0);
   });
 });
