@@ -29,7 +29,7 @@ import { sha256Hex } from "./dynamodb/keys.ts";
 import { kmsBallotKeys } from "./kms/kms-ballot-keys.ts";
 import { kmsRecordVerifierLoader, kmsRecordSigner } from "./kms/kms-record-signing.ts";
 import { buildQrCode } from "./pdf/qr-code.ts";
-import { readSpreadsheet as tableReader } from "./spreadsheets/read-table.ts";
+import { readSpreadsheet } from "./spreadsheets/read-table.ts";
 import { s3ParticipationLog } from "./s3/s3-participation-log.ts";
 import { s3Checkpoints } from "./s3/s3-checkpoints.ts";
 import { s3DecisionArchive } from "./s3/s3-decision-archive.ts";
@@ -42,16 +42,16 @@ import {
   encryptBallot,
   encryptPendingBallot,
 } from "./crypto/encrypt-ballot.ts";
-import { transcriptionEncryptor as sealer } from "./crypto/encrypt-transcription.ts";
+import { transcriptionEncryptor } from "./crypto/encrypt-transcription.ts";
 import { sesMailer } from "./ses/ses-mailer.ts";
 import { sfnWorkflowClient } from "./sfn/sfn-executions.ts";
 import { kmsDecisionSigner } from "./signature/kms-decision-signer.ts";
 import { kmsKeyFingerprintLoader } from "./signature/kms-signer.ts";
-import { readDecisionData as paperReader } from "./signature/read-decision-data.ts";
+import { readDecisionData } from "./signature/read-decision-data.ts";
 import { s3SealFilesLoader } from "./signature/s3-seal.ts";
 import { kmsSealCheck } from "./signature/seal-faults.ts";
 import { kmsBallotSigner } from "./kms/sign-ballots.ts";
-import { sendWebhook as hookCaller } from "./send-webhook.ts";
+import { sendWebhook } from "./send-webhook.ts";
 import { systemClock, systemRandom } from "./system.ts";
 import { webauthnPasskeys } from "./webauthn-passkeys.ts";
 import { dynamoWorkTable } from "./dynamodb/work-table.ts";
@@ -136,7 +136,7 @@ export const ballotSealer = /* @__PURE__ */ provide("ballotSealer", () => ({
   deriveEntryCode,
 }));
 /** Provides encryption for transcriptions of scanned written opinions. */
-export const readingSealer = /* @__PURE__ */ provide("readingSealer", () => sealer);
+export const readingSealer = /* @__PURE__ */ provide("readingSealer", () => transcriptionEncryptor);
 /** Provides the KMS-backed service that generates round keys and decrypts ballots. */
 export const ballotKeys = /* @__PURE__ */ provide("ballotKeys", () =>
   kmsBallotKeys(readSetting("BALLOT_KEY_ID"), () => ballotVerifier()()),
@@ -259,9 +259,9 @@ export const readSignature = /* @__PURE__ */ provide("readSignature", () => asyn
   return reader(isSealConfigured() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
 });
 /** Provides the function that extracts the data embedded in a decision PDF. */
-export const readPaper = /* @__PURE__ */ provide("readPaper", () => paperReader);
+export const readPaper = /* @__PURE__ */ provide("readPaper", () => readDecisionData);
 /** Provides the parser for uploaded spreadsheets. */
-export const readTable = /* @__PURE__ */ provide("readTable", () => tableReader);
+export const readTable = /* @__PURE__ */ provide("readTable", () => readSpreadsheet);
 /** Provides the fingerprint of the key that signs decisions. */
 export const signingKey = /* @__PURE__ */ provide("signingKey", () =>
   kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")),
@@ -307,7 +307,7 @@ export const changes = /* @__PURE__ */ provide("changes", () => dynamoChangeFeed
 /** Provides the webhook subscription store. */
 export const hooks = /* @__PURE__ */ provide("hooks", () => dynamoWebhooks(workTable()));
 /** Provides the function that sends a signed webhook request. */
-export const callHook = /* @__PURE__ */ provide("callHook", () => hookCaller);
+export const callHook = /* @__PURE__ */ provide("callHook", () => sendWebhook);
 /** Provides the store of browser sessions and other sign-in state. */
 export const webSessions = /* @__PURE__ */ provide("webSessions", () =>
   dynamoWebSessions(workTable(), systemClock, systemRandom, accessSigning),

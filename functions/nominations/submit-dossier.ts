@@ -3,32 +3,22 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { NominationSummary, Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { PersonRole } from "../../schemas/registry.ts";
-import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../platform/pure/errors.ts";
-import { isListedOrganisation } from "../platform/pure/join-status.ts";
 import { actorFromSeat } from "../platform/pure/permissions.ts";
 import { reportFailure } from "../platform/report-failure.ts";
 import type { Deps } from "../ports/deps.ts";
-import type { Registry } from "../ports/registry.ts";
 import { resumeWorkflow } from "./answer-stage.ts";
 import { submittedListId } from "./by-sheet/people-list.rules.ts";
-import { buildChecklist, findDossierGaps, type DossierGap } from "./checklist.rules.ts";
+import type { DossierGap } from "./checklist.rules.ts";
 import { findResponsibleAlliance } from "../campaigns/home-alliance.ts";
 import { determineNextHolder } from "./next-holder.ts";
-import { loadSubmittedAwards } from "./season-nominations.ts";
-import { loadPastAwards, loadNomineeClassification } from "./past-awards.ts";
-import { findPledgeObstacles } from "../campaigns/find-pledge.ts";
-import { loadScoringScale, assignScoreChecker } from "./scoring-scale.ts";
-import {
-  checkEligibility,
-  type NominationObstacle,
-  unitObstacles,
-} from "./start/eligibility.rules.ts";
-import { findRevokedAwardLines } from "./start/new-nomination.rules.ts";
+import { loadNomineeClassification } from "./past-awards.ts";
+import { assignScoreChecker } from "./scoring-scale.ts";
+import type { NominationObstacle } from "./start/eligibility.rules.ts";
 import { buildSubmissionReceipts } from "./recipients.ts";
-import { listConfirmableFacts } from "./confirm/writing.rules.ts";
 import { getStageRoute } from "./submit/routes.rules.ts";
 import { buildSubmission } from "./submit/submission.rules.ts";
+import { loadSubmissionBlockers, loadSeasonAndOwner } from "./submission-blockers.ts";
 
 /**
  * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
@@ -183,62 +173,6 @@ const saveSubmission = async (
   }
 };
 
-/**
- * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be
- * resubmitted after its season has closed.
- */
-export const loadSubmissionBlockers = async (
-  {
-    nominations,
-    registry,
-    clock,
-    digester,
-  }: Pick<Deps, "clock" | "digester" | "nominations" | "registry">,
-  nomination: Nomination,
-  preloaded?: readonly NominationSummary[],
-): Promise<{
-  readonly gaps: readonly DossierGap[];
-  readonly obstacles: readonly NominationObstacle[];
-}> => {
-  const [files, scale] = await Promise.all([
-    nominations.listFiles(nomination.id),
-    loadScoringScale({ registry })(nomination),
-  ]);
-  const gaps = findDossierGaps(buildChecklist({ nomination, files, scale }));
-  const unconfirmedFacts = listConfirmableFacts(nomination, files, digester)
-    .filter(({ state }) => state !== "confirmed")
-    .map(({ name }) => name);
-  const unconfirmed =
-    unconfirmedFacts.length > 0
-      ? [{ kind: "facts-unconfirmed", facts: unconfirmedFacts } as const]
-      : [];
-  if (nomination.state !== "draft") return { gaps, obstacles: unconfirmed };
-  const { award, nominee } = nomination;
-  const { season, owner } = await loadSeasonAndOwner(registry, nomination);
-  const [campaign, pastAwards, submittedAwards, unpledged] = await Promise.all([
-    registry.findCampaign(season.campaignId),
-    loadPastAwards({ registry })(nominee),
-    loadSubmittedAwards({ nominations })({ season, award }, owner.id, nominee.name, preloaded),
-    findPledgeObstacles({ registry, clock })({ season, award, owner }),
-  ]);
-  const day = toLocalDate(clock.now());
-  const { province, joining } = owner;
-  const refused = joining?.answer?.given === "refused";
-  return {
-    gaps,
-    obstacles: [
-      ...unconfirmed,
-      ...(isListedOrganisation(owner)
-        ? []
-        : [{ kind: "unit-unconfirmed", province, refused } as const]),
-      ...unitObstacles(owner, day),
-      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
-      ...findRevokedAwardLines(nomination, pastAwards),
-      ...unpledged,
-    ],
-  };
-};
-
 /** Loads the names of who wrote a dossier on its cooperative's behalf and who confirmed it. */
 const loadAuthorship = async (
   { registry }: Pick<Deps, "registry">,
@@ -256,16 +190,6 @@ const loadAuthorship = async (
     by: [writer?.name, alliance?.name].filter(Boolean).join(", "),
     confirmedBy: names.join(", "),
   };
-};
-
-const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
-  const [season, owner] = await Promise.all([
-    registry.findSeason(seasonId),
-    registry.findOrganisation(ownerId),
-  ]);
-  if (!season || !owner)
-    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
-  return { season, owner };
 };
 
 /** Starts a new nomination's workflow, or resumes the one that is waiting for a revision. */

@@ -3,7 +3,8 @@ import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
 import type { MailBlock } from "../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
-import { type ProposalMailContext, buildRoleMail } from "./seat-changes.mails.ts";
+import type { ProposalMailContext } from "./seat-changes.mails.ts";
+import { buildRoleMail } from "./role-email.mails.ts";
 import { registryMessages } from "./show/registry.messages.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */

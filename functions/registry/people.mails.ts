@@ -2,7 +2,7 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { Organisation, Person, RoleName } from "../../schemas/registry.ts";
 import type { MailBlock } from "../platform/mails/mail-body.ts";
 import { formatLongDate } from "../../schemas/values/dates.ts";
-import { buildRoleMail } from "./seat-changes.mails.ts";
+import { buildRoleMail } from "./role-email.mails.ts";
 import { registryMessages } from "./show/registry.messages.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */

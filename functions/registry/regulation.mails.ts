@@ -4,7 +4,7 @@ import type { SeatProposal } from "../../schemas/seat-change.ts";
 import type { MailBlock } from "../platform/mails/mail-body.ts";
 import { formatDateTime, formatShortDate } from "../../schemas/values/dates.ts";
 import { regulationRows } from "./regulate/regulation.rules.ts";
-import { buildRoleMail } from "./seat-changes.mails.ts";
+import { buildRoleMail } from "./role-email.mails.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {

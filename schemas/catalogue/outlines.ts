@@ -2,39 +2,13 @@ import type { Bilingual } from "../primitives.ts";
 import type { OrganisationKind } from "../registry.ts";
 import type { AwardCode, NomineeKind } from "./awards.ts";
 import { womenFirst } from "./vote-rules.ts";
-
-/** A question of an achievement report. Its answer is printed under `heading`. */
-export type OutlineQuestion = {
-  /** Every outline has `achievements`, the only answer that an older or imported nomination has. */
-  readonly key: "about" | "achievements" | "methods" | "community";
-  readonly heading: string;
-  readonly ask: Bilingual;
-  readonly help: Bilingual;
-  readonly required: boolean;
-};
-
-/** A numeric field of an achievement report, requested for the award year and the year before. */
-export type OutlineFigure = {
-  readonly key: string;
-  readonly label: Bilingual;
-  /** Money is in millions of đồng. Input in billions or in đồng is converted. */
-  readonly money: boolean;
-  readonly unit: Bilingual;
-  /** A larger value was probably entered in another unit. */
-  readonly maxValue: number;
-  readonly required: boolean;
-  /**
-   * Set for a tie-break figure, and explains how it breaks ties. Requested only for the award year,
-   * and only while the tie-break applies.
-   */
-  readonly tieBreakHint?: Bilingual;
-};
-
-/** The questions and figures that make up an award's achievement report. */
-export type ReportOutline = {
-  readonly questions: readonly OutlineQuestion[];
-  readonly figures: readonly OutlineFigure[];
-};
+import {
+  type OutlineFigure,
+  type OutlineQuestion,
+  type ReportOutline,
+  methods,
+} from "./outline-parts.ts";
+import { individualOutlines, workerOutline } from "./individual-outlines.ts";
 
 const people: Bilingual = { vi: "người", en: "people" };
 const millions: Bilingual = { vi: "triệu đồng", en: "million đồng" };
@@ -75,17 +49,6 @@ const women: OutlineFigure = {
     vi: `Vì sao hỏi: khi các đơn vị bằng nhau mà chỉ còn một cờ, đơn vị có từ ${womenFirst.percent}% lao động là nữ được chọn trước (${womenFirst.citation}). Không ghi thì không được ưu tiên.`,
     en: `Why we ask: if units are tied for the last flag, a unit where ${womenFirst.percent}% or more of the workers are women comes first (${womenFirst.citation}). If you leave this empty, no preference applies.`,
   },
-};
-
-const methods: OutlineQuestion = {
-  key: "methods",
-  heading: "Biện pháp, sáng kiến",
-  ask: { vi: "Nhờ làm cách nào mà được như vậy?", en: "How was this achieved?" },
-  help: {
-    vi: "Cách làm mới, máy móc, thị trường, sự đoàn kết. Ví dụ: lắp tưới nhỏ giọt cho 12 ha; ký hợp đồng bán cho hai siêu thị từ tháng 3.",
-    en: "New methods, machinery, markets or teamwork. For example: drip irrigation on 12 ha; contracts with two supermarkets since March.",
-  },
-  required: true,
 };
 const community: OutlineQuestion = {
   key: "community",
@@ -193,75 +156,6 @@ const officeOutline: ReportOutline = {
     countFigure("trained", "Lượt người được tập huấn", "People trained"),
     money("lent", "Vốn cho vay, hỗ trợ", "Loans and support", 1_000_000),
   ],
-};
-
-const individualOutline = (
-  achievements: Pick<OutlineQuestion, "ask" | "help">,
-  methodsQuestion: OutlineQuestion,
-): ReportOutline => ({
-  questions: [
-    {
-      key: "about",
-      heading: "Quá trình công tác",
-      ask: {
-        vi: "Người này làm việc gì, từ năm nào?",
-        en: "What does this person do, and since when?",
-      },
-      help: {
-        vi: "Một hai câu là đủ. Ví dụ: Kế toán từ năm 2012, Giám đốc hợp tác xã từ năm 2018.",
-        en: "A sentence or two. For example: Accountant since 2012, director of the cooperative since 2018.",
-      },
-      required: false,
-    },
-    { key: "achievements", heading: "Thành tích đạt được", required: true, ...achievements },
-    methodsQuestion,
-  ],
-  figures: [],
-});
-
-const annualAchievements: Pick<OutlineQuestion, "ask" | "help"> = {
-  ask: {
-    vi: "Trong năm, người này làm được việc gì nổi bật?",
-    en: "What were this person’s main achievements this year?",
-  },
-  help: {
-    vi: "Kể hai, ba việc, mỗi việc một dòng, có kết quả. Ví dụ: Tìm được hai nơi mua mới, doanh thu tăng 20 %.",
-    en: "List two or three, one per line, with their results. For example: Found two new buyers, raising turnover by 20%.",
-  },
-};
-const optionalMethods: OutlineQuestion = { ...methods, required: false };
-
-const workerOutline = individualOutline(annualAchievements, optionalMethods);
-const fighterOutline = individualOutline(annualAchievements, {
-  ...optionalMethods,
-  heading: "Sáng kiến, giải pháp",
-  ask: {
-    vi: "Sáng kiến hoặc cách làm mới là gì, đem lại lợi ích gì?",
-    en: "What is the initiative, and what benefits has it brought?",
-  },
-  help: {
-    vi: "Đúng tên ghi trên giấy chứng nhận sáng kiến. Ví dụ: “Sấy cà phê bằng vỏ trấu”, bớt 40 triệu đồng tiền điện mỗi vụ.",
-    en: "Named as on its certificate. For example: “Drying coffee with rice husks”, 40 million đồng less for electricity a season.",
-  },
-});
-const veteranOutline = individualOutline(
-  {
-    ask: {
-      vi: "Người này đã đóng góp gì cho hợp tác xã, trong bao nhiêu năm?",
-      en: "What has this person done for cooperatives, and for how many years?",
-    },
-    help: {
-      vi: "Ví dụ: 18 năm làm công tác hợp tác xã; vận động lập 6 hợp tác xã trong huyện.",
-      en: "For example: 18 years of work for cooperatives; helped found six in the district.",
-    },
-  },
-  optionalMethods,
-);
-
-const individualOutlines: Partial<Record<AwardCode, ReportOutline>> = {
-  FIGHTER_SECTOR: fighterOutline,
-  FIGHTER_BASE: fighterOutline,
-  MEDAL_COOP: veteranOutline,
 };
 
 const officeKinds: readonly OrganisationKind[] = [

@@ -2,13 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import { pdfObjectCost, type InspectionBudget } from "./inspection-budget.ts";
 import { findActiveContent } from "./pdf-active-content.ts";
 import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
-import {
-  getStreamFilters,
-  findPdfObjects,
-  type PdfObjects,
-  decompressStream,
-  chargeStream,
-} from "./pdf-objects.ts";
+import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.ts";
+import { findPdfObjects, type PdfObjects } from "./pdf-objects.ts";
 import {
   hasDictName,
   getDictInteger,

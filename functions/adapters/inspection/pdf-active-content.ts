@@ -1,5 +1,6 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { type PdfObjects, decompressStream } from "./pdf-objects.ts";
+import type { PdfObjects } from "./pdf-objects.ts";
+import { decompressStream } from "./pdf-streams.ts";
 import { hasDictName, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 
 /** Dictionary keys that occur only in active content, mapped to the label to report. */

@@ -1,5 +1,6 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { parseObjectHeader, type PdfObjects, decompressStream } from "./pdf-objects.ts";
+import { parseObjectHeader, type PdfObjects } from "./pdf-objects.ts";
+import { decompressStream } from "./pdf-streams.ts";
 import {
   isPdfWhitespace,
   type PdfDictionary,

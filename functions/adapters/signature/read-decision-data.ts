@@ -4,7 +4,8 @@ import {
   createInspectionBudget,
   defaultInspectionLimits,
 } from "../inspection/inspection-budget.ts";
-import { findPdfObjects, decompressStream } from "../inspection/pdf-objects.ts";
+import { findPdfObjects } from "../inspection/pdf-objects.ts";
+import { decompressStream } from "../inspection/pdf-streams.ts";
 import { hasDictName } from "../inspection/pdf-reader.ts";
 
 /**

@@ -4,7 +4,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decision-number.rules.ts";
 import { buildMailsForOfficers } from "../../nominations/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { awardAmendedEmail } from "../decision.mails.ts";
+import { awardAmendedEmail } from "../amendment.mails.ts";
 import { recordDecisionEvent } from "../listed-nominations.ts";
 import { signerActor } from "../signer.rules.ts";
 import { buildAmendmentEntry } from "../legal-status.rules.ts";

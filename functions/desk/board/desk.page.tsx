@@ -2,23 +2,15 @@ import { stages } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { MailRecord } from "../../../schemas/mail.ts";
 import type { Objection } from "../../../schemas/objection.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { SessionSummary } from "../../../schemas/session.ts";
 import { decisionLabel } from "../../decisions/decision-names.rules.ts";
-import { decisionDetailMessages } from "../../decisions/follow/decision.messages.ts";
-import { Button } from "../../platform/components/button.tsx";
-import {
-  CheckboxField,
-  CsrfField,
-  SelectField,
-  TextField,
-} from "../../platform/components/field.tsx";
+import { CheckboxField, SelectField, TextField } from "../../platform/components/field.tsx";
 import { FilterRow } from "../../platform/components/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
-import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { AlreadyRemindedNotice } from "../../nominations/reminded.page.tsx";
 import type { DeskRow } from "../desk.rules.ts";
@@ -26,6 +18,7 @@ import { StalledSection } from "./stalled.page.tsx";
 import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
 import { DeskTable } from "./desk-table.page.tsx";
 import { deskMessages } from "./desk.messages.ts";
+import { OpenObjections, RemindSignerButton } from "./desk-sections.page.tsx";
 
 /** Notices shown on the desk's list after an action, passed in the `said` query parameter. */
 export const deskNotices = ["reminded", "reassigned", "changed", "several", "none"] as const;
@@ -201,26 +194,6 @@ const FilterForm = ({ pageContext: { language }, filter, seasons }: Props) => {
   );
 };
 
-type ObjectionsProps = { readonly language: Language; readonly objections: readonly Objection[] };
-
-/** Renders the nominees with unanswered objections, or nothing if there are none. */
-const OpenObjections = ({ language, objections }: ObjectionsProps) => {
-  const messages = deskMessages[language];
-  const nominees = Map.groupBy(objections, ({ nominationId }) => nominationId);
-  return nominees.size === 0 ? null : (
-    <Notice kind="warning" title={messages.objections}>
-      <ul>
-        {[...nominees].map(([id, [first, ...others]]) => (
-          <li>
-            <a href={`/desk/nominations/${id}/objections`}>{first?.nominee}</a>{" "}
-            {first && messages.objected(formatShortDate(toLocalDate(first.at)), others.length + 1)}
-          </li>
-        ))}
-      </ul>
-    </Notice>
-  );
-};
-
 type InProgressProps = Pick<Props, "pageContext" | "sessions" | "decisions" | "unreached">;
 
 /** Renders a summary of the sessions and decisions in progress, or nothing if there are none. */
@@ -276,18 +249,3 @@ const InProgressSection = ({ pageContext, sessions, decisions, unreached }: InPr
     </section>
   );
 };
-
-/** Renders the button that reminds the signer. The result is shown on the decision's page. */
-const RemindSignerButton = ({
-  pageContext,
-  decision,
-}: {
-  readonly pageContext: PageContext;
-  readonly decision: Decision;
-}) => (
-  <form method="post" action={`/decisions/${decision.id}/remind`}>
-    <CsrfField pageContext={pageContext} />
-    <input type="hidden" name="form" value={String(decision.version)} />
-    <Button kind="secondary">{decisionDetailMessages[pageContext.language].remind}</Button>
-  </form>
-);

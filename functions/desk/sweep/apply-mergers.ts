@@ -1,29 +1,13 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
-import type { Organisation, PersonRole } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { dayBefore, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
-import { IllegalMove } from "../../platform/pure/errors.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { successorsOn } from "../../../schemas/rules/successors.rules.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
-import { buildNoReviewerAlerts } from "../../nominations/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { applyReassignment } from "../reassign/reassign.rules.ts";
-import { seatMergedEmail } from "./merged.mails.ts";
-import {
-  clusterAfterMergers,
-  type SuccessorMap,
-  planSeatMoves,
-  type MovedSeat,
-  nominationAfterMergers,
-  seatAfterMergers,
-} from "./mergers.rules.ts";
+import { clusterAfterMergers, type SuccessorMap } from "./mergers.rules.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
-
-type MergerDeps = Pick<
-  Deps,
-  "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
->;
+import { type MergerDeps, transferAlliances, transferNomination } from "./transfer-merged.ts";
 
 /** Moves open nominations to the successor alliances and returns them as saved. */
 type ApplyMergers = (open: readonly Nomination[]) => Promise<readonly Nomination[]>;
@@ -79,116 +63,6 @@ const loadOpenClusterVotes = async ({ sessions }: Pick<Deps, "sessions">): Promi
 };
 
 /**
- * Transfers seats, units, drafts and closed nominations from merged alliances, given in merger
- * order, to their successor. Returns whether nothing is left to transfer.
- */
-const transferAlliances = async (
-  deps: MergerDeps,
-  successor: Organisation,
-  predecessors: readonly Organisation[],
-  openVotes: readonly Session[],
-): Promise<boolean> => {
-  const { registry, nominations, clock } = deps;
-  const today = toLocalDate(clock.now());
-  const loadActiveSeats = async (id: string) =>
-    (await registry.listSeatsByOrganisation(id)).filter((seat) => isInForce(seat, today));
-  const seats = (await mapInBatches(predecessors, ({ id }) => loadActiveSeats(id))).flat();
-  const hasOpenVote = seats.some((seat) => isVotingSeat(seat, openVotes));
-  const moving = seats.filter(({ role }) => role !== "cluster-voter" || !hasOpenVote);
-  for (const moved of planSeatMoves(
-    moving,
-    await loadActiveSeats(successor.id),
-    successor.id,
-    today,
-  )) {
-    await moveSeat(deps, moved, successor, predecessors);
-  }
-
-  const provinces = new Set(predecessors.map(({ province }) => province));
-  for (const province of provinces) {
-    if (await registry.findAllianceByProvince(province, today)) continue;
-    const applicants = (await registry.listOpenJoinRequests()).filter(
-      (unit) => unit.province === province,
-    );
-    const units = [...(await registry.listOrganisations(province, today)), ...applicants];
-    await registry.saveMergerEffects(
-      units.map((unit) => ({ ...unit, province: successor.province })),
-    );
-  }
-
-  const successors = new Map(predecessors.map(({ id }) => [id, successor]));
-  for (const { id } of predecessors) {
-    const owned: Nomination[] = [];
-    let cursor: string | undefined;
-    do {
-      const page = await nominations.listByOwner(id, cursor);
-      owned.push(...page.items);
-      cursor = page.next;
-    } while (cursor !== undefined);
-    // Open nominations are transferred during the sweep's main scan.
-    await mapInBatches(
-      owned.filter(({ state }) => state === "draft" || state === "closed"),
-      (nomination) =>
-        nominations.save({
-          before: nomination,
-          after: { ...nominationAfterMergers(nomination, successors) },
-          events: [],
-        }),
-    );
-  }
-  return !hasOpenVote;
-};
-
-const isVotingSeat = (
-  { role, organisationId }: PersonRole,
-  openVotes: readonly Session[],
-): boolean =>
-  openVotes.some(({ electorate }) =>
-    electorate.some((voter) => voter.role === role && voter.organisationId === organisationId),
-  );
-
-const moveSeat = async (
-  { registry, mailer, clock }: MergerDeps,
-  moved: MovedSeat,
-  successor: Organisation,
-  merged: readonly Organisation[],
-): Promise<void> => {
-  const { from, to } = moved;
-  const [holder, next] = [
-    await registry.findPerson(from.personId),
-    await registry.findPerson(to.personId),
-  ];
-  const predecessor = merged.find(({ id }) => id === from.organisationId);
-  if (!holder || !next || !predecessor) return;
-  const mail = seatMergedEmail({ ...moved, holder, next, before: predecessor, heir: successor });
-  const facts = {
-    role: from.role,
-    organisation: from.organisationId,
-    from: holder.id,
-    fromName: holder.name,
-    to: next.id,
-    toName: next.name,
-    email: next.email,
-    reason: mergerReason(predecessor, successor),
-  };
-  const ended = { ...from, until: dayBefore(toLocalDate(clock.now())) };
-  try {
-    await registry.handOverSeat(ended, to, next, {
-      actor: { kind: "system" },
-      facts,
-      mails: [mail],
-    });
-  } catch (error) {
-    // The seat was handed over concurrently. The next sweep moves its new holder.
-    if (!(error instanceof IllegalMove)) throw error;
-  }
-  await mailer.sendQueued(mail);
-};
-
-const mergerReason = (predecessor: Organisation, successor: Organisation) =>
-  `Sáp nhập: ${predecessor.name} → ${successor.name}`;
-
-/**
  * Replaces merged alliances with their successors in recent clusters. Returns false if a running
  * vote blocked any cluster.
  */
@@ -215,58 +89,3 @@ const updateClusters = async (
   }
   return updatable.length === merged.length;
 };
-
-/**
- * Transfers an open nomination to the successor alliance. The new holder is notified through the
- * daily digest.
- */
-const transferNomination =
-  (deps: MergerDeps, successors: SuccessorMap) =>
-  async (nomination: Nomination): Promise<Nomination> => {
-    const { nominations, registry, mailer, clock } = deps;
-    const { holder, allianceId, ownerId, id, visit } = nomination;
-    if (
-      !holder ||
-      ![holder.organisationId, allianceId, ownerId].some((organisationId) =>
-        successors.has(organisationId),
-      )
-    )
-      return nomination;
-    const at = clock.now();
-    const after = nominationAfterMergers(nomination, successors);
-    const next = seatAfterMergers(holder, successors);
-    const stage = await nominations.findStage(id, visit);
-    const keepsHolder =
-      next.organisationId === holder.organisationId ||
-      // A seat still held at the old alliance belongs to a voter in an unfinished vote.
-      (await registry.listSeatHolders(holder, toLocalDate(at))).length > 0;
-    if (keepsHolder || !stage || stage.answer) {
-      const moved = keepsHolder ? after : { ...after, holder: next };
-      return JSON.stringify(moved) === JSON.stringify(nomination)
-        ? nomination
-        : nominations.save({ before: nomination, after: moved, events: [] });
-    }
-    const predecessor = await registry.findOrganisation(holder.organisationId);
-    const successor = successors.get(holder.organisationId);
-    const reason = predecessor && successor ? mergerReason(predecessor, successor) : "";
-    const reassignment = applyReassignment(after, stage, next, {
-      actor: { kind: "system" },
-      at,
-      reason,
-    });
-    const occasion = `m${toLocalDate(at).replaceAll("-", "")}`;
-    const mails = await buildNoReviewerAlerts(deps)(
-      reassignment.after,
-      reassignment.stage,
-      occasion,
-    );
-    const saved = await nominations.save({
-      before: nomination,
-      after: reassignment.after,
-      events: [reassignment.event],
-      stage: reassignment.stage,
-      mails,
-    });
-    await mailer.sendQueued(...mails);
-    return saved;
-  };

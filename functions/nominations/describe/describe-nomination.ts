@@ -1,4 +1,5 @@
-import { type ReportOutline, getReportOutline } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
+import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -13,13 +14,11 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { getNominationDetails, editableFields, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
-import { loadPastAwards } from "../past-awards.ts";
 import {
   confirmedDocuments,
   hashReportContent,
   removeConfirmedDocuments,
 } from "../report/report-documents.rules.ts";
-import { formatPastAwards } from "../start/new-nomination.rules.ts";
 import { DescribeNominationPage } from "./describe-nomination.page.tsx";
 import { describeMessages, formatDetailError } from "./describe.messages.ts";
 import { applyDetailChanges, parseDetailsForm } from "./details.rules.ts";
@@ -29,16 +28,15 @@ import {
   composeAchievements,
   getReportAnswers,
   hasPrefilledAnswers,
-  findLastReport,
   parseReportForm,
   parseEarlierAwards,
-  prefillFromLastReport,
 } from "./report.rules.ts";
 import {
   selectFiguresToAsk,
   findUnreadableFigures,
   dropAmbiguousFigures,
 } from "./reported-figures.rules.ts";
+import { loadPrefilledAnswers, loadRegistryAwardLines } from "./prefill-answers.ts";
 
 const dependencies = [
   providers.clock,
@@ -249,27 +247,6 @@ const showForm = async (
     method === "POST" ? 422 : 200,
   );
 };
-
-/** Loads the saved answers, with blanks prefilled from the same nominee's latest report. */
-const loadPrefilledAnswers = async (
-  { nominations }: Pick<Deps, "nominations">,
-  nomination: Nomination,
-  year: number,
-) => {
-  const { items } = await nominations.listByOwner(nomination.ownerId);
-  return prefillFromLastReport(
-    getReportAnswers(nomination, year),
-    findLastReport(nomination, year, items),
-  );
-};
-
-const loadRegistryAwardLines = async (
-  deps: Pick<Deps, "registry">,
-  { nominee }: Nomination,
-): Promise<readonly string[]> =>
-  formatPastAwards(await loadPastAwards(deps)(nominee))
-    .split("\n")
-    .filter((line) => line !== "");
 
 export const handler = page({
   name: "describe-nomination",

@@ -1,4 +1,4 @@
-import type { ReportOutline } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { findDoubtfulCitations, type DoubtfulCitation } from "./citations.rules.ts";

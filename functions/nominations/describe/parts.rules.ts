@@ -1,4 +1,4 @@
-import type { ReportOutline } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
 import type { NominationDetails } from "../../../schemas/nomination.ts";
 import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";

@@ -1,4 +1,4 @@
-import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outlines.ts";
+import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";
 import { type FieldError, TextArea, TextField } from "../../platform/components/field.tsx";

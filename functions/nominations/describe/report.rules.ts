@@ -1,4 +1,4 @@
-import type { ReportOutline, OutlineQuestion } from "../../../schemas/catalogue/outlines.ts";
+import type { ReportOutline, OutlineQuestion } from "../../../schemas/catalogue/outline-parts.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
 import type { AchievementReportInput } from "../../../schemas/achievement-report.ts";

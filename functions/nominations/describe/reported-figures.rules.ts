@@ -1,5 +1,5 @@
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
-import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outlines.ts";
+import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/outline-parts.ts";
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { WorkerCounts } from "../../../schemas/session.ts";

@@ -1,6 +1,5 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
@@ -25,18 +24,14 @@ import {
 import { questionMessages } from "../ask/questions.messages.ts";
 import { ReviewAnswers } from "./review-answers.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
-import {
-  returnPartTitle,
-  requiresScore,
-  type ReviewError,
-  type ReviewFormInput,
-} from "./review.rules.ts";
+import { requiresScore, type ReviewError, type ReviewFormInput } from "./review.rules.ts";
 import { ScoreTable } from "../scores.page.tsx";
-import { formatScoreError, scoreMessages } from "../scores/scores.messages.ts";
+import { scoreMessages } from "../scores/scores.messages.ts";
 import { writtenByRows } from "../confirm/writing.messages.ts";
 import { pendingDueDate, pendingReviewsUrl } from "../waiting/waiting.rules.ts";
 import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
 import { reviewMessages } from "./review.messages.ts";
+import { formatReviewError } from "./review-errors.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -245,22 +240,3 @@ const Questions = ({ pageContext, content: { questions } }: SectionProps) => {
 };
 
 const orElse = (text: string, empty: string) => (text === "" ? empty : text);
-
-/** Formats a validation error of the review form. */
-const formatReviewError = (error: ReviewError, language: Language): string => {
-  const { problem, part, points } = error;
-  const { errors, reject } = reviewMessages[language];
-  const title = part === undefined ? reject.reason : returnPartTitle(part, language);
-  switch (problem) {
-    case "points":
-      return points ? formatScoreError(points, language) : "";
-    case "reason-missing":
-    case "reason-long":
-      return errors[problem](title);
-    case "choose":
-    case "score":
-    case "nothing-to-mend":
-    case "reject-reason":
-      return errors[problem];
-  }
-};

@@ -14,11 +14,8 @@ import { loadNominationForAuthor } from "../find-nomination.ts";
 import { determineNextHolder } from "../next-holder.ts";
 import { loadScoringScale } from "../scoring-scale.ts";
 import { getStageRoute } from "./routes.rules.ts";
-import {
-  loadSubmissionBlockers,
-  submitDossier,
-  type SubmitDossierDeps,
-} from "../submit-dossier.ts";
+import { loadSubmissionBlockers } from "../submission-blockers.ts";
+import { submitDossier, type SubmitDossierDeps } from "../submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
 
 /** Shows a dossier for a final check (GET) and submits it (POST). */

@@ -16,7 +16,7 @@ import { loadProposalState } from "../proposal-state.ts";
 import { nonSeatLogFacts } from "../propose-change.ts";
 import { regulationAgreedMail } from "../regulation.mails.ts";
 import { regulationLogFacts } from "../regulate/regulation.rules.ts";
-import { passkeysRemovedMail } from "../seat-changes.mails.ts";
+import { passkeysRemovedMail } from "../passkey.mails.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
 
 /** Dependencies for answering a registry proposal and applying it. */

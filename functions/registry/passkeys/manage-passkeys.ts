@@ -10,7 +10,7 @@ import { InvalidInput } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
-import { firstPasskeyMail, passkeyAddedMail, passkeysRemovedMail } from "../seat-changes.mails.ts";
+import { firstPasskeyMail, passkeyAddedMail, passkeysRemovedMail } from "../passkey.mails.ts";
 import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";
 

@@ -2,11 +2,7 @@ import { Person, type Organisation, type PersonRole } from "../../../schemas/reg
 import type { RegistryImportCounts, UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds, withNewName } from "../organisations/organisation.rules.ts";
-import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
-import {
-  normaliseRegistrationNumber,
-  isRegistrationNumber,
-} from "../../../schemas/rules/duplicate-unit.rules.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
 import {
   splitCellList,
   parseSheetDate,
@@ -15,24 +11,7 @@ import {
   type SheetRow,
   type InvalidSheetCell,
 } from "./read-sheet.rules.ts";
-
-/** The registry data that an uploaded spreadsheet is validated against. */
-type RegistrySnapshot = {
-  /** Every active organisation in the provinces that the uploader manages. */
-  readonly units: readonly UnitWithOfficers[];
-  /** People by email address; includes at least everyone that the sheet names. */
-  readonly people: ReadonlyMap<string, Person>;
-  /** Ids of the people who review, vote or decide. */
-  readonly officeHolderIds: ReadonlySet<string>;
-  readonly provinces: readonly string[];
-  readonly kinds: Readonly<Record<Organisation["kind"], string>>;
-  readonly today: string;
-  /** Id of the person who assigns the roles. */
-  readonly by: string;
-  /** Id generators for new units and new people. */
-  readonly nextUnitId: () => string;
-  readonly personId: () => string;
-};
+import { type RegistrySnapshot, buildLookups, nameKey, numberKey } from "./sheet-lookups.rules.ts";
 
 type NewOfficer = { readonly person: Person; readonly role: PersonRole };
 
@@ -81,57 +60,6 @@ export const countSheetChanges = (changes: readonly RowChange[]): RegistryImport
     officers: changes.reduce((sum, { officers }) => sum + officers.length, 0),
   };
 };
-
-const nameKey = (province: string, name: string) => `${province} ${normaliseUnitName(name)}`;
-const numberKey = (province: string, number: string) =>
-  `${province} ${normaliseRegistrationNumber(number)}`;
-
-/** Memoises a lookup: tens of thousands of rows share only a few distinct values. */
-const memoise = <Value>(compute: (text: string) => Value) => {
-  const cache = new Map<string, Value>();
-  return (text: string): Value => {
-    const found = cache.get(text) ?? compute(text);
-    cache.set(text, found);
-    return found;
-  };
-};
-
-const buildLookups = (
-  rows: readonly SheetRow[],
-  { units, kinds, provinces }: RegistrySnapshot,
-) => ({
-  parseKind: memoise((text) =>
-    editableOrganisationKinds.find(
-      (kind) => normaliseForSearch(kinds[kind]) === normaliseForSearch(text),
-    ),
-  ),
-  parseProvince: memoise((text) =>
-    provinces.find((province) => normaliseForSearch(province) === normaliseProvince(text)),
-  ),
-  byId: new Map(units.map((unit) => [unit.organisation.id, unit])),
-  byName: new Map(
-    units.map(
-      ({ organisation }) =>
-        [nameKey(organisation.province, organisation.name), organisation] as const,
-    ),
-  ),
-  byNumber: new Map(
-    units.flatMap(({ organisation }) =>
-      organisation.registrationNumber === undefined
-        ? []
-        : [
-            [
-              numberKey(organisation.province, organisation.registrationNumber),
-              organisation,
-            ] as const,
-          ],
-    ),
-  ),
-  idsInSheet: new Set(rows.map(({ id }) => id)),
-  idsSeen: new Set<string>(),
-  namesSeen: new Set<string>(),
-  numbersSeen: new Set<string>(),
-});
 
 type ValidationContext = ReturnType<typeof buildLookups> & {
   readonly known: RegistrySnapshot;
@@ -254,9 +182,6 @@ const checkDuplicates = (
 
 const isEditable = ({ kind }: Organisation) =>
   editableOrganisationKinds.some((editable) => editable === kind);
-
-const normaliseProvince = (text: string) =>
-  normaliseForSearch(text).replace(/^(tinh|thanh pho|tp\.?) (?=\S)/u, "");
 
 const maxOfficers = 10;
 

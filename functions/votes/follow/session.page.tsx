@@ -2,7 +2,6 @@ import type { BallotBox, Mandate } from "../../../schemas/ballots/ballot-box.ts"
 import type { Session } from "../../../schemas/session.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
@@ -14,12 +13,12 @@ import { opinionMessages } from "../opinion/opinion.messages.ts";
 import { findFinalTie } from "../results.rules.ts";
 import { roundCandidates, type SessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
 import { sessionActionMessages } from "../run/session-actions.messages.ts";
-import { withCountedElectorate } from "../seats.rules.ts";
 import { SessionResultSection } from "./session-result.page.tsx";
 import { buildSessionHistory } from "./session-history.rules.ts";
 import { sessionStateShapes } from "./sessions.page.tsx";
 import { sessionMessages } from "./sessions.messages.ts";
 import { UndeliveredMailNotice } from "./unreached.page.tsx";
+import { SessionAbsence, SessionActions } from "./session-actions.page.tsx";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -226,80 +225,5 @@ const CancelledNotice = ({
         </>
       )}
     </Notice>
-  );
-};
-
-type SessionAbsenceProps = {
-  readonly pageContext: PageContext;
-  readonly session: Session;
-  /** The deputies of the current or last round. */
-  readonly mandates: readonly Pick<Mandate, "memberId" | "name" | "position">[];
-  /** The viewer may enter or check written opinions. */
-  readonly mayRead: boolean;
-};
-
-/**
- * Renders the list of deputies and the link to the written opinions. Never shows whether anyone has
- * voted.
- */
-const SessionAbsence = ({ pageContext, session, mandates, mayRead }: SessionAbsenceProps) => {
-  const messages = sessionMessages[pageContext.language].absence;
-  const lastResult = session.results.at(-1);
-  const { electorate } = lastResult ? withCountedElectorate(session, lastResult) : session;
-  const memberName = (id: string) => electorate.find(({ personId }) => personId === id)?.name ?? id;
-  return (
-    <>
-      {mandates.length > 0 && (
-        <>
-          <h2>{messages.deputies}</h2>
-          <ul>
-            {mandates.map(({ memberId, name, position }) => (
-              <li>{messages.standsIn(name, position, memberName(memberId))}</li>
-            ))}
-          </ul>
-        </>
-      )}
-      {mayRead && (
-        <p>
-          <a href={`/sessions/${session.id}/opinions`}>{messages.opinions}</a>
-        </p>
-      )}
-    </>
-  );
-};
-
-type SessionActionsProps = {
-  readonly pageContext: PageContext;
-  readonly session: Session;
-  /** Whether the outstanding ballots can no longer affect the result. */
-  readonly canCloseEarly: boolean;
-  /** Voting has not opened yet, so reminders are not offered. */
-  readonly isBeforeOpening: boolean;
-};
-
-/** Renders the links for managing an open session. */
-const SessionActions = ({
-  pageContext,
-  session,
-  canCloseEarly,
-  isBeforeOpening,
-}: SessionActionsProps) => {
-  const messages = sessionActionMessages[pageContext.language];
-  const actions = [
-    ...(canCloseEarly ? (["close"] as const) : isBeforeOpening ? [] : (["remind"] as const)),
-    "extend" as const,
-    ...(session.round === 1 ? (["cancel"] as const) : []),
-  ];
-  return (
-    <section aria-labelledby="acts">
-      <h2 id="acts">{messages.heading}</h2>
-      <LinkList
-        items={actions.map((action) => ({
-          href: `/sessions/${session.id}/${action}`,
-          title: messages[action].link,
-          hint: messages[action].hint,
-        }))}
-      />
-    </section>
   );
 };

@@ -1,9 +1,7 @@
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { regulations } from "../../../schemas/catalogue/regulations.ts";
 import type { MinutesMember, MinutesDocument } from "../../../schemas/papers/document.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { VoteRule } from "../../../schemas/vote-rule.ts";
 import {
   formatOfficialDate,
   toLocalDate,
@@ -11,11 +9,8 @@ import {
   formatOfficialDateTime,
 } from "../../../schemas/values/dates.ts";
 import { manualLegalBases, standardLegalBases } from "../../nominations/letter/bases.rules.ts";
-import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { sessionRule } from "../applicable-rule.rules.ts";
 import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results.rules.ts";
-import { voteMessages } from "../votes.messages.ts";
 import {
   type MinutesFacts,
   buildMinutesMembers,
@@ -24,6 +19,7 @@ import {
 } from "./minutes-people.rules.ts";
 import { buildMinutesConclusion, buildMinutesRound } from "./minutes-results.rules.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
+import { describeThresholds } from "./minutes-thresholds.rules.ts";
 
 /**
  * Builds the minutes of an announced session from its stored data, ready to be rendered and signed.
@@ -218,61 +214,4 @@ const describeChairDecision = ({
     decided(name, formatOfficialDateTime(at), names.join("; ")),
     messages.because(reason),
   ];
-};
-
-/**
- * Describes each award's passing threshold and its source, worked out for every membership base
- * that was used.
- */
-const describeThresholds = (session: Session): string[] => {
-  const day = toLocalDate(session.opensAt);
-  const awards = [...new Set(session.candidates.map(({ award }) => award))];
-  const bases = awards.map((award) => {
-    const { absent, basis } = sessionRule(session, award, day);
-    return voteMessages.vi.basis[absent][basis];
-  });
-  return [
-    ...awards.flatMap((award) => describeAwardThreshold(session, award)),
-    ...new Set(bases),
-    ...(session.placesByKind ? [voteMessages.vi.placesByKind(session.placesByKind)] : []),
-  ];
-};
-
-/**
- * For an unconfirmed rule, the minutes state only the number of votes needed, not the share or a
- * source.
- */
-const describeAwardThreshold = (session: Session, award: AwardCode): string[] => {
-  const { passing, citation, unconfirmed } = sessionRule(
-    session,
-    award,
-    toLocalDate(session.opensAt),
-  );
-  const confirmed = citation !== undefined && unconfirmed === undefined;
-  const numbers = session.results
-    .flatMap(({ candidates }) => candidates)
-    .filter((item) => item.award === award && item.basis > 0)
-    .map(({ needed, basis }) => {
-      const line = messages.needed(needed, basis);
-      return confirmed ? `${line} (${formatArithmetic(passing, needed, basis)})` : line;
-    });
-  const parts = [
-    ...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []),
-    ...new Set(numbers),
-  ];
-  return parts.length === 0 ? [] : [`${awardTitle(award, "vi")}: ${parts.join("; ")}.`];
-};
-
-const formatShare = (passing: VoteRule["passing"]): string => {
-  if (passing === "majority") return messages.majority;
-  return messages.atLeast(
-    "percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`,
-  );
-};
-
-const formatArithmetic = (passing: VoteRule["passing"], needed: number, basis: number): string => {
-  if (passing === "majority") return messages.majorityArithmetic(needed, basis);
-  return "percent" in passing
-    ? messages.shareArithmetic(needed, basis, passing.percent, 100)
-    : messages.shareArithmetic(needed, basis, passing.parts, passing.of);
 };

@@ -25,7 +25,8 @@ import {
   suggestClosingDay,
   suggestSessionTitle,
 } from "./session-form.rules.ts";
-import { openSession, type PrepareSessionResult, prepareSession } from "./start-session.ts";
+import { openSession } from "./start-session.ts";
+import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
 
 type OpenSessionRequest = Pick<
   SignedInRequest,

@@ -1,49 +1,31 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { page, type SignedInRequest } from "../../platform/page.ts";
+import { page } from "../../platform/page.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  buildBallotPaper,
-  parseBallotAnswers,
-  type BallotFormInput,
-} from "../ballot/ballot.rules.ts";
+import { buildBallotPaper, parseBallotAnswers } from "../ballot/ballot.rules.ts";
 import { loadSessionForOpinions } from "../find-session.ts";
-import { roundCandidates, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
+import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { absenceRuleFor } from "../seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
-import type { OpinionReaderRole } from "../session-body.rules.ts";
-import { OpinionStatusPage, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
+import { OpinionStatusPage } from "./opinion-status.page.tsx";
 import { OpinionPage } from "./opinion.page.tsx";
 import { getScanUploadStatus, buildScanPollQuery, getOpinionStatus } from "./opinion.rules.ts";
-import { loadScanBytes, recordReading } from "./record-reading.ts";
+import { recordReading } from "./record-reading.ts";
 import { getRequestedScanPage } from "./scan-pages.rules.ts";
-
-type OpinionRequest = Pick<
-  SignedInRequest,
-  "method" | "params" | "query" | "form" | "pageContext" | "viewer" | "path"
->;
-type OpinionContext = {
-  readonly visit: OpinionRequest;
-  readonly session: Session;
-  readonly member: Voter;
-  readonly reader: OpinionReaderRole;
-  readonly opinion: WrittenOpinion | undefined;
-  readonly scans: readonly OpinionScan[];
-  /**
-   * The scan being read: the newest one for the first reader, and the one already entered for the
-   * second.
-   */
-  readonly scan: PinnedScan | undefined;
-};
+import {
+  type OpinionRequest,
+  type OpinionContext,
+  statusForReader,
+  loadOwnReading,
+} from "./opinion-context.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -60,14 +42,14 @@ const dependencies = [
   providers.sessions,
   providers.stampBallot,
 ];
-type OpinionFixture = DepsFrom<typeof dependencies>;
+type OpinionDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Handles the page on which two readers independently enter an absent member's written opinion from
  * its scan. The response never depends on whether the member has voted.
  */
 export const enterOpinionRoute =
-  (deps: OpinionFixture) =>
+  (deps: OpinionDeps) =>
   async (request: OpinionRequest): Promise<Reply> => {
     const { viewer, params, pageContext, method } = request;
     const { session, reader } = await loadSessionForOpinions(deps)(viewer, params["id"]);
@@ -151,7 +133,7 @@ type FormState = Pick<
 >;
 
 const showOpinionForm = async (
-  deps: OpinionFixture,
+  deps: OpinionDeps,
   context: OpinionContext,
   formState: FormState,
   status: number,
@@ -190,43 +172,7 @@ const showOpinionForm = async (
   );
 };
 
-/**
- * Returns the status notice to show. The second reader gets none for `entered`, which is the reason
- * they are here.
- */
-const statusForReader = ({
-  session,
-  reader,
-  opinion,
-  scan,
-}: OpinionContext): DisplayedOpinionStatus | undefined => {
-  if (!opinion || opinion.scan.id !== scan?.id) return undefined;
-  const status = getOpinionStatus(opinion);
-  if (status === "entered" && reader === "compares") return undefined;
-  const names = roundCandidates(session, session.round)
-    .filter(({ nominationId }) => opinion.differing?.includes(nominationId))
-    .map(({ name }) => name);
-  return { status, names };
-};
-
-/** Loads the viewer's own earlier reading of the same scan. Never returns the other reader's. */
-const loadOwnReading = async (
-  deps: Pick<Deps, "files" | "readingSealer">,
-  { visit: request, reader, opinion, scan }: OpinionContext,
-): Promise<BallotFormInput | undefined> => {
-  const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
-  if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)
-    return;
-  const { answers } = deps.readingSealer.decrypt(
-    ownReading.sealed,
-    await loadScanBytes(deps)(opinion.scan),
-  );
-  return Object.fromEntries(
-    answers.map(({ nominationId, ...formInput }) => [nominationId, formInput]),
-  );
-};
-
-const handleOpinionPost = async (deps: OpinionFixture, context: OpinionContext): Promise<Reply> => {
+const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Promise<Reply> => {
   const { visit: request, session, member, reader, scan } = context;
   const { form, pageContext, viewer } = request;
   const parsed = parseBallotAnswers(buildBallotPaper(session, member, session.round), [

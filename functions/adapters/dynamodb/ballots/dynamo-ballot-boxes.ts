@@ -5,12 +5,7 @@ import {
   TransactWriteCommand,
   UpdateCommand,
 } from "@aws-sdk/lib-dynamodb";
-import {
-  BallotBox,
-  EncryptedBallot,
-  VoterMarker,
-  type ProxyCast,
-} from "../../../../schemas/ballots/ballot-box.ts";
+import { BallotBox, EncryptedBallot, VoterMarker } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
 import type { BallotBoxStore, CastOutcome } from "../../../ports/ballots.ts";
@@ -31,6 +26,7 @@ import {
 import { buildOutboxWrites } from "../mail-outbox.ts";
 import type { ItemKey } from "../keys.ts";
 import { toTransactItem } from "../table-writes.ts";
+import { buildBoxCondition, buildMandateCondition } from "./cast-conditions.ts";
 
 type CastArgs = Parameters<BallotBoxStore["cast"]>;
 
@@ -234,34 +230,3 @@ export const dynamoBallotBoxes = (TableName: string, workTable: string): BallotB
       ),
   };
 };
-
-/**
- * Builds the condition on the box: written opinions are cast after closing, all other ballots
- * before.
- */
-const buildBoxCondition = (castFor: ProxyCast | undefined, now: string) => {
-  const ExpressionAttributeNames = { "#cast": "cast", "#state": "state" };
-  return castFor?.by === "written"
-    ? {
-        ConditionExpression: "#state = :closed",
-        ExpressionAttributeNames,
-        ExpressionAttributeValues: { ":one": 1, ":closed": "closed" },
-      }
-    : {
-        ConditionExpression: "#state = :open AND closesAt > :now",
-        ExpressionAttributeNames,
-        ExpressionAttributeValues: { ":one": 1, ":open": "open", ":now": now },
-      };
-};
-
-/**
- * Builds the condition on the mandate: if there is one, only its deputy may cast; otherwise no
- * deputy may.
- */
-const buildMandateCondition = (castFor: ProxyCast | undefined) =>
-  castFor?.by === "deputy"
-    ? {
-        ConditionExpression: "deputyId = :deputy",
-        ExpressionAttributeValues: { ":deputy": castFor.deputyId },
-      }
-    : { ConditionExpression: "attribute_not_exists(PK)" };

@@ -3,7 +3,7 @@ import { buildPledgeInvitations } from "../../../../functions/campaigns/pledge-i
 import { admitLate } from "../../../../functions/campaigns/late/admit-late.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
-import { loadSubmissionBlockers } from "../../../../functions/nominations/submit-dossier.ts";
+import { loadSubmissionBlockers } from "../../../../functions/nominations/submission-blockers.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";

@@ -282,11 +282,9 @@ describe("the amendment form", () => {
   it("shows field errors and preserves the form input", async () => {
     const original = await createPublishedDecision();
     const wrong = await post(original, "correct", [
-      ...([
-        ["decision", newId()],
-        ["action", "preview"],
-        ["to-0", "<b>HTX</b>"],
-      ] as [string, string][]),
+      ["decision", newId()],
+      ["action", "preview"],
+      ["to-0", "<b>HTX</b>"],
       ["reason", "ngắn"],
     ]);
     expect(wrong.status).toBe(422);
@@ -326,11 +324,9 @@ describe("the amendment form", () => {
     }
     expect((await deps.getDecision(id)).awardees).toHaveLength(2);
     const other = await post(original, "revoke", [
-      ...([
-        ["decision", newId()],
-        ["scope", "whole"],
-        ["action", "send"],
-      ] as [string, string][]),
+      ["decision", newId()],
+      ["scope", "whole"],
+      ["action", "send"],
       ...justification,
     ]);
     expect(other.headers?.["location"]).toBe(`/decisions/${original.id}?said=changed`);

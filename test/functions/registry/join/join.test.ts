@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/desk/sweep/sweep-deadlines.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { createDraftNomination } from "../../../../functions/nominations/start/create-draft.ts";
-import { loadSubmissionBlockers } from "../../../../functions/nominations/submit-dossier.ts";
+import { loadSubmissionBlockers } from "../../../../functions/nominations/submission-blockers.ts";
 import { answerJoinRequestAsManager } from "../../../../functions/registry/admit/answer-as-manager.ts";
 import { answerJoinRequestByLink } from "../../../../functions/registry/admit/answer-by-link.ts";
 import { requestToJoin } from "../../../../functions/registry/join/request-to-join.ts";

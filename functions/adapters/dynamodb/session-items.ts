@@ -1,0 +1,175 @@
+import * as z from "zod";
+import {
+  Candidate,
+  CandidateResult,
+  Session,
+  SessionResult,
+  Voter,
+} from "../../../schemas/session.ts";
+import {
+  endedSessionDigest,
+  sessionOpeningDigest,
+} from "../../../schemas/rules/session-digests.rules.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./dynamo-pending-heads.ts";
+import { sha256Hex, keys, indexPartitions } from "./keys.ts";
+import { buildComparisonWrites } from "./report-sums.ts";
+import type { TableWrite } from "./table-writes.ts";
+
+/** Builds the writes for a session: its item, parts, audit heads and report row. */
+export const buildSessionWrites = (session: Session): TableWrite[] => [
+  {
+    put: {
+      ...keys.session(session.id),
+      placePK: indexPartitions.placeOfSessions(session.seasonId),
+      placeSK: `${session.opensAt}#${session.id}`,
+      ...(isUnfinished(session) && {
+        duePK: indexPartitions.dueOf("SESSIONS"),
+        dueSK: `${session.closesAt}#${session.id}`,
+      }),
+      ...buildSessionItem(session),
+    },
+    when: session.version === 0 ? "absent" : { version: session.version },
+  },
+  ...splitIntoParts(session).map((part): TableWrite => ({
+    put: { ...keys.sessionPart(session.id, buildPartSortKey(part)), ...part },
+  })),
+  ...(session.version === 0
+    ? [
+        buildChainHeadWrite({
+          kind: "list",
+          id: session.id,
+          count: 1,
+          head: sessionOpeningDigest(session, sha256Hex),
+        }),
+      ]
+    : []),
+  ...buildFinalHashWrites(session.id, endedSessionDigest(session, sha256Hex)),
+  ...buildComparisonWrites(session),
+  ...session.results
+    .slice(-1)
+    .map(({ digest: head }) =>
+      buildChainHeadWrite({ kind: "session", id: session.id, count: session.results.length, head }),
+    ),
+];
+
+/**
+ * A cancelled session is finished once its members have been notified and its task token is
+ * cleared.
+ */
+const isUnfinished = ({ state, taskToken, done = false }: Session): boolean =>
+  state === "cancelled" ? taskToken !== undefined : !done;
+
+const buildPartSortKey = (part: SessionPart): string => {
+  const position = String(part.at).padStart(3, "0");
+  return part.of === "results"
+    ? `RESULTS#${part.round}#${position}`
+    : `${part.of.toUpperCase()}#${position}`;
+};
+
+/*
+ * A session with hundreds of nominees exceeds DynamoDB's 400 KB item limit, so its lists are stored
+ * as separate parts. Parts are immutable: the lists are fixed at opening, and a result at the
+ * count.
+ */
+
+const maxPartBytes = 150_000;
+
+/** A session without its lists, which are stored as parts. */
+const SessionItem = Session.omit({ electorate: true, candidates: true }).extend({
+  item: z.literal("session"),
+  results: z.array(SessionResult.omit({ candidates: true })),
+});
+
+const part = { item: z.literal("part"), at: z.int().nonnegative() };
+
+/** A chunk of a session's voters, its nominees, or one round's results. */
+const SessionPart = z.discriminatedUnion("of", [
+  z.object({ ...part, of: z.literal("electorate"), things: z.array(Voter) }),
+  z.object({ ...part, of: z.literal("candidates"), things: z.array(Candidate) }),
+  z.object({
+    ...part,
+    of: z.literal("results"),
+    round: z.int().positive(),
+    things: z.array(CandidateResult),
+  }),
+]);
+type SessionPart = z.infer<typeof SessionPart>;
+
+/** Any item in a session's partition. */
+export const StoredSession = z.union([SessionItem, SessionPart]);
+
+/**
+ * Splits a session's lists into parts: voters and nominees for a new session, and the results of
+ * each round.
+ */
+const splitIntoParts = (session: Session): SessionPart[] => [
+  ...(session.version === 0
+    ? [
+        ...chunkBySize(session.electorate).map((things, at): SessionPart => ({
+          item: "part",
+          of: "electorate",
+          at,
+          things,
+        })),
+        ...chunkBySize(session.candidates).map((things, at): SessionPart => ({
+          item: "part",
+          of: "candidates",
+          at,
+          things,
+        })),
+      ]
+    : []),
+  ...session.results.flatMap(({ round, candidates }) =>
+    chunkBySize(candidates).map((things, at): SessionPart => ({
+      item: "part",
+      of: "results",
+      at,
+      round,
+      things,
+    })),
+  ),
+];
+
+/** Builds the session item, without the lists that are stored as parts. */
+const buildSessionItem = (session: Session): z.infer<typeof SessionItem> => {
+  const { electorate: _electorate, candidates: _candidates, ...rest } = session;
+  return {
+    ...rest,
+    item: "session",
+    results: session.results.map(({ candidates: _counted, ...result }) => result),
+    version: session.version + 1,
+  };
+};
+
+/** Reassembles a session from its item and parts. */
+export const assembleSession = (stored: readonly z.infer<typeof StoredSession>[]) => {
+  const head = stored.find((row) => row.item === "session");
+  if (!head) return undefined;
+  const parts = stored.filter((row) => row.item === "part").sort((row, other) => row.at - other.at);
+  return Session.parse({
+    ...head,
+    electorate: parts.flatMap((row) => (row.of === "electorate" ? row.things : [])),
+    candidates: parts.flatMap((row) => (row.of === "candidates" ? row.things : [])),
+    results: head.results.map((result) => ({
+      ...result,
+      candidates: parts.flatMap((row) =>
+        row.of === "results" && row.round === result.round ? row.things : [],
+      ),
+    })),
+  });
+};
+
+const chunkBySize = <Item>(items: readonly Item[]): Item[][] => {
+  const chunks: Item[][] = [[]];
+  let size = 0;
+  for (const item of items) {
+    const itemBytes = Buffer.byteLength(JSON.stringify(item));
+    if (size > 0 && size + itemBytes > maxPartBytes) {
+      chunks.push([]);
+      size = 0;
+    }
+    chunks.at(-1)?.push(item);
+    size += itemBytes;
+  }
+  return chunks;
+};

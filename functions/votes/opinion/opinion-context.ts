@@ -1,0 +1,65 @@
+import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
+import type { Session, Voter } from "../../../schemas/session.ts";
+import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { SignedInRequest } from "../../platform/page.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { BallotFormInput } from "../ballot/ballot.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
+import type { OpinionReaderRole } from "../session-body.rules.ts";
+import type { DisplayedOpinionStatus } from "./opinion-status.page.tsx";
+import { getOpinionStatus } from "./opinion.rules.ts";
+import { loadScanBytes } from "./record-reading.ts";
+
+export type OpinionRequest = Pick<
+  SignedInRequest,
+  "method" | "params" | "query" | "form" | "pageContext" | "viewer" | "path"
+>;
+export type OpinionContext = {
+  readonly visit: OpinionRequest;
+  readonly session: Session;
+  readonly member: Voter;
+  readonly reader: OpinionReaderRole;
+  readonly opinion: WrittenOpinion | undefined;
+  readonly scans: readonly OpinionScan[];
+  /**
+   * The scan being read: the newest one for the first reader, and the one already entered for the
+   * second.
+   */
+  readonly scan: PinnedScan | undefined;
+};
+
+/**
+ * Returns the status notice to show. The second reader gets none for `entered`, which is the reason
+ * they are here.
+ */
+export const statusForReader = ({
+  session,
+  reader,
+  opinion,
+  scan,
+}: OpinionContext): DisplayedOpinionStatus | undefined => {
+  if (!opinion || opinion.scan.id !== scan?.id) return undefined;
+  const status = getOpinionStatus(opinion);
+  if (status === "entered" && reader === "compares") return undefined;
+  const names = roundCandidates(session, session.round)
+    .filter(({ nominationId }) => opinion.differing?.includes(nominationId))
+    .map(({ name }) => name);
+  return { status, names };
+};
+
+/** Loads the viewer's own earlier reading of the same scan. Never returns the other reader's. */
+export const loadOwnReading = async (
+  deps: Pick<Deps, "files" | "readingSealer">,
+  { visit: request, reader, opinion, scan }: OpinionContext,
+): Promise<BallotFormInput | undefined> => {
+  const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
+  if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)
+    return;
+  const { answers } = deps.readingSealer.decrypt(
+    ownReading.sealed,
+    await loadScanBytes(deps)(opinion.scan),
+  );
+  return Object.fromEntries(
+    answers.map(({ nominationId, ...formInput }) => [nominationId, formInput]),
+  );
+};
