@@ -15,7 +15,10 @@ const parts = [
 ];
 const written = ({ id, type, response }) =>
   JSON.stringify({
-    ...{ id, rawId: id, type, clientExtensionResults: {} },
+    id,
+    rawId: id,
+    type,
+    clientExtensionResults: {},
     response: Object.fromEntries(
       parts.filter((part) => response[part]).map((part) => [part, textOf(response[part])]),
     ),

@@ -1,4 +1,5 @@
-import { Person, type Organisation } from "../../../schemas/registry.ts";
+import type { Person } from "../../../schemas/registry.ts";
+import { type Organisation } from "../../../schemas/registry.ts";
 import type { UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
