@@ -41,7 +41,7 @@ const messages = {
     subject: (number: string, award: string) => `Đã ban hành Quyết định số ${number}: ${award}`,
     body: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị. Ông/bà không cần làm gì thêm.",
     wrong:
-      "Quyết định này được ký bằng tên ông/bà. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
+      "Quyết định này ghi tên ông/bà là người ký. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
     button: "Xem quyết định",
   },
   /** For a signed decision that was not issued because a listed nomination was frozen. */

@@ -161,7 +161,9 @@ it("revokes the rest, leaving nothing to print, correct or revoke", async () => 
   await amend("revoke", { scope: "whole", reason: "Thẩm định trái quy định của pháp luật." });
   expect(await json(1)).toMatchObject({ standing: "revoked" });
   const page = await fetch(season.url + path(1));
-  expect(await page.text()).toContain("Quyết định này có thật nhưng đã bị thu hồi");
+  expect(await page.text()).toContain(
+    "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi",
+  );
   expect((await desk.open(`${decision}/certificates.pdf`)).status).toBe(404);
   const list = await desk.open("/decisions?season=dot-xuat-2022");
   expect(linksOf(list)).not.toContain(`${decision}/certificates.pdf`);

@@ -39,9 +39,9 @@ export const decisionListMessages = defineMessages({
     number: "Số",
     date: "Ngày ký",
     signer: "Người ký",
-    signedBy: (at: string, email: string) => `Lúc ${at}, qua đường dẫn gửi tới ${email}.`,
+    signedBy: (at: string, email: string) => `Lúc ${at}, ghi nhận qua liên kết gửi tới ${email}.`,
     print: "Bản in",
-    certificates: (count: number) => `Tải ${count} bản in (PDF)`,
+    certificates: (count: number) => `Tải bằng để in (${count} bản, PDF)`,
     late: "quá hạn",
     states: {
       waiting: "Chờ Chủ tịch ký",

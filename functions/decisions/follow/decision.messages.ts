@@ -33,7 +33,7 @@ export const decisionDetailMessages = defineMessages({
     },
     actsTitle: "Sửa quyết định đã ban hành",
     actsLead:
-      "Tệp đã ban hành không bao giờ bị thay. Mỗi lần sửa là một quyết định mới, có số, ngày và chữ ký riêng.",
+      "Bản đã ban hành được giữ nguyên. Mỗi lần sửa là một quyết định mới, có số, ngày và chữ ký riêng.",
     acts: {
       correct: "Đính chính",
       change: "Sửa đổi, bổ sung",
@@ -41,7 +41,7 @@ export const decisionDetailMessages = defineMessages({
     },
     hints: {
       correct: "Sửa chỗ ghi sai: tên, chức vụ, địa phương.",
-      change: "Ghi khác đi vì sự việc đã khác.",
+      change: "Điều chỉnh nội dung do thực tế đã thay đổi.",
       revoke: "Hủy bỏ khen thưởng của một số đối tượng hoặc toàn bộ.",
     },
     blocked: {
@@ -107,7 +107,7 @@ export const decisionDetailMessages = defineMessages({
         next: "Không có gì được ban hành. Các hồ sơ trong danh sách có thể đưa vào quyết định khác.",
       },
       changed: {
-        title: "Chưa làm gì, vì tình trạng vừa thay đổi",
+        title: "Thao tác chưa được thực hiện vì tình trạng vừa thay đổi",
         next: "Xin xem tình trạng mới nhất dưới đây.",
       },
     },

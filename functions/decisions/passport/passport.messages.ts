@@ -6,7 +6,7 @@ export const awardRecordMessages = defineMessages({
     over: "Khen thưởng của Liên minh Hợp tác xã Việt Nam",
     lead: (count: number, day: string) =>
       count === 0
-        ? `Đến ${day}, sổ của Liên minh chưa ghi khen thưởng nào.`
+        ? `Đến ${day}, Liên minh chưa ghi nhận khen thưởng nào.`
         : `Đến ${day}, đơn vị được khen thưởng ${count} lần.`,
     before: (names: string) => `Gồm cả khen thưởng khi còn là ${names}.`,
     until: (day: string) => `Đơn vị mang tên này đến ${day}.`,

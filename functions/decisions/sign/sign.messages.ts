@@ -22,7 +22,7 @@ export const signMessages = defineMessages({
       own: {
         title: "Người khác phải ký quyết định này",
         lead: (names: string) =>
-          `Trong danh sách có chính ông/bà, đơn vị của ông/bà hoặc hồ sơ ông/bà đã thẩm định: ${names}. Không ai tự khen thưởng mình, nên ông/bà không ký được. Chưa có gì được ghi.`,
+          `Trong danh sách có chính ông/bà, đơn vị của ông/bà hoặc hồ sơ ông/bà đã thẩm định: ${names}. Người ký không được tự khen thưởng mình, nên ông/bà không ký được. Chưa có gì được ghi.`,
         next: "Xin báo Ban Tổ chức cán bộ để một Phó Chủ tịch ký thay. Ông/bà không cần làm gì thêm trên trang này.",
       },
     },
@@ -51,7 +51,7 @@ export const signMessages = defineMessages({
     act: "Ký quyết định",
     signedTitle: "Quyết định đã được ký",
     signedBy: (name: string, at: string) =>
-      `${name} đã ký lúc ${at}, qua đường dẫn gửi trong thư. Chữ ký được ghi một lần; mở lại trang này không làm thay đổi gì.`,
+      `Ý kiến đồng ý ban hành của ${name} được ghi nhận qua liên kết lúc ${at}. Hệ thống chỉ ghi nhận một lần; mở lại trang này không làm thay đổi gì.`,
     identification: "Xác thực người ký",
     identifiedBy: {
       "mailed-link": (email: string) => `Đường dẫn riêng gửi tới ${email}`,
@@ -63,7 +63,7 @@ export const signMessages = defineMessages({
       add: "Thêm khóa truy cập",
     },
     draftDigest: "Mã của dự thảo đã đọc",
-    recorded: "Chữ ký đã được ghi",
+    recorded: "Đã ghi nhận qua liên kết",
     issuing:
       "Hệ thống đang cấp số, đóng dấu và lưu trữ quyết định. Việc này thường mất chưa đến một phút; tải lại trang để xem số.",
     issued: (number: string) => `Quyết định đã được cấp số ${number} và ban hành.`,

@@ -13,7 +13,7 @@ export const verifyMessages = defineMessages({
     numberWrong: "Số quyết định chưa đọc được. Hãy nhập như 178 hoặc 178/QĐ-LMHTXVN.",
     yearWrong: "Năm chưa đúng. Hãy nhập đủ bốn chữ số, ví dụ 2019.",
     title: (number: string) => `Quyết định số ${number}`,
-    real: "Quyết định này có thật",
+    real: "Quyết định này do Liên minh HTX Việt Nam ban hành",
     realBody: (date: string, signer: string) => `Đã ban hành ngày ${date}, ${signer} ký.`,
     proofs: {
       confirmed: { title: "", next: "" },
@@ -26,7 +26,8 @@ export const verifyMessages = defineMessages({
         next: "Tệp trong kho lưu trữ đã mất hoặc không khớp với chữ ký số của Liên minh, nên trang này không hiện nội dung nào. Xin báo cho Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
       },
       unread: {
-        title: "Tệp đã ký có thật, nhưng hệ thống không tự đối chiếu được danh sách",
+        title:
+          "Tệp đúng là bản Liên minh đã ký số, nhưng hệ thống không tự đối chiếu được danh sách",
         next: "Quyết định này được ban hành trước khi dữ liệu được ký kèm, và hồ sơ trong hệ thống nay ghi khác tệp. Hãy mở tệp quyết định ở dưới: chỉ tệp ấy là đúng.",
       },
       contradicted: {
@@ -50,7 +51,7 @@ export const verifyMessages = defineMessages({
     digest: "Mã SHA-256 của tệp",
     digestHint:
       "Tính mã SHA-256 của tệp ông/bà có. Nếu trùng với mã này thì tệp đúng là bản đã ban hành, không sửa một chữ.",
-    compareTitle: "Ông/bà có tệp trong tay?",
+    compareTitle: "Đối chiếu tệp ông/bà đang có",
     compareLead:
       "Chọn hoặc thả tệp PDF vào đây để biết đó có đúng là bản đã ban hành, không sửa một chữ. Trình duyệt tự tính, tệp không rời máy của ông/bà; nơi không tính được thì tệp được gửi lên để so rồi bỏ ngay.",
     compareFile: "Tệp PDF của quyết định",
@@ -76,7 +77,7 @@ export const verifyMessages = defineMessages({
       before: {
         title: "Tệp này là quyết định trước khi được sửa",
         next: (number: string) =>
-          `Đó là Quyết định số ${number}, bản gốc; quyết định trên trang này đã sửa nó.`,
+          `Đó là Quyết định số ${number}, bản gốc; quyết định trên trang này đã sửa quyết định đó.`,
       },
       other: {
         title: "Tệp này là một quyết định khác",
@@ -100,9 +101,10 @@ export const verifyMessages = defineMessages({
     },
     changedTitles: {
       "in-force": "",
-      amended: "Quyết định này có thật và đã được sửa",
-      "partly-revoked": "Quyết định này có thật nhưng đã bị thu hồi một phần",
-      revoked: "Quyết định này có thật nhưng đã bị thu hồi",
+      amended: "Quyết định này do Liên minh HTX Việt Nam ban hành và đã được sửa",
+      "partly-revoked":
+        "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi một phần",
+      revoked: "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi",
     },
     amends: {
       correct: "Quyết định này đính chính",

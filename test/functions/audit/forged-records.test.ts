@@ -141,7 +141,7 @@ describe("a decision record forged with recomputed digests", () => {
   });
 
   it("is shown as genuine when nothing was changed", async () => {
-    expect((await loadPage()).title).toBe("Quyết định này có thật");
+    expect((await loadPage()).title).toBe("Quyết định này do Liên minh HTX Việt Nam ban hành");
     expect(await season.findDifferences()).toEqual([]);
   });
 });

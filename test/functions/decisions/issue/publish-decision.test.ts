@@ -55,7 +55,7 @@ describe("publishing a decision", () => {
     expect(notices[0]?.text).toContain(`https://suyton.example/verify/${decision.number}/2022`);
     // Another person could have used the chairman's link, so he is told of the signature and whom
     // to call.
-    const ownName = "ký bằng tên ông/bà";
+    const ownName = "ghi tên ông/bà là người ký";
     expect(notices.map(({ text }) => text.includes(ownName))).toEqual([false, true]);
   });
 

@@ -102,7 +102,9 @@ describe("the chairman's signing link", () => {
     });
     const { page, text } = await openLink();
     expect(page.querySelector("h1")?.textContent).toBe("Quyết định đã được ký");
-    expect(text).toContain("Nguyễn Văn Ký đã ký lúc 10:00, thứ Năm, 10/11/2022");
+    expect(text).toContain(
+      "Nguyễn Văn Ký được ghi nhận qua liên kết lúc 10:00, thứ Năm, 10/11/2022",
+    );
     expect(page.querySelectorAll("form[action^='/sign']")).toEqual([]);
     expect((await fetchDraftPdf()).headers?.["location"]).toBe(`/sign/${token}`);
   });
