@@ -12,7 +12,7 @@ const messages = {
   until: "Hạn đăng ký",
   invitation: {
     subject: (year: number, until: string, unit: string) =>
-      `Đăng ký thi đua năm ${year} trước ${until}: ${unit}`,
+      `Đăng ký thi đua năm ${year}, hạn ${until}: ${unit}`,
     again: "Nhắc: ",
     intro:
       "Liên minh Hợp tác xã Việt Nam đã mở đăng ký thi đua. Xin mở đường dẫn, chọn danh hiệu phấn đấu, ghi vài chỉ tiêu và ký giao ước thi đua của đơn vị. Làm trên điện thoại được, không cần tài khoản.",
@@ -26,7 +26,7 @@ const messages = {
   admitted: {
     subject: (year: number, unit: string) => `Được đăng ký thi đua năm ${year} muộn: ${unit}`,
     intro:
-      "Ban Tổ chức cán bộ cho đơn vị của ông/bà đăng ký thi đua sau hạn. Xin mở trang dưới đây, đăng nhập bằng mã gửi qua thư, rồi ký giao ước. Ký xong, đơn vị đề nghị được danh hiệu của năm.",
+      "Ban Tổ chức cán bộ cho đơn vị của ông/bà đăng ký thi đua sau hạn. Xin mở trang dưới đây, đăng nhập bằng mã gửi qua thư, rồi ký giao ước. Ký xong, đơn vị được đề nghị xét tặng danh hiệu của năm.",
     reason: "Lý do",
     button: "Đăng ký và ký giao ước",
   },

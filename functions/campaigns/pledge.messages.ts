@@ -10,7 +10,7 @@ export const pledgeMessages = defineMessages({
     share: "So với đăng ký",
     percent: (percent: number) => `${percent} %`,
     signed: (name: string, position: string, day: string) =>
-      `${name}, ${position}, ký ngày ${day}.`,
+      `${name}, ${position}, xác nhận ngày ${day}.`,
     late: (reason: string, by: string) =>
       `Đơn vị đăng ký sau hạn, được ${by} đồng ý. Lý do: ${reason}`,
   },

@@ -14,7 +14,7 @@ const messages = {
   phone: "Điện thoại",
   asked: {
     subject: (until: string, unit: string) =>
-      `Cần xác nhận trước ${until}: ${unit} muốn dùng Suy Tôn`,
+      `Cần xác nhận, hạn ${until}: ${unit} muốn dùng Suy Tôn`,
     body: "Hợp tác xã dưới đây chưa có trong danh bạ và tự đăng ký để nộp hồ sơ khen thưởng. Ông/bà được hỏi vì đang phụ trách tỉnh này. Địa chỉ thư của người đăng ký đã được kiểm tra; những điều còn lại do người đó tự khai, xin đối chiếu hoặc gọi điện hỏi.",
     late: "Đơn này đã quá hạn trả lời, nên Ban Tổ chức cán bộ cũng được hỏi.",
     button: "Xem và trả lời",

@@ -11,7 +11,7 @@ export const reassignFieldMessages = defineMessages({
     seat: (organisation: string, people: string) => `${organisation} – ${people}`,
     errors: {
       to: "Chọn một nơi trong danh sách",
-      reason: "Ghi lý do giao, tối đa 500 ký tự",
+      reason: "Ghi lý do chuyển, tối đa 500 ký tự",
     },
   },
   en: {

@@ -96,7 +96,7 @@ const buildPendingWorkMail = (facts: DigestInput): Mail => {
       ...(returned.length === 0
         ? []
         : [paragraph(`Có ${returned.length} hồ sơ chờ đơn vị của ông/bà bổ sung và nộp lại.`)]),
-      ...buildListBlocks("Chậm, xin làm trước:", news.late),
+      ...buildListBlocks("Quá hạn, đề nghị xử lý trước:", news.late),
       ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", news.due),
       ...buildListBlocks("Mới:", news.fresh),
       ...(tasks.length === 0

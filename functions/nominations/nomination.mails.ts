@@ -106,10 +106,10 @@ export const allReviewersRecusedMail = (
       nominationFactsBlock(context, stage),
       {
         kind: "button",
-        label: "Giao nơi khác thẩm định",
+        label: "Chuyển nơi khác thẩm định",
         url: `${context.publicUrl}/desk/nominations/${context.nomination.id}/reassign`,
       },
-      paragraph("Khi chưa giao, hồ sơ được giữ nguyên và chưa ai thẩm định."),
+      paragraph("Khi chưa chuyển, hồ sơ được giữ nguyên và chưa ai thẩm định."),
     ],
   );
 
@@ -132,7 +132,7 @@ export const reviewSeatVacantMail = (
       nominationFactsBlock(context, stage),
       {
         kind: "button",
-        label: "Giao nơi khác thẩm định",
+        label: "Chuyển nơi khác thẩm định",
         url: `${context.publicUrl}/desk/nominations/${context.nomination.id}/reassign`,
       },
     ],
@@ -151,7 +151,7 @@ export const submittedMail = (
     `Đã nhận hồ sơ: ${context.nomination.nominee.name}`,
     [
       paragraph(
-        `Hồ sơ đã được nộp và chuyển tới ${holder}, nơi có ý kiến chậm nhất ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+        `Hồ sơ đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
       ),
       nominationFactsBlock(withoutDueDate(context)),
       nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
@@ -185,7 +185,7 @@ export const returnedMail = (context: NominationMailContext, stageSeq: number): 
 };
 
 const overdueWarning =
-  "Nếu quá hạn mà chưa nộp lại, hệ thống sẽ nhắc. Nếu nhiều lần quá hạn, đề nghị sẽ được đóng; hồ sơ vẫn được lưu để dùng lại.";
+  "Nếu quá hạn mà chưa nộp lại, hệ thống sẽ nhắc. Nếu nhiều lần quá hạn, đề nghị sẽ không được xét trong đợt này; hồ sơ vẫn được lưu để dùng lại.";
 
 /*
  * A people list gets one email: it has the same id for every nomination on the list, so only the
@@ -205,7 +205,7 @@ export const listSubmittedMail = (
     `Đã nhận danh sách đề nghị: ${awardName(context.nomination)}`,
     [
       paragraph(
-        `Hồ sơ của những người trong danh sách đã được nộp và chuyển tới ${holder}, nơi có ý kiến chậm nhất ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+        `Hồ sơ của những người trong danh sách đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
       ),
       listFactsBlock(context),
       {

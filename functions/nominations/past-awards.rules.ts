@@ -31,7 +31,7 @@ export const formatAwardHistory = (
 
 const historyMessages = defineMessages({
   vi: {
-    none: "Chưa có khen thưởng nào trong sổ.",
+    none: "Liên minh chưa ghi nhận khen thưởng nào.",
     revoked: (award: string, decision: string) =>
       `${award} đã bị thu hồi theo Quyết định số ${decision}, không được tính.`,
     history: (count: number, list: string) => `Đã được tặng ${count} lần: ${list}.`,

@@ -7,7 +7,7 @@ export const unlistedMessages = defineMessages({
   vi: {
     waiting: (unit: string) => `${unit} đang chờ xác nhận`,
     who: (province: string, since: string, due: string) =>
-      `Liên minh hợp tác xã ${province} đã nhận đơn ngày ${since}, thường trả lời trước ${due}. Ông/bà nhận được thư ngay khi có trả lời.`,
+      `Liên minh hợp tác xã ${province} đã nhận đơn ngày ${since}, dự kiến trả lời chậm nhất vào ${due}. Ông/bà nhận được thư ngay khi có trả lời.`,
     meanwhile: "Trong lúc chờ, ông/bà soạn hồ sơ và gửi giấy tờ được; nộp được sau khi xác nhận.",
     refused: (unit: string) => `${unit} chưa được xác nhận`,
     why: (by: string, reason: string) => `${by} trả lời: ${reason}`,

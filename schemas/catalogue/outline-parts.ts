@@ -36,7 +36,7 @@ export type ReportOutline = {
 export const methods: OutlineQuestion = {
   key: "methods",
   heading: "Biện pháp, sáng kiến",
-  ask: { vi: "Nhờ làm cách nào mà được như vậy?", en: "How was this achieved?" },
+  ask: { vi: "Đã làm thế nào để đạt kết quả đó?", en: "How was this achieved?" },
   help: {
     vi: "Cách làm mới, máy móc, thị trường, sự đoàn kết. Ví dụ: lắp tưới nhỏ giọt cho 12 ha; ký hợp đồng bán cho hai siêu thị từ tháng 3.",
     en: "New methods, machinery, markets or teamwork. For example: drip irrigation on 12 ha; contracts with two supermarkets since March.",

@@ -208,7 +208,7 @@ describe("an unanswered nomination", () => {
     expect(await recordOf(nomination)).toMatchObject({ state: "in-stage", current: 0 });
     const reminders = async (address: string, containing: string) =>
       (await fetchEmailsTo(season.url, address)).filter(({ text }) => text.includes(containing));
-    expect((await reminders(reviewer, "Chậm, xin làm trước:")).length).toBeGreaterThan(2);
+    expect((await reminders(reviewer, "Quá hạn, đề nghị xử lý trước:")).length).toBeGreaterThan(2);
     expect((await reminders(demoUsers.desk, "quá hạn ở nơi khác")).length).toBeGreaterThan(2);
 
     expect((await postForm(first, { answer: "approve" })).status).toBe(410);

@@ -81,14 +81,14 @@ it("lists nominations that are overdue, abandoned or awaiting an opinion, until 
   await remind(asked);
   expect(await stalledRow(asked)).toBe("");
   const [again] = await fetchEmailsTo(season.url, office);
-  expect(again?.subject).toContain("Nhắc: xin ý kiến trước 20/10/2022: Ksor Chờ Thuế");
+  expect(again?.subject).toContain("Nhắc: xin ý kiến, hạn 20/10/2022: Ksor Chờ Thuế");
   const [place = ""] = /\/office\/[\w-]{43}/.exec(again?.text ?? "") ?? [];
   const signer = { name: "Trần Văn Thuế", position: "Chi cục trưởng" };
   const answer = await postForm(season.url + place, { verdict: "clear", ...signer });
   expect(answer.status).toBe(303);
 
   await season.advanceTime(3 * day);
-  expect(await stalledRow(begun)).toContain("Đã bắt đầu làm rồi dừng lại");
+  expect(await stalledRow(begun)).toContain("Đang làm dở, chưa hoàn thành");
   expect(await stalledRow(late)).toBe("");
   await remind(begun);
   expect(await stalledRow(begun)).toBe("");
@@ -281,7 +281,7 @@ it("lists a nomination whose workflow cannot start, and the desk's button starts
   });
   const one = await createSubmittedNomination(broken, { person: "Kpă Lạc Lối" });
   await broken.advanceTime(hour);
-  expect(await stalledRow(one, broken)).toContain("Hệ thống không tự đưa hồ sơ đi tiếp được");
+  expect(await stalledRow(one, broken)).toContain("Hệ thống không tự chuyển bước được cho hồ sơ");
   const desk = await signedInBrowser(broken.url, demoUsers.desk);
   const run = (form: Form) =>
     postsTo("/desk/several")(form) && (form.fields.get("n") ?? "").startsWith(one.id);

@@ -5,7 +5,7 @@ export const lateAdmissionMessages = defineMessages({
   vi: {
     title: "Cho một đơn vị đăng ký muộn",
     lead: (year: number) =>
-      `Đơn vị được ký giao ước thi đua năm ${year} một lần, và sau đó đề nghị được danh hiệu của năm.`,
+      `Đơn vị được ký giao ước thi đua năm ${year} một lần, và sau đó được đề nghị xét tặng danh hiệu của năm.`,
     search: "Tên đơn vị, hoặc tên cán bộ của đơn vị",
     searchHint: "Gõ đến hết tên, có thể bỏ dấu. Ví dụ: po ko.",
     find: "Tìm",

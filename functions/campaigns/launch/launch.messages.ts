@@ -9,7 +9,7 @@ export const launchMessages = defineMessages({
     until: "Đăng ký đến hết ngày",
     untilHint: "Đến hết ngày này, đơn vị sửa lại được điều đã đăng ký; sau đó thì giữ nguyên.",
     pledge: "Giao ước thi đua",
-    pledgeHint: "Mỗi đơn vị ký vào đúng những lời này.",
+    pledgeHint: "Các đơn vị giao ước theo đúng nội dung này.",
     text: "Đơn vị chúng tôi hưởng ứng phong trào thi đua và cam kết:\n- Phấn đấu đạt các chỉ tiêu đã đăng ký.\n- Tự chấm điểm công khai, báo cáo kết quả đúng sự thật.\n- Chấp hành pháp luật, làm tròn nghĩa vụ với Nhà nước, với thành viên và người lao động.",
     then: "Mỗi Liên minh HTX tỉnh trong các cụm thi đua của năm nhận một thư có đường dẫn để đăng ký. Hợp tác xã thấy lời mời ở trang của mình khi đăng nhập. Đợt xét của phong trào trong năm này chỉ nhận đề nghị cờ và danh hiệu thi đua của đơn vị đã ký giao ước.",
     act: "Mở đăng ký và gửi thư",

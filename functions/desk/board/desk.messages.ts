@@ -6,7 +6,7 @@ export const deskMessages = defineMessages({
     title: "Hồ sơ đang xét",
     lead: "Trước hết là hồ sơ đang vướng: ở chỗ ai, vì sao. Sau đó là mọi hồ sơ, hạn gần nhất ở trên.",
     all: "Tất cả, theo hạn",
-    season: "Toàn cảnh đợt xét, và việc gì sẽ trễ",
+    season: "Toàn cảnh đợt xét và dự báo hồ sơ trễ hạn",
     counts: (shown: number, late: number) =>
       late === 0 ? `${shown} hồ sơ` : `${shown} hồ sơ, ${late} quá hạn`,
     more: "Xem tiếp",
@@ -52,11 +52,11 @@ export const deskMessages = defineMessages({
     late: "Quá hạn",
     bounced: (name: string) => `Thư gửi ${name} bị trả lại`,
     notSent: (name: string) => `Thư gửi ${name} chưa đi được, hệ thống đang gửi lại`,
-    recused: "Không được tự thẩm định: hãy giao nơi khác",
+    recused: "Không được tự thẩm định: hãy chuyển nơi khác thẩm định",
     noCluster: "Chưa có cụm thi đua: hãy xếp cụm",
     remind: "Nhắc lại",
     draft: "Lập quyết định",
-    reassign: "Giao nơi khác",
+    reassign: "Chuyển nơi khác thẩm định",
     aboutNominee: (name: string) => `– ${name}`,
     objections: "Có ý kiến phản đối chờ trả lời",
     objected: (day: string, count: number) =>
@@ -81,14 +81,14 @@ export const deskMessages = defineMessages({
     notices: {
       reminded: {
         title: "Đã nhắc",
-        next: "Người đang giữ vừa được gửi thư, và nơi được hỏi về hồ sơ mà chưa trả lời cũng vậy. Nếu là việc thẩm định, đường dẫn trong thư trước hết dùng được; thư mới có đường dẫn mới.",
+        next: "Người đang giữ vừa được gửi thư, và nơi được hỏi về hồ sơ mà chưa trả lời cũng vậy. Nếu là việc thẩm định, đường dẫn trong thư trước không còn dùng được; thư mới có đường dẫn mới.",
       },
       reassigned: {
-        title: "Đã giao",
-        next: "Người nhận vừa được gửi thư kèm đường dẫn riêng; đường dẫn cũ hết dùng được.",
+        title: "Đã chuyển hồ sơ",
+        next: "Người nhận vừa được gửi thư kèm đường dẫn riêng; đường dẫn cũ không còn dùng được.",
       },
       changed: {
-        title: "Lần bấm vừa rồi không làm gì",
+        title: "Thao tác vừa rồi không có tác dụng",
         next: "Hồ sơ đã thay đổi từ khi trang này mở ra. Xin xem lại danh sách.",
       },
       several: (done: number, left: number) => ({
@@ -96,7 +96,7 @@ export const deskMessages = defineMessages({
         next:
           left === 0
             ? "Những ai có việc vừa được gửi thư."
-            : `${left} hồ sơ còn lại giữ nguyên: việc này không hợp với chúng, chúng vừa thay đổi, hoặc nơi đang giữ đã được nhắc hôm nay.`,
+            : `${left} hồ sơ còn lại giữ nguyên: thao tác không áp dụng được, hồ sơ vừa thay đổi, hoặc nơi đang giữ đã được nhắc hôm nay.`,
       }),
       none: {
         title: "Chưa chọn hồ sơ nào",

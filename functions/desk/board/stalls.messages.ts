@@ -8,14 +8,14 @@ type StallReasonMessage = (names: string) => string;
 export const stallMessages = defineMessages({
   vi: {
     title: "Hồ sơ đang vướng",
-    lead: "Việc nặng nhất đứng đầu, kèm nút giúp được. Hệ thống xem lại mỗi giờ.",
+    lead: "Vướng mắc lớn nhất xếp trước, kèm cách xử lý. Hệ thống rà soát mỗi giờ.",
     caption: "Vì sao vướng, ở ai, từ khi nào",
     none: "Không có hồ sơ nào đang vướng.",
     more: "Xem tiếp các hồ sơ vướng",
-    columns: { why: "Vì sao", holder: "Đang ở", act: "Việc giúp được" },
+    columns: { why: "Vì sao", holder: "Đang ở", act: "Cách xử lý" },
     since: (day: string) => `từ ${day}`,
     kinds: {
-      adrift: () => "Hệ thống không tự đưa hồ sơ đi tiếp được",
+      adrift: () => "Hệ thống không tự chuyển bước được cho hồ sơ",
       "no-cluster": () => "Đơn vị chưa thuộc cụm thi đua nào",
       vacant: () => "Nơi đang giữ chưa có ai phụ trách",
       recused: () => "Người đang giữ không được tự thẩm định",
@@ -23,7 +23,7 @@ export const stallMessages = defineMessages({
       short: (names) => `Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới ${names}`,
       undecided: () => "Phiên bỏ phiếu đã đóng mà chưa quyết định gì",
       overdue: () => "Quá hạn trả lời",
-      begun: () => "Đã bắt đầu làm rồi dừng lại",
+      begun: () => "Đang làm dở, chưa hoàn thành",
       asked: (names) =>
         names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`,
     } satisfies Record<StallKind, StallReasonMessage>,
@@ -31,10 +31,10 @@ export const stallMessages = defineMessages({
       "no-quorum": "Phiên bỏ phiếu không đủ người, nên chưa quyết định gì",
       "nobody-may-vote": "Phiên bỏ phiếu chưa quyết định gì: không thành viên nào được bỏ phiếu",
       "ballots-damaged": "Phiên bỏ phiếu chưa quyết định gì: hòm phiếu đã bị can thiệp",
-      "chair-silent": "Phiên bỏ phiếu bằng phiếu, và chủ tọa chưa quyết định",
+      "chair-silent": "Số phiếu bằng nhau, chủ tọa chưa quyết định",
     } satisfies Record<UndecidedReason, string>,
     actions: {
-      run: "Chạy tiếp",
+      run: "Tiếp tục xử lý",
       cluster: "Xếp cụm",
       appoint: "Ghi người phụ trách",
       appointBy: "Người quản trị danh bạ ghi được người phụ trách.",

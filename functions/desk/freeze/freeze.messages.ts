@@ -40,11 +40,11 @@ export const freezeFormMessages = defineMessages({
     },
     stale: {
       frozen: {
-        title: "Hồ sơ này đang tạm dừng xét; lần bấm vừa rồi không làm gì",
+        title: "Hồ sơ này đang tạm dừng xét; thao tác vừa rồi không có tác dụng",
         next: "Tình trạng đã đổi từ khi ông/bà mở trang. Dưới đây là điều đang được ghi.",
       },
       free: {
-        title: "Hồ sơ này đang được xét; lần bấm vừa rồi không làm gì",
+        title: "Hồ sơ này đang được xét; thao tác vừa rồi không có tác dụng",
         next: "Tình trạng đã đổi từ khi ông/bà mở trang: việc tạm dừng đã được bỏ.",
       },
       closed: {

@@ -3,10 +3,10 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 /** Messages for the page that reassigns a review. */
 export const reassignMessages = defineMessages({
   vi: {
-    title: "Giao cho nơi khác thẩm định",
+    title: "Chuyển nơi khác thẩm định",
     lead: (nominee: string, holder: string) => `${nominee}. Đang ở ${holder}.`,
-    then: "Nơi nhận được gửi thư kèm đường dẫn riêng. Đường dẫn đã gửi cho nơi đang giữ hết dùng được ngay. Lý do được ghi vào nhật ký của hồ sơ.",
-    act: "Giao hồ sơ",
+    then: "Nơi nhận được gửi thư kèm đường dẫn riêng. Đường dẫn đã gửi cho nơi đang giữ không còn dùng được ngay. Lý do được ghi vào nhật ký của hồ sơ.",
+    act: "Chuyển hồ sơ",
     back: "Về danh sách",
   },
   en: {

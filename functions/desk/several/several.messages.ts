@@ -16,19 +16,19 @@ export const bulkActionMessages = defineMessages({
     act: "Việc cần làm",
     acts: {
       remind: (count: number) => `Nhắc ${count} hồ sơ`,
-      reassign: (count: number) => `Giao ${count} hồ sơ cho nơi khác thẩm định`,
-      run: (count: number) => `Cho ${count} hồ sơ chạy tiếp từ bước đang đứng`,
+      reassign: (count: number) => `Chuyển ${count} hồ sơ cho nơi khác thẩm định`,
+      run: (count: number) => `Tiếp tục xử lý ${count} hồ sơ`,
     },
     hints: {
       remind:
         "Mỗi người nhận một thư, kèm đường dẫn mới tới tất cả việc đang chờ. Nơi được hỏi mà chưa trả lời cũng được nhắc.",
       reassign:
-        "Bước sau hỏi giao cho ai và vì sao. Đường dẫn của nơi đang giữ khi đó hết dùng được.",
+        "Ở bước sau, ông/bà chọn nơi nhận và ghi lý do. Đường dẫn của nơi đang giữ khi đó không còn dùng được.",
       run: "Câu trả lời đã ghi vẫn nguyên; không ai phải làm lại việc gì.",
     },
     noSeat: "Không có nơi nào nhận được tất cả. Hãy chọn ít hồ sơ hơn.",
     go: "Làm việc đã chọn",
-    back: "Về danh sách, không làm gì",
+    back: "Quay lại danh sách",
     idle: "Không có việc nào làm chung được cho các hồ sơ này lúc này.",
     errors: { act: "Chọn một việc" },
   },

@@ -90,7 +90,7 @@ export const officeAskedMail = (
     facts,
     "office-asked",
     mailOccasion(question),
-    `${question.again === undefined ? "Xin" : "Nhắc: xin"} ý kiến trước ${formatShortDate(day)}: ${nominee.name}, ${awardName(nomination)}`,
+    `${question.again === undefined ? "Xin" : "Nhắc: xin"} ý kiến, hạn ${formatShortDate(day)}: ${nominee.name}, ${awardName(nomination)}`,
     [
       paragraph(
         question.again === undefined

@@ -4,7 +4,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const questionMessages = defineMessages({
   vi: {
     title: "Hỏi và trả lời",
-    ask: "Hỏi đơn vị một điều, không trả lại hồ sơ",
+    ask: "Đề nghị đơn vị làm rõ, không trả lại hồ sơ",
     askTitle: "Hỏi đơn vị",
     askLead: (unit: string) =>
       `${unit} nhận thư và trả lời bằng đường dẫn. Hồ sơ vẫn ở chỗ ông/bà, hạn cho ý kiến không đổi.`,

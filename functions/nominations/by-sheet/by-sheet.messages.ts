@@ -23,10 +23,10 @@ export const peopleSheetText = {
     Record<DetailField, string>
   >,
   notes: [
-    "Ghi vào trang “Danh sách”. Mỗi hàng là một người. Trang này không được đọc.",
+    "Ghi vào trang “Danh sách”. Mỗi hàng là một người. Hệ thống không lấy dữ liệu ở trang này.",
     "Họ và tên: đúng như sẽ in trên bằng, kể cả dấu.",
-    "Khen thưởng đã được nhận: để trống cũng được; khi đó hệ thống ghi những gì có trong sổ.",
-    "Thêm cột khác, như số thứ tự, cũng được; các cột đó không được đọc.",
+    "Khen thưởng đã được nhận: để trống cũng được; khi đó hệ thống điền các khen thưởng Liên minh đã ghi nhận.",
+    "Thêm cột khác, như số thứ tự, cũng được; hệ thống bỏ qua các cột đó.",
     "Ví dụ:",
   ],
   example: {
@@ -83,7 +83,7 @@ export const bySheetMessages = defineMessages({
       "Giấy tờ dùng chung được đưa vào hồ sơ của từng người; người nào đã có giấy tờ riêng thì giữ nguyên. Nộp rồi thì hồ sơ không sửa được cho tới khi có người trả lại hoặc ông/bà rút về.",
     submitted: (count: number) => `Đã nộp ${count} hồ sơ`,
     submittedLead:
-      "Từ đây mỗi hồ sơ đi riêng. Khi có kết quả hoặc cần bổ sung, ông/bà nhận được thư.",
+      "Từ đây mỗi hồ sơ được xét riêng. Khi có kết quả hoặc cần bổ sung, ông/bà nhận được thư.",
     left: (count: number) => `${count} hồ sơ chưa nộp được`,
     leftNext: "Những hồ sơ này được giữ nguyên. Bấm vào tên để xem lý do và nộp riêng.",
     people: "Những người trong danh sách",

@@ -23,7 +23,7 @@ export const describeMessages = defineMessages({
       "Những ô đã có chữ lấy từ báo cáo trước của đơn vị. Xin xem lại, sửa cho đúng lần này.",
     ofYear: (year: number) => `Năm ${year}`,
     ifAny: "(nếu có)",
-    known: "Hệ thống đã biết",
+    known: "Liên minh đã ghi nhận",
     knownHint: "Bỏ dấu chọn nếu có dòng không đúng.",
     otherAwards: "Khen thưởng khác",
     nameHint: "Đúng như sẽ in trên bằng khen, kể cả dấu.",
@@ -41,7 +41,7 @@ export const describeMessages = defineMessages({
     notNumber: "Ghi bằng số. Ví dụ: 3.200 hoặc 3,2 tỷ",
     nameMissing: "Điền tên, như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
     tooLong: (most: number, now: number) =>
-      `Dài quá: tối đa ${most} chữ cái, hiện có ${now}. Hãy rút gọn.`,
+      `Dài quá: tối đa ${most} ký tự, hiện có ${now}. Hãy rút gọn.`,
     doubtsTitle: "Xem lại những chỗ này",
     doubtsNext: "Đây là lưu ý, không ngăn ông/bà nộp hồ sơ.",
     notInForce: (cited: string) => `${cited} không còn hiệu lực.`,

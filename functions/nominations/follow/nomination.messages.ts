@@ -12,7 +12,7 @@ export const nominationMessages = defineMessages({
       `Làm xong các mục dưới đây rồi nộp, hạn chót ${closes}. Mọi thứ đã điền và đã gửi đều được lưu.`,
     returnedTitle: "Hồ sơ được trả lại để bổ sung",
     returnedLead: (stage: string) =>
-      `Chỉ cần sửa những mục ghi “Cần sửa” rồi nộp lại. Hồ sơ sẽ về thẳng bước: ${stage}.`,
+      `Chỉ cần sửa những mục ghi “Cần sửa” rồi nộp lại. Hồ sơ sẽ được xem xét tiếp ở bước: ${stage}.`,
     movingTo: (place: string) => `Hồ sơ đã nộp và đang được chuyển tới ${place}.`,
     next: (stage: string) => `Bước tiếp theo: ${stage}.`,
     nextIsLast: "Đây là bước cuối cùng.",
@@ -70,7 +70,7 @@ export const nominationMessages = defineMessages({
     },
     desk: "Ban Tổ chức cán bộ",
     remind: "Nhắc người đang giữ hồ sơ",
-    reassign: "Giao nơi khác",
+    reassign: "Chuyển nơi khác thẩm định",
     reviewByMail:
       "Để cho ý kiến về hồ sơ này, hãy mở đường dẫn trong thư hệ thống đã gửi cho ông/bà.",
     said: {
@@ -102,7 +102,7 @@ export const nominationMessages = defineMessages({
       },
       reminded: { title: "Đã gửi thư nhắc", next: "Thư mới thay cho thư trước." },
       changed: {
-        title: "Lần bấm vừa rồi không làm gì",
+        title: "Thao tác vừa rồi không có tác dụng",
         next: "Hồ sơ đã thay đổi từ khi trang này mở ra; dưới đây là tình trạng hiện nay.",
       },
     },

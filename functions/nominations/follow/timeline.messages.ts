@@ -35,7 +35,7 @@ export const timelineMessages = defineMessages({
       objected: "Có ý kiến phản đối",
       "objection-answered": "Trả lời ý kiến phản đối",
       reminded: "Gửi thư nhắc",
-      reassigned: "Giao nơi khác",
+      reassigned: "Chuyển nơi khác thẩm định",
       frozen: "Tạm dừng xét",
       unfrozen: "Cho xét tiếp",
       "mail-bounced": "Thư không tới nơi",

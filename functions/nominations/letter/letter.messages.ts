@@ -47,14 +47,14 @@ export const letterMessages = {
     subject: (grant: string, nominee: string) =>
       `Về việc trả lại hồ sơ đề nghị ${grant} của ${nominee} để bổ sung, hoàn thiện`,
     opening: (version: number, submitted: string, grant: string, nominee: string, stage: string) =>
-      `Hồ sơ đề nghị ${grant} cho ${nominee}, nộp lần thứ ${version} ${submitted}, đã được xem xét tại bước “${stage}”. Hồ sơ chưa đủ căn cứ để xem xét tiếp và được trả lại để bổ sung, hoàn thiện những nội dung sau:`,
+      `Hồ sơ đề nghị ${grant} cho ${nominee}, nộp lần thứ ${version} ${submitted}, đã được ${stage}. Qua xem xét, nhận thấy hồ sơ chưa đủ căn cứ để xét tiếp, cần bổ sung, hoàn thiện những nội dung sau:`,
     columns: [
       { title: "Giấy tờ, nội dung", share: 5 },
       { title: "Lý do và việc cần làm", share: 11 },
     ],
     text: "Nội dung khai trong đề nghị",
     due: (owner: string, due: string) =>
-      `Đề nghị ${owner} bổ sung, hoàn thiện và nộp lại hồ sơ trên hệ thống Suy Tôn chậm nhất là hết ${due}. Những nội dung khác của hồ sơ được giữ nguyên; hồ sơ nộp lại được chuyển thẳng về bước đã trả.`,
-    late: "Quá thời hạn trên mà không nộp lại, hồ sơ có thể được kết thúc xử lý trong đợt xét này.",
+      `Đề nghị ${owner} bổ sung, hoàn thiện và nộp lại hồ sơ trên hệ thống Suy Tôn chậm nhất là hết ${due}. Những nội dung khác của hồ sơ được giữ nguyên; hồ sơ nộp lại sẽ được Liên minh xem xét tiếp.`,
+    late: "Quá thời hạn trên mà không nộp lại, hồ sơ sẽ không được xét trong đợt này.",
   },
 } as const;

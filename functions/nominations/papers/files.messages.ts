@@ -41,7 +41,7 @@ export const filesMessages = defineMessages({
     done: "Xong, về hồ sơ",
     forAll: (people: number) => `Dùng chung cho ${people} người`,
     leadForAll:
-      "Mỗi tờ gửi một lần, có tên mọi người trong danh sách, và đứng trong hồ sơ của từng người. Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Giấy có nhiều trang thì gửi đủ các trang, tối đa 20 tệp.",
+      "Mỗi tờ gửi một lần, có tên mọi người trong danh sách, và được đưa vào hồ sơ của từng người. Ảnh chụp rõ, PDF hoặc Word (.docx) đều được, mỗi tệp tối đa 20 MB. Giấy có nhiều trang thì gửi đủ các trang, tối đa 20 tệp.",
     backToList: "Xong, về danh sách",
   },
   en: {

@@ -25,7 +25,7 @@ const reasons = defineMessages<Reasons>({
       next: "Gửi tệp PDF, Word (.docx) hoặc ảnh chụp (JPG, PNG).",
     },
     "type-mismatch": {
-      why: "Tên tệp nói một loại, nội dung lại là loại khác.",
+      why: "Đuôi tên tệp không khớp với nội dung tệp.",
       next: "Mở tệp, chọn Lưu thành PDF, rồi gửi tệp PDF đó.",
     },
     "legacy-word": {
@@ -82,7 +82,7 @@ const reasons = defineMessages<Reasons>({
     },
     malware: {
       why: "Phần mềm diệt vi-rút báo tệp này có mã độc nên hệ thống không mở.",
-      next: "Quét vi-rút trên máy của bạn, rồi quét hoặc chụp lại tờ giấy gốc và gửi bản mới.",
+      next: "Quét vi-rút trên máy của ông/bà, rồi quét hoặc chụp lại tờ giấy gốc và gửi bản mới.",
     },
     "not-scanned": {
       why: "Không quét vi-rút được tệp này nên hệ thống chưa nhận, thường vì tệp có mật khẩu.",

@@ -23,7 +23,7 @@ export const reportAskedMail = (
     `Xin xác nhận báo cáo thành tích của ${unit}: ${awardName(facts.nomination)}`,
     [
       paragraph(
-        `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Việc này thay cho chữ ký; làm trên điện thoại được, không cần tài khoản.`,
+        `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Xác nhận của ông/bà được ghi nhận qua liên kết; làm trên điện thoại được, không cần tài khoản.`,
       ),
       nominationFactsBlock(facts),
       {

@@ -8,7 +8,7 @@ export const reportMessages = defineMessages({
   vi: {
     title: "Báo cáo và tờ trình",
     ready:
-      "Hệ thống đã soạn xong từ những gì ông/bà trả lời. Còn một việc: người đứng đầu đơn vị xác nhận, thay cho chữ ký và con dấu.",
+      "Hệ thống đã soạn xong từ những gì ông/bà trả lời. Còn một việc: người đứng đầu đơn vị xác nhận nội dung.",
     reopenedTitle: "Cần xác nhận lại",
     reopened: "Nội dung đã sửa sau khi được xác nhận, nên hai giấy tờ cũ đã được bỏ ra khỏi hồ sơ.",
     missingTitle: "Còn vài chỗ chưa trả lời",
@@ -57,7 +57,7 @@ export const reportMessages = defineMessages({
     link: {
       title: "Xin đọc và xác nhận",
       lead: (by: string, unit: string) =>
-        `${by} đã soạn báo cáo thành tích và tờ trình của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Việc này thay cho chữ ký.`,
+        `${by} đã soạn báo cáo thành tích và tờ trình của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Xác nhận của ông/bà được ghi nhận qua liên kết.`,
       wrong: (by: string) =>
         `Có chỗ chưa đúng? Đừng xác nhận; xin báo ${by} sửa. Đường dẫn này luôn mở bản mới nhất.`,
       choice: "Tôi đã đọc và xác nhận nội dung hai giấy tờ là đúng",

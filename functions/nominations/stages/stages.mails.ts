@@ -42,7 +42,7 @@ export const scoresAskedMail = (
       nominationFactsBlock({ ...facts, nomination: { ...nomination, due } }),
       { kind: "button", label: "Xem và ghi điểm", url: link },
       paragraph(
-        "Nếu quá hạn mà chưa có, hồ sơ vẫn đi tiếp; người thẩm định và người bỏ phiếu thấy là chưa được kiểm tra chéo.",
+        "Nếu quá hạn mà chưa có, hồ sơ vẫn được xét tiếp; người thẩm định và người bỏ phiếu thấy là chưa được kiểm tra chéo.",
       ),
     ],
   );
@@ -102,7 +102,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   lapsed: {
     subject: "Đề nghị đã hết hạn",
     body: () =>
-      "Đề nghị đã được đóng vì quá hạn nhiều lần mà chưa có trả lời. Hồ sơ vẫn được lưu; nếu vẫn muốn đề nghị, ông/bà có thể lập đề nghị mới.",
+      "Đề nghị không được xét tiếp trong đợt này vì quá hạn nhiều lần mà chưa có trả lời. Hồ sơ vẫn được lưu; nếu vẫn muốn đề nghị, ông/bà có thể lập đề nghị mới.",
     button: "Xem hồ sơ",
   },
 };

@@ -51,7 +51,7 @@ export const startMessages = defineMessages({
     many: "Nhiều người? Gửi một bảng Excel",
     chooseWho: "Chọn đề nghị cho ai",
     nameMissing: "Điền tên, như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
-    nameLong: "Tên dài quá 200 chữ cái; hãy viết ngắn hơn",
+    nameLong: "Tên dài quá 200 ký tự; hãy viết ngắn hơn",
     positionMissing: "Điền chức vụ và nơi làm việc. Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
     noAlliance: (province: string) =>
       `Danh bạ chưa có Liên minh HTX của ${province}, nên chưa biết gửi hồ sơ tới đâu. Hãy báo Ban Tổ chức cán bộ.`,
@@ -122,7 +122,7 @@ const obstacleMessages = defineMessages({
     grantedBefore: (year: number) =>
       `Người này đã được tặng năm ${year}; Kỷ niệm chương chỉ tặng một lần. Nếu là người khác cùng tên, hãy ghi thêm tên đệm hoặc năm sinh.`,
     yearsMissing: (award: string, years: string) =>
-      `Danh hiệu này cần ba năm liền là ${award}; trong sổ còn thiếu năm ${years}. Nếu người này đã được tặng, xin gọi Ban Tổ chức cán bộ để ghi bổ sung vào sổ, rồi làm tiếp.`,
+      `Danh hiệu này cần ba năm liền là ${award}; Liên minh chưa ghi nhận danh hiệu đó năm ${years}. Nếu người này đã được tặng, xin gọi Ban Tổ chức cán bộ để được ghi nhận bổ sung, rồi làm tiếp.`,
     meritPutForward: (award: string) =>
       `Trong đợt này đã có đề nghị ${award} cho cùng đối tượng; mỗi thành tích chỉ được tặng một bằng khen. Muốn đổi hình thức, hãy rút đề nghị kia trước.`,
     ended: (day: string) =>
@@ -132,11 +132,11 @@ const obstacleMessages = defineMessages({
     factsUnconfirmed: (facts: string) =>
       `Hợp tác xã chưa xác nhận: ${facts}. Người lập hồ sơ gửi hợp tác xã xác nhận ở trang hồ sơ; xác nhận đủ thì nộp được.`,
     notPledged: (year: number, until: string) =>
-      `Đơn vị chưa ký giao ước thi đua năm ${year}, nên chưa đề nghị được cờ và danh hiệu thi đua của năm. Đăng ký mất vài phút, hạn đến hết ${until}: mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”.`,
+      `Đơn vị chưa ký giao ước thi đua năm ${year}, nên chưa được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Đăng ký mất vài phút, hạn đến hết ${until}: mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”.`,
     notPledgedLate: (year: number) =>
       `Đơn vị được đăng ký thi đua năm ${year} muộn nhưng chưa ký giao ước. Mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”; ký xong thì đề nghị được ngay.`,
     neverPledged: (year: number, until: string) =>
-      `Đơn vị không ký giao ước thi đua năm ${year}, và hạn đăng ký đã hết ngày ${until}, nên không đề nghị được cờ và danh hiệu thi đua của năm. Nếu có lý do chính đáng, xin gọi Ban Tổ chức cán bộ để được đăng ký muộn. Bằng khen, Kỷ niệm chương vẫn đề nghị được.`,
+      `Đơn vị không ký giao ước thi đua năm ${year}, và hạn đăng ký đã hết ngày ${until}, nên không được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Nếu có lý do chính đáng, xin gọi Ban Tổ chức cán bộ để được đăng ký muộn. Bằng khen, Kỷ niệm chương vẫn đề nghị được.`,
     awardRevoked: (line: string, decision: string) =>
       `“${line}” đã bị thu hồi theo Quyết định số ${decision}. Hãy bỏ dòng này ở phần “Tên và khen thưởng đã có” của nội dung đề nghị, rồi nộp.`,
     unitRefused:

@@ -17,7 +17,7 @@ export const submitMessages = defineMessages({
     text: "Nội dung đề nghị",
     files: "Giấy tờ",
     noFile: "Chưa có",
-    nextTitle: "Nộp rồi thì sao?",
+    nextTitle: "Sau khi nộp",
     next: (place: string, due: string) =>
       `Hồ sơ tới ${place}, hạn xử lý ${due}. Ông/bà nhận được thư xác nhận ngay, và thư báo khi có kết quả hoặc cần bổ sung.`,
     act: "Nộp hồ sơ",

@@ -91,7 +91,7 @@ describe("the sweep records why a nomination is stalled", () => {
     const [stall] = await deps.stalls.listAll();
     const { nominationId } = stall!;
     await deps.stalls.saveMany([{ nominationId, stall: { ...stall!, kind: "begun" } }]);
-    const begun = "Đã bắt đầu làm rồi dừng lại từ 17/10/2022";
+    const begun = "Đang làm dở, chưa hoàn thành từ 17/10/2022";
     expect(await renderBoard("province=kon tum")).toContain(begun);
     expect(await asFile()).toContain(begun);
     await reviewDossier(deps)(aReviewRequest(deps.tokens("lan").at(-1)!, { answer: "approve" }));
@@ -170,8 +170,8 @@ describe("bulk actions on nominations", () => {
     expect(page).toContain("Xử lý 2 hồ sơ cùng lúc");
     expect(page).toMatch(/nhận thư nhắc về 2 hồ sơ/);
     expect(page).toMatch(/HTX Hai<\/a><span class="facts">Bằng khen của Chủ tịch/);
-    expect(page).toContain("Giao 2 hồ sơ cho nơi khác thẩm định");
-    expect(page).not.toContain("chạy tiếp từ bước");
+    expect(page).toContain("Chuyển 2 hồ sơ cho nơi khác thẩm định");
+    expect(page).not.toContain("Tiếp tục xử lý");
     expect(deps.tokens("lan", 1)).toHaveLength(1);
   });
 

@@ -59,7 +59,7 @@ describe("a question to another office", () => {
 
     expect((await answer()).text).toContain("Có nợ thuế không?");
     expect((await answer({ verdict: "against", ...signer })).alerts.join()).toContain(
-      "Ghi điều không tán thành",
+      "Ghi nội dung không thống nhất",
     );
     await answer({ verdict: "against", what: "Còn nợ 35 triệu đồng.", ...signer });
     expect((await answer({ verdict: "clear", ...signer })).text).toContain("Còn nợ 35 triệu đồng.");
@@ -70,7 +70,7 @@ describe("a question to another office", () => {
     ]) {
       expect(text).toContain("Còn nợ 35 triệu đồng.");
       expect(text).toContain("Trần Văn Thuế, Phó Chi cục trưởng, Chi cục Thuế Đăk Hà");
-      expect(text).not.toContain("Không có gì phản đối");
+      expect(text).not.toContain("Thống nhất");
       expect(text).not.toContain(taxOffice.email);
     }
     const notices = deps.mails.filter(({ kind }) => kind === "question-answered");

@@ -67,7 +67,9 @@ describe("the daily digest", () => {
     deps.setNow("2022-10-17T17:00:01.000Z");
     await escalateStage(deps)({ nominationId: anId("n", 1), visit: 1 });
     await sweepAt("2022-10-18T00:00:00.000Z");
-    expect(lastMailText()).toMatch(/Chậm, xin làm trước: - HTX Số 1[^-]* – hạn 17\/10\/2022/u);
+    expect(lastMailText()).toMatch(
+      /Quá hạn, đề nghị xử lý trước: - HTX Số 1[^-]* – hạn 17\/10\/2022/u,
+    );
     expect((await openList()).text).toMatch(/hạn 17\/10\/2022\s*Quá hạn/u);
   });
 
