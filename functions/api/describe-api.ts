@@ -62,7 +62,7 @@ const schemaRef = (name: string) => ({ $ref: `#/components/schemas/${name}` });
 const nominationMovedWebhook = {
   post: {
     operationId: "nominationMoved",
-    summary: "Gọi tới địa chỉ của cơ quan khác khi một hồ sơ đi tiếp",
+    summary: "Gọi tới địa chỉ của cơ quan khác khi một hồ sơ chuyển bước",
     description:
       "Events are delivered in order, with Standard Webhooks headers. A failed delivery is retried every five minutes until the endpoint returns a 2xx status. Use `webhook-id` to detect duplicates: it is the same for every delivery of an event.",
     requestBody: { content: { "application/json": { schema: schemaRef("HookCall") } } },

@@ -30,7 +30,7 @@ export const linkProblemMessages = defineMessages({
       },
       "own-matter": {
         title: "Ông/bà không thẩm định hồ sơ này",
-        next: "Ông/bà là người của đơn vị đề nghị hoặc được đề nghị, đã lập hồ sơ, hoặc đã cho ý kiến về hồ sơ ở bước trước, nên người khác phải thẩm định. Người cùng vai trò được hỏi thay; nếu không có ai, Ban Tổ chức cán bộ giao nơi khác. Ông/bà không cần làm gì thêm.",
+        next: "Ông/bà là người của đơn vị đề nghị hoặc được đề nghị, đã lập hồ sơ, hoặc đã cho ý kiến về hồ sơ ở bước trước, nên người khác phải thẩm định. Người cùng vai trò được hỏi thay; nếu không có ai, Ban Tổ chức cán bộ chuyển nơi khác thẩm định. Ông/bà không cần làm gì thêm.",
       },
       withdrawn: {
         title: "Hồ sơ này đã được rút",

@@ -32,7 +32,7 @@ const messages = {
   ended: {
     subject: (role: string) => `Ông/bà thôi giữ vai trò ${role}`,
     intro:
-      "Sau ngày ghi dưới đây, ông/bà không giữ vai trò này nữa; các đường dẫn đã gửi cho ông/bà về việc đó hết dùng được. Những gì ông/bà đã làm vẫn giữ nguyên.",
+      "Sau ngày ghi dưới đây, ông/bà không giữ vai trò này nữa; các đường dẫn đã gửi cho ông/bà về việc đó không còn dùng được. Những gì ông/bà đã làm vẫn giữ nguyên.",
     ifUnexpected:
       "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },

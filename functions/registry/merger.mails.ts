@@ -10,7 +10,7 @@ import { buildRoleMail } from "./role-email.mails.ts";
 const messages = {
   subject: (until: string, name: string) => `Cần ý kiến, hạn ${until}: sáp nhập thành ${name}`,
   proposedIntro: (by: string) =>
-    `${by} đề nghị các liên minh dưới đây thành một. Việc này thay đổi ghế bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+    `${by} đề nghị các liên minh dưới đây thành một. Việc này thay đổi quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
   button: "Xem và trả lời",
   ifUnanswered:
     "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực.",
@@ -21,7 +21,7 @@ const messages = {
     subject: (until: string, name: string) =>
       `Cần ý kiến, hạn ${until}: hủy việc sáp nhập thành ${name}`,
     proposedIntro: (by: string) =>
-      `${by} đề nghị hủy việc sáp nhập dưới đây, đã được đồng ý trước đó. Việc này thay đổi ghế bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+      `${by} đề nghị hủy việc sáp nhập dưới đây, đã được đồng ý trước đó. Việc này thay đổi quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     ifUnanswered: "Nếu không ai đồng ý trước hạn, các liên minh vẫn sáp nhập vào ngày đã ghi.",
     refused: "Không được đồng ý: hủy việc sáp nhập liên minh",
     refusedIntro: (by: string) =>

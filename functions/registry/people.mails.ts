@@ -27,7 +27,7 @@ const messages = {
     subject: "Danh bạ đã sửa tên hoặc địa chỉ thư của ông/bà",
     intro: "Danh bạ của Suy Tôn vừa được sửa như dưới đây. Vai trò của ông/bà không thay đổi.",
     moved:
-      "Từ nay thư và mã đăng nhập chỉ đến địa chỉ mới. Các đường dẫn đã gửi đến địa chỉ cũ hết dùng được; đường dẫn mới về những việc đang chờ được gửi riêng.",
+      "Từ nay thư và mã đăng nhập chỉ đến địa chỉ mới. Các đường dẫn đã gửi đến địa chỉ cũ không còn dùng được; đường dẫn mới về những việc đang chờ được gửi riêng.",
     before: "Trước đây",
     now: "Từ nay",
     by: "Người sửa",

@@ -11,7 +11,7 @@ const messages = {
   subject: (until: string, number: string) =>
     `Cần ý kiến, hạn ${until}: quy định ${number} về bỏ phiếu`,
   proposedIntro: (by: string) =>
-    `${by} đề nghị áp dụng quy định mới dưới đây khi kiểm phiếu. Không ai đổi được quy tắc bỏ phiếu một mình, nên cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Trang trả lời cho thấy kết quả nào của các phiên đã qua sẽ khác.`,
+    `${by} đề nghị áp dụng quy định mới dưới đây khi kiểm phiếu. Việc thay đổi quy tắc bỏ phiếu cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Trang trả lời cho thấy kết quả nào của các phiên đã qua sẽ khác.`,
   button: "Xem và trả lời",
   ifUnanswered:
     "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực.",

@@ -17,7 +17,7 @@ export const messages = {
     subject: (until: string, role: string) =>
       `Cần ý kiến, hạn ${until}: thay người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>
-      `${by} đề nghị thay người giữ vai trò dưới đây. Đây là vai trò quyết định, nên không ai thay được một mình: cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+      `${by} đề nghị thay người giữ vai trò dưới đây. Đây là vai trò quyết định, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     button: "Xem và trả lời",
     ifUnanswered:
       "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực. Nếu thấy đề nghị này bất thường, xin chọn “Không đồng ý” và gọi ngay số điện thoại ở cuối thư.",
@@ -26,11 +26,11 @@ export const messages = {
     subject: (until: string, role: string) =>
       `Cần ý kiến, hạn ${until}: thêm người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>
-      `${by} đề nghị giao vai trò dưới đây cho thêm một người. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên không ai giao được một mình: cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
+      `${by} đề nghị giao vai trò dưới đây cho thêm một người. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
   },
   record: {
     subject: (until: string, name: string) =>
-      `Cần ý kiến trước ${until}: sửa tên, địa chỉ thư của ${name}`,
+      `Cần ý kiến, hạn ${until}: sửa tên, địa chỉ thư của ${name}`,
     proposedIntro: (by: string) =>
       `${by} đề nghị sửa tên hoặc địa chỉ thư của người giữ vai trò dưới đây. Người này ký, quyết định hoặc bỏ phiếu bằng thư gửi đến địa chỉ đó, nên cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người được sửa trước khi đồng ý.`,
     from: "Đang ghi",
@@ -43,13 +43,13 @@ export const messages = {
   },
   lostPasskeys: {
     subject: (until: string, name: string) =>
-      `Cần ý kiến trước ${until}: gỡ khóa truy cập của ${name}`,
+      `Cần ý kiến, hạn ${until}: gỡ khóa truy cập của ${name}`,
     proposedIntro: (name: string) =>
-      `${name} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký, để lại ký và trả lời được bằng đường dẫn trong thư. Cần một người thứ hai đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người đó trước khi đồng ý: kẻ chiếm được hộp thư cũng có thể gửi lời xin này.`,
+      `${name} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký, để lại ký và trả lời được bằng đường dẫn trong thư. Cần một người thứ hai đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người đó trước khi đồng ý: người chiếm đoạt hộp thư cũng có thể gửi đề nghị này.`,
     refused: {
       subject: "Không được đồng ý: gỡ khóa truy cập của ông/bà",
       intro: (by: string) =>
-        `${by} không đồng ý gỡ các khóa truy cập của ông/bà, nên các khóa vẫn còn hiệu lực. Vai trò của ông/bà không thay đổi. Nếu đúng là ông/bà mất khóa, xin gọi điện cho người đó rồi gửi lời xin mới.`,
+        `${by} không đồng ý gỡ các khóa truy cập của ông/bà, nên các khóa vẫn còn hiệu lực. Vai trò của ông/bà không thay đổi. Nếu đúng là ông/bà mất khóa, xin gọi điện cho người đó rồi gửi đề nghị mới.`,
     },
   },
   passkeys: {
@@ -80,7 +80,7 @@ export const messages = {
   outgoing: {
     subject: (role: string) => `Ông/bà đã bàn giao vai trò ${role}`,
     intro: (next: string) =>
-      `Từ hôm nay ${next} giữ vai trò dưới đây thay ông/bà. Việc đang chờ đã chuyển sang người nhận; các đường dẫn đã gửi cho ông/bà về việc đó hết dùng được.`,
+      `Từ hôm nay ${next} giữ vai trò dưới đây thay ông/bà. Việc đang chờ đã chuyển sang người nhận; các đường dẫn đã gửi cho ông/bà về việc đó không còn dùng được.`,
     ifUnexpected:
       "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },

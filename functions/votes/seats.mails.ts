@@ -21,7 +21,7 @@ const messages = {
     subject: (title: string) => `Ông/bà tiếp nhận vai trò thành viên của phiên: ${title}`,
     intro: (previousHolder: string, body: string) =>
       `Ông/bà vừa tiếp nhận từ ông/bà ${previousHolder} vai trò thành viên của ${body}. Một phiên bỏ phiếu của đơn vị này đang mở.`,
-    vote: "Vị trí này chưa có phiếu, nên lá phiếu nay thuộc về ông/bà. Đường dẫn đã gửi cho người tiền nhiệm không còn dùng được; nếu người tiền nhiệm đã cử người thay thì việc cử đó cũng hết hiệu lực.",
+    vote: "Người tiền nhiệm chưa bỏ phiếu, nên quyền bỏ phiếu nay thuộc về ông/bà. Đường dẫn đã gửi cho người tiền nhiệm không còn dùng được; nếu người tiền nhiệm đã cử người thay thì việc cử đó cũng hết hiệu lực.",
     cast: "Phiếu của vị trí này đã được bỏ trước khi chuyển vai trò. Phiếu đó đã niêm phong và giữ nguyên hiệu lực; mỗi vị trí chỉ có một lá phiếu trong một vòng, nên ông/bà không bỏ phiếu trong vòng này. Không ai xem được phiếu đó chọn gì. Nếu có vòng hai, ông/bà là người bỏ phiếu. Ông/bà không cần làm gì thêm.",
     quorumUnchanged:
       "Số thành viên và số người cần có để phiên có kết quả không thay đổi. Phiếu đã bỏ trước khi chuyển vai trò, nếu có, vẫn giữ nguyên hiệu lực. Ông/bà không cần làm gì thêm; cần hỏi, xin liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",

@@ -17,7 +17,7 @@ export const seatMessages = defineMessages({
       "not-secret":
         "Người nhận cùng đơn vị hoặc cùng tỉnh với một đối tượng mà nếu bớt thêm một người bỏ phiếu thì phiếu không còn kín; vì vậy vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "one-hand":
-        "Một người đã chuyển gần một nửa số vị trí của phiên này. Để không ai một mình quyết định được cuộc bỏ phiếu, vị trí vừa nhận chỉ bỏ phiếu từ phiên sau.",
+        "Một người đã chuyển gần một nửa số vị trí của phiên này. Để không cá nhân nào chi phối được kết quả bỏ phiếu, vị trí vừa nhận chỉ bỏ phiếu từ phiên sau.",
     },
     handOver: {
       before:

@@ -18,29 +18,29 @@ export const hooksMessages = defineMessages({
     known: "Đang được báo",
     none: "Chưa báo cho phần mềm nào.",
     added: (name: string, day: string) => `${name} thêm ngày ${day}`,
-    never: "Chưa có hồ sơ nào đi tiếp từ khi thêm.",
+    never: "Chưa có hồ sơ nào chuyển bước từ khi thêm.",
     toldAt: (at: string) => `Đã nhận tin gần nhất lúc ${at}.`,
     failing: (since: string, why: string) =>
       `Không nhận tin từ ${since} (${why}). Tin được giữ lại và gửi lại 5 phút một lần.`,
     secret: "Khóa để kiểm tra chữ ký",
     secretHint:
-      "Gửi khóa này cho người quản lý phần mềm kia, không gửi chung với địa chỉ. Chữ ký theo chuẩn Standard Webhooks.",
+      "Gửi khóa này cho người quản lý phần mềm nhận tin, không gửi chung với địa chỉ. Chữ ký theo chuẩn Standard Webhooks.",
     test: "Gửi thử",
     ending: "Thôi báo cho địa chỉ này",
     endHint:
-      "Địa chỉ và khóa mất ngay, tin chưa nhận không gửi nữa. Thêm lại sau này thì phần mềm kia cần khóa mới.",
+      "Địa chỉ và khóa mất ngay, tin chưa nhận không gửi nữa. Thêm lại sau này thì phần mềm nhận tin cần khóa mới.",
     end: "Thôi báo",
     newTitle: "Thêm một địa chỉ",
     url: "Địa chỉ nhận tin",
-    urlHint: "Cơ quan kia cho biết. Ví dụ: https://thidua.example.vn/nhan-tin",
+    urlHint: "Do cơ quan nhận tin cung cấp. Ví dụ: https://thidua.example.vn/nhan-tin",
     add: "Thêm địa chỉ",
     back: "Về danh bạ",
     why: {
       unknownName: "không có tên miền này",
-      unreachable: "không kết nối được tới máy kia",
-      slow: "máy kia không trả lời kịp",
-      insecure: "kết nối không an toàn: máy kia chưa có chứng thư hợp lệ",
-      refused: (status: string) => `phần mềm kia trả lời lỗi ${status}`,
+      unreachable: "không kết nối được tới máy chủ nhận tin",
+      slow: "máy chủ nhận tin không trả lời kịp",
+      insecure: "kết nối không an toàn: máy chủ nhận tin chưa có chứng thư hợp lệ",
+      refused: (status: string) => `phần mềm nhận tin trả lời lỗi ${status}`,
     } satisfies FailureMessages,
     problems: {
       address:
@@ -54,7 +54,7 @@ export const hooksMessages = defineMessages({
       changed: "Chưa có gì thay đổi: vừa có tin gửi đi, xin bấm lại",
       taken: "Địa chỉ đã nhận tin thử",
       "not-taken": (why: string) =>
-        `Địa chỉ không nhận tin thử: ${why}. Xin hỏi người quản lý phần mềm kia; các tin khác vẫn được giữ lại`,
+        `Địa chỉ không nhận tin thử: ${why}. Xin hỏi người quản lý phần mềm nhận tin; các tin khác vẫn được giữ lại`,
     },
   },
   en: {

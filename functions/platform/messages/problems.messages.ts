@@ -7,7 +7,7 @@ export const problemMessages = defineMessages({
     home: "Về trang đầu",
     problems: {
       "invalid-input": {
-        title: "Chúng tôi không đọc được nội dung vừa gửi",
+        title: "Hệ thống không đọc được nội dung vừa gửi",
         kept: "Chưa có gì được ghi lại từ lần gửi này. Những gì đã lưu trước đó vẫn nguyên.",
         next: "Quay lại trang trước, kiểm tra các ô đã điền rồi gửi lại. Nếu mở từ một đường dẫn trong thư, hãy mở lại từ thư đó.",
       },
@@ -33,7 +33,7 @@ export const problemMessages = defineMessages({
       },
       altered: {
         title: "Tệp này không còn đúng như khi nộp",
-        kept: "Nội dung đang lưu khác với bản đã được niêm phong khi nộp hồ sơ, nên chúng tôi không mở tệp. Hồ sơ và mọi việc đã ghi vẫn nguyên.",
+        kept: "Nội dung đang lưu khác với bản đã được niêm phong khi nộp hồ sơ, nên hệ thống không mở tệp. Hồ sơ và mọi việc đã ghi vẫn nguyên.",
         next: "Xin chưa quyết định gì dựa vào tệp này, và báo ngay theo địa chỉ dưới đây để được gửi lại bản đúng.",
       },
       unavailable: {
@@ -43,8 +43,8 @@ export const problemMessages = defineMessages({
       },
       unexpected: {
         title: "Trang này gặp trục trặc",
-        kept: "Những gì đã lưu vẫn an toàn. Chúng tôi đã ghi nhận trục trặc để sửa.",
-        next: "Thử lại sau ít phút. Nếu vẫn vậy, hãy cho chúng tôi biết ông/bà đang làm việc gì và vào lúc nào.",
+        kept: "Những gì đã lưu vẫn an toàn. Hệ thống đã ghi nhận sự cố để khắc phục.",
+        next: "Thử lại sau ít phút. Nếu vẫn vậy, xin báo Ban Tổ chức cán bộ ông/bà đang làm việc gì và vào lúc nào.",
       },
     },
   },

@@ -5,7 +5,7 @@ export const admitMessages = defineMessages({
   vi: {
     title: "Xác nhận một hợp tác xã",
     lead: (since: string, due: string) =>
-      `Đơn gửi ${since}, cần trả lời trước ${due}. Người đăng ký đã nhận thư ở địa chỉ dưới đây; những điều còn lại do người đó tự khai.`,
+      `Đơn gửi ${since}, cần trả lời chậm nhất vào ${due}. Người đăng ký đã nhận thư ở địa chỉ dưới đây; những điều còn lại do người đó tự khai.`,
     applicant: "Người đăng ký",
     position: "Chức vụ",
     email: "Thư điện tử",

@@ -8,7 +8,7 @@ export const approvalMessages = defineMessages({
     holder: {
       title: "Thay người giữ vai trò quyết định",
       lead: (by: string, until: string) =>
-        `${by} đề nghị thay đổi dưới đây và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị thay đổi dưới đây và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, người nhận giữ vai trò ngay hôm nay, với mọi việc đang chờ; cả hai người được báo qua thư. Nếu không đồng ý, người đang giữ vai trò vẫn tiếp tục. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý thay người",
@@ -20,7 +20,7 @@ export const approvalMessages = defineMessages({
     added: {
       title: "Thêm người giữ vai trò quyết định",
       lead: (by: string, until: string) =>
-        `${by} đề nghị giao vai trò dưới đây cho thêm một người và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị giao vai trò dưới đây cho thêm một người và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, người nhận giữ vai trò ngay hôm nay và được báo qua thư; những người đang giữ vai trò này vẫn tiếp tục. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý thêm người",
@@ -32,7 +32,7 @@ export const approvalMessages = defineMessages({
     ended: {
       title: "Thôi giữ vai trò",
       lead: (by: string, until: string) =>
-        `${by} đề nghị ghi rằng người dưới đây thôi giữ vai trò và chưa có ai thay, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị ghi rằng người dưới đây thôi giữ vai trò và chưa có ai thay, và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, sau ngày đã ghi người đó không ký, không bỏ phiếu được bằng vai trò này nữa, và được báo qua thư. Nếu không đồng ý, người đó vẫn giữ vai trò. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý",
@@ -46,9 +46,9 @@ export const approvalMessages = defineMessages({
     passkeys: {
       title: "Gỡ khóa truy cập bị mất",
       lead: (by: string, until: string) =>
-        `${by} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký. Cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký. Cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
-        "Nếu ông/bà đồng ý, người đó lại ký và trả lời được chỉ bằng đường dẫn trong thư, cho đến khi thêm khóa mới. Kẻ chiếm được hộp thư cũng có thể gửi lời xin này, nên xin hỏi qua điện thoại hoặc gặp trực tiếp.",
+        "Nếu ông/bà đồng ý, người đó lại ký và trả lời được chỉ bằng đường dẫn trong thư, cho đến khi thêm khóa mới. Người chiếm đoạt hộp thư cũng có thể gửi đề nghị này, nên xin hỏi qua điện thoại hoặc gặp trực tiếp.",
       agree: "Đồng ý gỡ khóa",
       agreed: {
         title: "Đã đồng ý: khóa truy cập đã được gỡ",
@@ -58,7 +58,7 @@ export const approvalMessages = defineMessages({
     record: {
       title: "Sửa tên, địa chỉ thư của người giữ vai trò",
       lead: (by: string, until: string) =>
-        `${by} đề nghị sửa thông tin dưới đây và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị sửa thông tin dưới đây và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, từ nay thư và mã đăng nhập đến địa chỉ mới. Ai đọc được địa chỉ đó thì ký và bỏ phiếu được, nên xin hỏi chính người được sửa qua điện thoại.",
       agree: "Đồng ý sửa",
@@ -72,9 +72,9 @@ export const approvalMessages = defineMessages({
     merger: {
       title: "Sáp nhập liên minh",
       lead: (by: string, until: string) =>
-        `${by} đề nghị các liên minh dưới đây thành một, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị các liên minh dưới đây thành một, và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
-        "Nếu ông/bà đồng ý, từ ngày đã ghi liên minh mới thay các liên minh cũ: hợp tác xã, hồ sơ đang xét, vai trò và chỗ trong cụm chuyển sang đó, và các liên minh cũ chỉ còn một phiếu chung. Nếu không đồng ý, không có gì thay đổi. Câu trả lời đầu tiên được ghi và không đổi được.",
+        "Nếu ông/bà đồng ý, từ ngày đã ghi liên minh mới thay các liên minh cũ: hợp tác xã, hồ sơ đang xét, vai trò và tư cách thành viên cụm chuyển sang đó, và các liên minh cũ chỉ còn một phiếu chung. Nếu không đồng ý, không có gì thay đổi. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý sáp nhập",
       before: "Các liên minh cũ",
       after: "Liên minh mới",
@@ -107,7 +107,7 @@ export const approvalMessages = defineMessages({
     unmerger: {
       title: "Hủy việc sáp nhập liên minh",
       lead: (by: string, until: string) =>
-        `${by} đề nghị hủy việc sáp nhập dưới đây, đã được đồng ý trước đó, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị hủy việc sáp nhập dưới đây, đã được đồng ý trước đó, và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, các liên minh cũ tiếp tục như chưa có việc sáp nhập. Nếu không đồng ý, các liên minh vẫn sáp nhập vào ngày đã ghi. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý hủy sáp nhập",
@@ -136,7 +136,7 @@ export const approvalMessages = defineMessages({
     regulation: {
       title: "Quy định mới về bỏ phiếu",
       lead: (by: string, until: string) =>
-        `${by} đề nghị áp dụng quy định dưới đây khi kiểm phiếu, và cần một người thứ hai đồng ý trước ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị áp dụng quy định dưới đây khi kiểm phiếu, và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
       consequence:
         "Nếu ông/bà đồng ý, phiên mở từ ngày có hiệu lực trở đi theo quy định này; phiên đã gửi thư mời và kết quả đã công bố giữ nguyên. Nếu không đồng ý, không có gì thay đổi. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý áp dụng",
@@ -172,7 +172,7 @@ export const approvalMessages = defineMessages({
     agreedBy: "Người đồng ý",
     actTitle: "Trước khi trả lời",
     check:
-      "Xin hỏi trực tiếp người đang giữ vai trò hoặc người đề nghị, không hỏi qua thư, rằng việc này là thật và địa chỉ của người nhận là đúng.",
+      "Xin hỏi trực tiếp người đang giữ vai trò hoặc người đề nghị, không hỏi qua thư, để xác minh đề nghị này và chắc rằng địa chỉ của người nhận là đúng.",
     choose: "Ý kiến của ông/bà",
     unanswered: "Xin chọn đồng ý hoặc không đồng ý.",
     send: "Gửi ý kiến",

@@ -14,7 +14,7 @@ export const correctPersonMessages = defineMessages({
     firstName: "Ghi họ tên lần đầu",
     reasonHint: "Ví dụ: ghi sai tên miền; đổi hộp thư cơ quan. Lý do được ghi vào nhật ký.",
     consequence:
-      "Có hiệu lực ngay. Cả địa chỉ cũ và địa chỉ mới được báo. Đường dẫn đã gửi đến địa chỉ cũ hết dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
+      "Có hiệu lực ngay. Cả địa chỉ cũ và địa chỉ mới được báo. Đường dẫn đã gửi đến địa chỉ cũ không còn dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
     proposalConsequence: (approvers: string) =>
       `Người này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
     act: "Lưu thay đổi",
@@ -28,7 +28,7 @@ export const correctPersonMessages = defineMessages({
         "Địa chỉ này là của một người khác trong danh bạ. Nếu người đó nhận vai trò, hãy dùng “Bàn giao”",
       nobody:
         "Chưa có người thứ hai nào được phép đồng ý: những người khác mới nhận vai trò chưa đủ 30 ngày. Xin thử lại sau, hoặc nhờ người vận hành hệ thống nạp tệp danh bạ",
-      own: "Một mình ông/bà không đổi được địa chỉ của chính mình: ghi sai một chữ thì không ai vào được nữa. Hãy ghi thêm một quản trị danh bạ và nhờ người đó sửa",
+      own: "Ông/bà không tự đổi được địa chỉ của chính mình: ghi sai một chữ thì không ai vào được nữa. Hãy ghi thêm một quản trị danh bạ và nhờ người đó sửa",
     },
   },
   en: {

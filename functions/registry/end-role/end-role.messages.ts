@@ -16,10 +16,10 @@ export const endRoleMessages = defineMessages({
     reason: "Lý do",
     reasonHint: "Ví dụ: chuyển công tác từ 01/11. Lý do được ghi vào nhật ký.",
     consequence:
-      "Từ hôm sau, người đó không đăng nhập bằng vai trò này được nữa, và các đường dẫn đã gửi cho họ hết dùng được. Người đó được báo qua thư.",
+      "Từ hôm sau, người đó không đăng nhập bằng vai trò này được nữa, và các đường dẫn đã gửi cho họ không còn dùng được. Người đó được báo qua thư.",
     voting: "Trong phiên đang mở, người đó bỏ phiếu được đến hết ngày cuối cùng ghi ở trên.",
     proposed: (approvers: string) =>
-      `Không ai kết thúc vai trò này một mình. Khi ông/bà gửi đề nghị, chưa có gì thay đổi, cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
+      `Việc thôi giữ vai trò này cần người thứ hai đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi, cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
     act: "Ghi thôi giữ vai trò",
     propose: "Gửi đề nghị",
     back: "Quay lại",

@@ -4,9 +4,9 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const seatLogMessages = defineMessages({
   vi: {
     title: "Nhật ký vai trò",
-    lead: "Mọi lần thay người giữ vai trò, mọi đề nghị và mọi lần nạp tệp danh bạ. Mỗi dòng gắn với dòng trước bằng mã băm, nên không ai sửa hay xóa được mà không bị phát hiện.",
+    lead: "Mọi lần thay người giữ vai trò, mọi đề nghị và mọi lần nạp tệp danh bạ. Mỗi dòng gắn với dòng trước bằng mã kiểm tra, nên không ai sửa hay xóa được mà không bị phát hiện.",
     latest: (shown: number, all: number) => `${shown} việc gần nhất trong ${all} việc đã ghi.`,
-    end: "Mã băm cuối",
+    end: "Mã kiểm tra cuối",
     none: "Chưa có gì được ghi.",
     back: "Về danh bạ",
     kinds: {

@@ -6,7 +6,7 @@ export const mergeMessages = defineMessages({
   vi: {
     title: "Sáp nhập liên minh",
     hint: "Hai hay nhiều liên minh tỉnh thành một, từ một ngày: hợp tác xã, hồ sơ, vai trò và cụm đi theo.",
-    lead: "Từ ngày đã định, liên minh mới thay các liên minh cũ. Hợp tác xã, hồ sơ đang xét, vai trò và chỗ trong cụm chuyển sang đó; khen thưởng cũ giữ tên cũ. Ông/bà xem trước mọi thay đổi ở bước sau.",
+    lead: "Từ ngày đã định, liên minh mới thay các liên minh cũ. Hợp tác xã, hồ sơ đang xét, vai trò và tư cách thành viên cụm chuyển sang đó; khen thưởng cũ giữ tên cũ. Ông/bà xem trước mọi thay đổi ở bước sau.",
     members: "Các liên minh sáp nhập",
     leader: "Ai bỏ phiếu trong cụm cho liên minh mới",
     leaderHint:
@@ -34,7 +34,7 @@ export const mergeMessages = defineMessages({
     },
     preview: {
       title: "Xem lại trước khi sáp nhập",
-      lead: "Chưa có gì thay đổi. Đây là những gì đi theo, đếm theo sổ lúc này.",
+      lead: "Chưa có gì thay đổi. Dưới đây là những nội dung được chuyển giao, theo số liệu hiện có.",
       before: "Liên minh cũ",
       after: "Liên minh mới",
       from: "Từ ngày",
@@ -55,11 +55,11 @@ export const mergeMessages = defineMessages({
       sessions: "Phiên bỏ phiếu đang mở",
       session: (title: string, closes: string) => `${title}, đóng lúc ${closes}.`,
       sessionsStay:
-        "Phiên đã bắt đầu kết thúc với đúng những người đã được mời. Ghế bỏ phiếu và cụm chuyển sau khi phiên xong.",
+        "Phiên đã bắt đầu kết thúc với đúng những người đã được mời. Quyền bỏ phiếu và cụm chuyển sau khi phiên xong.",
       consequence:
         "Ngay sau 0 giờ ngày sáp nhập, mọi việc tự chuyển trong vòng một giờ. Ai giữ vai trò được báo qua thư.",
       approvalNote:
-        "Vì việc này thay đổi ghế bỏ phiếu, cần một người thứ hai đồng ý qua đường dẫn trong thư. Trước đó không có gì thay đổi.",
+        "Vì việc này thay đổi quyền bỏ phiếu, cần một người thứ hai đồng ý qua đường dẫn trong thư. Trước đó không có gì thay đổi.",
       propose: "Gửi đề nghị sáp nhập",
       merge: "Sáp nhập",
       edit: "Sửa lại",

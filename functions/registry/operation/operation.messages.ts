@@ -10,11 +10,12 @@ export const operationMessages = defineMessages({
     sampleSealNext:
       "Quyết định in chữ MẪU và chưa có giá trị pháp lý. Cần có: ảnh con dấu (seal.png), chứng thư số (certificate.pem) và khóa của chứng thư (key.pem), để chung trong một thư mục.",
     ownSeal: "Đang dùng con dấu và chứng thư của Liên minh",
-    ownSealNext: "Quyết định được đóng dấu và ký số bằng chúng. Không cần làm gì thêm.",
+    ownSealNext:
+      "Quyết định được đóng dấu và ký số bằng con dấu và chứng thư này. Không cần làm gì thêm.",
     helpLine: "Số điện thoại giúp đỡ",
     sampleLine: (line: string) => `Đang là số mẫu: ${line}`,
     ownLine: (line: string) => `Đang là: ${line}`,
-    lineNext: "Số này đứng ở cuối mọi trang và mọi thư.",
+    lineNext: "Số này được ghi ở cuối mọi trang và mọi thư.",
     selfHosted: "Máy chủ của Liên minh, thêm vào trước lệnh khởi động:",
     cloud: "Trên AWS, thêm vào cuối lệnh triển khai:",
     readme: "Chi tiết ở tệp README của phần mềm, mục “The organisation's own seal”.",

@@ -6,7 +6,7 @@ export const regulationMessages = defineMessages({
   vi: {
     title: "Ghi quy định mới về bỏ phiếu",
     hint: "Đổi tỷ lệ đồng ý, số người phải bỏ phiếu hoặc cách xử lý khi bằng phiếu, từ một ngày. Thử trên các phiên đã qua trước khi gửi đề nghị.",
-    lead: "Ghi văn bản và những gì nó thay đổi. Bước sau cho thấy kết quả nào của các phiên đã qua sẽ khác; lúc đó vẫn chưa có gì thay đổi.",
+    lead: "Ghi văn bản và những nội dung thay đổi. Bước sau cho thấy kết quả nào của các phiên đã qua sẽ khác; lúc đó vẫn chưa có gì thay đổi.",
     number: "Số, ký hiệu văn bản",
     numberHint: "Ví dụ: 45/QĐ-LMHTXVN. Biên bản và quyết định trích dẫn đúng như ông/bà ghi.",
     issuer: "Nơi ban hành",
@@ -33,7 +33,7 @@ export const regulationMessages = defineMessages({
     needsQuorum: (share: string) =>
       `Phiên có giá trị khi ít nhất ${share} số thành viên được bỏ phiếu đã bỏ phiếu.`,
     rounds: "Khi bằng phiếu ở vị trí cuối cùng",
-    roundsHint: "Chỉ xảy ra khi số chỗ có hạn, như Cờ thi đua của cụm.",
+    roundsHint: "Chỉ xảy ra khi số lượng có hạn, như Cờ thi đua của cụm.",
     again: "Bỏ phiếu lại một vòng, sau đó chủ tọa quyết định",
     chair: "Chủ tọa quyết định ngay",
     clusters: "Chỉ áp dụng cho các cụm",

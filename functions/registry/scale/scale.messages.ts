@@ -16,7 +16,7 @@ export const scaleSheetText = {
     most: "Điểm tối đa",
   },
   notes: [
-    "Ghi vào trang “Thang điểm”. Mỗi hàng là một tiêu chí. Trang này không được đọc.",
+    "Ghi vào trang “Thang điểm”. Mỗi hàng là một tiêu chí. Hệ thống không lấy dữ liệu ở trang này.",
     `Điểm tối đa là số nguyên; cộng lại phải đúng ${totalPoints}.`,
     "Chỉ tiêu: để trống cũng được.",
     "Ví dụ:",

@@ -14,7 +14,7 @@ export const seasonMessages = defineMessages({
     },
     kind: "Loại đợt xét",
     name: "Tên đợt xét",
-    nameHint: "Tên này đứng trên trang của hợp tác xã.",
+    nameHint: "Tên này hiện trên trang của hợp tác xã.",
     year: "Năm công tác được xét",
     opens: "Nhận hồ sơ từ ngày",
     closes: "Đến hết ngày",

@@ -31,7 +31,7 @@ export const cooperativeSheetText = {
     emails: "Thư điện tử của cán bộ",
   } satisfies Readonly<Record<SheetColumn, string>>,
   notes: [
-    "Ghi vào trang “Danh sách”. Mỗi hàng là một đơn vị. Trang này và trang “Danh mục” không được đọc.",
+    "Ghi vào trang “Danh sách”. Mỗi hàng là một đơn vị. Hệ thống không lấy dữ liệu ở trang này và trang “Danh mục”.",
     "Mã: giữ nguyên với đơn vị đã có; để trống với đơn vị mới.",
     "Ô trống ở đơn vị đã có nghĩa là giữ nguyên điều đang ghi. Xóa một hàng không xóa đơn vị.",
     "Ngày hoạt động cuối cùng: chỉ ghi khi đơn vị giải thể hoặc sáp nhập, dạng ngày/tháng/năm.",
@@ -94,7 +94,7 @@ export const sheetMessages = defineMessages({
         "Địa chỉ này là của người khác trong danh bạ; ghi địa chỉ khác, hoặc đúng tên người đó",
       "email-judges":
         "Người này đang thẩm định, bỏ phiếu hoặc quyết định, nên không lập hồ sơ cho đơn vị này được; hãy ghi một người khác",
-      "email-twice": "Địa chỉ này đứng cạnh một tên khác ở hàng trên; mỗi người một địa chỉ",
+      "email-twice": "Địa chỉ này đã ghi cho người khác ở hàng trên; mỗi người một địa chỉ",
     } satisfies Readonly<Record<SheetProblem, string>>,
     previewTitle: "Xem trước khi ghi",
     previewLead: "Bảng không có ô nào sai. Chưa có gì được ghi.",

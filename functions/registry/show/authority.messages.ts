@@ -6,19 +6,19 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
  */
 export const authorityMessages = defineMessages({
   vi: {
-    title: "Ai làm được gì một mình",
+    title: "Việc nào cần người thứ hai đồng ý",
     deciding:
-      "Vai trò quyết định hoặc bỏ phiếu (Chủ tịch ký quyết định, Ban Tổ chức cán bộ, Quản trị danh bạ, Hội đồng, người bỏ phiếu của cụm): không ai giao hay chuyển được một mình. Quản trị danh bạ đề nghị; người đang giữ vai trò, một người khác cùng vai trò hoặc một quản trị khác phải đồng ý. Người đề nghị và người nhận không trả lời được.",
+      "Vai trò quyết định hoặc bỏ phiếu (Chủ tịch ký quyết định, Ban Tổ chức cán bộ, Quản trị danh bạ, Hội đồng, người bỏ phiếu của cụm): việc giao hoặc chuyển cần người thứ hai đồng ý. Quản trị danh bạ đề nghị; người đang giữ vai trò, một người khác cùng vai trò hoặc một quản trị khác phải đồng ý. Người đề nghị và người nhận không trả lời được.",
     others:
-      "Vai trò khác (cán bộ lập hồ sơ, người thẩm định của tỉnh): quản trị danh bạ bàn giao một mình. Thành viên của cụm thi đua do Ban Tổ chức cán bộ ghi, và giữ nguyên từ phiên bình xét đầu tiên trong năm.",
+      "Vai trò khác (cán bộ lập hồ sơ, người thẩm định của tỉnh): quản trị danh bạ tự quyết định việc bàn giao. Thành viên của cụm thi đua do Ban Tổ chức cán bộ ghi, và giữ nguyên từ phiên bình xét đầu tiên trong năm.",
     rules:
-      "Quy tắc bỏ phiếu (tỷ lệ đồng ý, số người phải bỏ phiếu, cách xử lý khi bằng phiếu): không ai đổi được một mình. Quản trị danh bạ hoặc Ban Tổ chức cán bộ ghi quy định mới; một người khác trong số đó phải đồng ý. Trước ngày có hiệu lực, một người rút lại được.",
+      "Quy tắc bỏ phiếu (tỷ lệ đồng ý, số người phải bỏ phiếu, cách xử lý khi bằng phiếu): việc thay đổi cần người thứ hai đồng ý. Quản trị danh bạ hoặc Ban Tổ chức cán bộ ghi quy định mới; một người khác trong số đó phải đồng ý. Trước ngày có hiệu lực, một người rút lại được.",
     notifications:
       "Lần nào người bàn giao và người nhận cũng được báo qua thư, và việc đó được ghi vào nhật ký; nhật ký bị sửa thì phát hiện được.",
     operator:
       "Người vận hành máy chủ nạp được tệp danh bạ, nên ghi được ai giữ bất kỳ vai trò nào; lần nạp nào cũng có trong nhật ký.",
     reviews:
-      "Thẩm định: không ai thẩm định hồ sơ của đơn vị mình, hồ sơ mình đã lập hoặc đã cho ý kiến ở bước trước. Người khác cùng vai trò được hỏi thay; nếu không có ai, Ban Tổ chức cán bộ giao nơi khác.",
+      "Thẩm định: không ai thẩm định hồ sơ của đơn vị mình, hồ sơ mình đã lập hoặc đã cho ý kiến ở bước trước. Người khác cùng vai trò được hỏi thay; nếu không có ai, Ban Tổ chức cán bộ chuyển nơi khác thẩm định.",
     signatures:
       "Ký quyết định: chỉ người giữ vai trò Chủ tịch ký quyết định. Nếu danh sách có chính mình hoặc đơn vị mình, người khác phải ký thay.",
     passkeys:
@@ -30,7 +30,7 @@ export const authorityMessages = defineMessages({
       `Chưa có gì thay đổi. Những người sau đã được gửi thư để trả lời: ${names}.`,
     change: "Thay đổi",
     by: "Người đề nghị",
-    until: "Trả lời trước",
+    until: "Hạn trả lời",
     ending: (name: string, until: string) => `${name} thôi giữ sau ngày ${until}`,
     fromTo: (from: string | undefined, to: string) =>
       from === undefined ? `thêm ${to}` : `từ ${from} sang ${to}`,

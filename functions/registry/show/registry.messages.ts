@@ -192,7 +192,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
     },
     hooks: {
       title: "Báo cho phần mềm khác",
-      hint: "Phần mềm của cơ quan khác được báo khi một hồ sơ đi tiếp.",
+      hint: "Phần mềm của cơ quan khác được báo khi một hồ sơ chuyển bước.",
     },
     notices: {
       appointed: {
@@ -258,12 +258,12 @@ export const registryMessages = defineMessages<RegistryMessages>({
       emailHint: "Ví dụ: lan@lienminhhtx.vn. Người nhận đăng nhập và nhận thư bằng địa chỉ này.",
       signsAs: "Người nhận ký với tư cách",
       consequence:
-        "Có hiệu lực ngay hôm nay. Người bàn giao không đăng nhập bằng vai trò này được nữa và các đường dẫn đã gửi cho họ hết dùng được. Người nhận được gửi thư về từng hồ sơ đang chờ.",
+        "Có hiệu lực ngay hôm nay. Người bàn giao không đăng nhập bằng vai trò này được nữa và các đường dẫn đã gửi cho họ không còn dùng được. Người nhận được gửi thư về từng hồ sơ đang chờ.",
       act: "Bàn giao vai trò",
       reason: "Lý do",
       reasonHint: "Ví dụ: ông Ký nghỉ hưu từ 01/11. Người được hỏi ý kiến đọc lý do này.",
       proposalConsequence: (approvers) =>
-        `Không ai thay được vai trò này một mình: đó là vai trò quyết định, hoặc là một ghế bỏ phiếu mà cùng với những ghế ông/bà vừa bàn giao đã đủ một nửa số phiếu, hoặc đang bỏ phiếu trong một phiên mở. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
+        `Vai trò này có quyền quyết định hoặc bỏ phiếu, nên việc bàn giao cần người thứ hai đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
       propose: "Gửi đề nghị",
       alone: "Không còn ai có thể đồng ý",
       aloneNext:
@@ -275,7 +275,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
           ? "Không có hồ sơ nào đang chờ vai trò này."
           : `Đã gửi thư cho người nhận về ${count} hồ sơ đang chờ.`,
       later: (left) =>
-        `Còn ${left} hồ sơ nữa chưa gửi thư; chúng được nhắc khi gần đến hạn, hoặc bấm nhắc ở trang Ban Tổ chức cán bộ.`,
+        `Còn ${left} hồ sơ nữa chưa gửi thư; các hồ sơ này được nhắc khi gần đến hạn, hoặc bấm nhắc ở trang Ban Tổ chức cán bộ.`,
       errors: {
         from: "Chọn người bàn giao",
         name: "Ghi họ và tên người nhận, tối đa 120 ký tự",

@@ -13,7 +13,7 @@ export const setupMessages = defineMessages({
   vi: {
     title: "Chuẩn bị nhận hồ sơ",
     lead: (done: number, all: number) =>
-      `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này biến mất.`,
+      `Đã xong ${done} trên ${all} việc. Làm lần lượt từ trên xuống; mỗi dòng tự đổi khi danh bạ đã có. Xong hết thì bảng này không hiện nữa.`,
     done: "Đã xong",
     lacking: (names: readonly string[]) =>
       `Còn thiếu người ở: ${formatNameList(names, (count) => `và ${count} nơi khác`)}.`,
@@ -47,7 +47,7 @@ export const setupMessages = defineMessages({
       },
       "help-line": {
         title: "Số điện thoại giúp đỡ",
-        hint: "Đang là số mẫu. Số này đứng ở cuối mọi trang và mọi thư.",
+        hint: "Đang là số mẫu. Số này được ghi ở cuối mọi trang và mọi thư.",
       },
       season: {
         title: "Mở nhận hồ sơ",

@@ -6,7 +6,7 @@ type Part = { readonly count: number; readonly of: number };
 export const fairnessMessages = defineMessages({
   vi: {
     title: "Báo cáo công bằng",
-    lead: "Khen thưởng có luân phiên không, phiếu bầu có theo điểm thẩm định không, ai chưa từng được chọn. Báo cáo chỉ đếm; nhận xét là việc của người đọc.",
+    lead: "Khen thưởng có luân phiên không, phiếu bầu có theo điểm thẩm định không, ai chưa từng được chọn. Báo cáo chỉ nêu số liệu, không đưa ra nhận xét.",
     over: (award: string, from: number, to: number) =>
       from === to ? `${award}, năm ${from}` : `${award}, ${from}–${to}`,
     allAwards: "Tất cả danh hiệu",
@@ -24,7 +24,7 @@ export const fairnessMessages = defineMessages({
     basis: (nominated: number, awards: number, day: string) =>
       `${nominated} hồ sơ đã nộp và ${awards} khen thưởng đã ghi trong giai đoạn này. Tên tỉnh, thành phố lấy theo ngày ${day}; tỉnh đã sáp nhập được tính vào tỉnh mới.`,
     nothing: {
-      title: "Giai đoạn này chưa có gì để đếm",
+      title: "Giai đoạn này chưa có số liệu",
       next: "Chưa có hồ sơ nào được nộp và chưa ghi khen thưởng nào cho lựa chọn này. Xin chọn năm khác hoặc danh hiệu khác.",
     },
     withoutProvince: (count: number) =>
@@ -62,7 +62,7 @@ export const fairnessMessages = defineMessages({
             : `Không theo lượt chặt chẽ: ${count} trên ${of} năm so được là giữ lượt.`,
       how: (restYears: number, minimum: number) =>
         `Cách tính: một khen thưởng chỉ được so khi trong ${restYears} năm trước đó cả cụm có ít nhất một khen thưởng đã ghi. Một năm giữ lượt khi không tỉnh nào được lần nữa trong lúc còn tỉnh khác chưa được; cần ít nhất ${minimum} năm có khen thưởng.`,
-      measure: "Điều đo được",
+      measure: "Chỉ số",
       figure: "Kết quả",
     },
     votes: {

@@ -32,7 +32,7 @@ export const resultsMessages = defineMessages({
     word: "Tải báo cáo Word (.docx)",
     sheet: "Tải bảng tính (.xlsx)",
     other: "Báo cáo công bằng: luân phiên, phiếu và điểm",
-    writtenOut: "Viết thành câu",
+    writtenOut: "Phần lời văn của báo cáo",
     count: "Số lượng",
     collectives: "Tập thể",
     individuals: "Cá nhân",

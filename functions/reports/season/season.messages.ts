@@ -21,7 +21,7 @@ export const seasonMessages = defineMessages({
       sum: "Cộng",
     },
     late: {
-      title: "Việc gì sẽ trễ",
+      title: "Dự báo hồ sơ trễ hạn",
       caption: "Theo ngày đến hạn",
       due: "Đến hạn",
       count: "Hồ sơ",
@@ -38,8 +38,8 @@ export const seasonMessages = defineMessages({
           ? `Một nơi giữ ${count} trong số đó.`
           : `${places} nơi giữ ${count} trong số đó.`,
       noneLate: "Những hồ sơ chưa đến hạn đều có thể xong đúng hạn.",
-      how: "Đoán từ việc mỗi nơi đã trả lời đúng hạn hay trễ trong năm nay và năm trước. Con số thật thường nằm trong khoảng đã ghi, không phải lúc nào cũng vậy: nghỉ phép hay phiên họp bị hoãn thì không đoán trước được.",
-      unknown: "Chưa đủ hồ sơ đã xong để đoán việc gì sẽ trễ.",
+      how: "Dự báo dựa trên việc mỗi nơi đã trả lời đúng hạn hay trễ trong năm nay và năm trước. Số thực tế thường nằm trong khoảng đã ghi, không phải lúc nào cũng vậy: nghỉ phép hay phiên họp bị hoãn thì không dự báo được.",
+      unknown: "Chưa đủ hồ sơ đã xong để dự báo hồ sơ trễ hạn.",
     },
   },
   en: {

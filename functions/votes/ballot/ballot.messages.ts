@@ -24,7 +24,7 @@ export const ballotMessages = defineMessages({
     score: (score: number) => `Điểm thẩm định: ${score}/100`,
     own: (score: number) => `Tự chấm: ${score}/100`,
     against: (offices: number) =>
-      `${offices} cơ quan được hỏi có điều không tán thành; xin đọc trong hồ sơ.`,
+      `${offices} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
     checked: (score: number | undefined) => `Kiểm tra chéo: ${score ?? "chưa có"}`,
     recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh.",
     review: "Xem lại phiếu",
@@ -63,22 +63,22 @@ export const ballotMessages = defineMessages({
       written: {
         title: "Đường dẫn này không còn dùng được: ý kiến bằng văn bản của ông/bà đã được nhập",
         tell: () =>
-          "Bộ phận tổ chức phiên đã nhập ý kiến bằng văn bản của ông/bà, kèm bản quét; phiếu đó đã được niêm phong và có hiệu lực. Lần mở này không ghi gì. Mã biên nhận ở trong thư đã gửi cho ông/bà.",
+          "Bộ phận tổ chức phiên đã nhập ý kiến bằng văn bản của ông/bà, kèm bản quét; phiếu đó đã được niêm phong và có hiệu lực. Việc mở trang này không làm thay đổi gì. Mã biên nhận ở trong thư đã gửi cho ông/bà.",
       },
       compared: {
         title: "Ý kiến bằng văn bản của ông/bà đã vào hòm",
         tell: () =>
-          "Hai người đã đọc tờ ý kiến giống nhau, và ông/bà không tự bỏ phiếu trước khi phiên đóng, nên ý kiến đó là lá phiếu của ông/bà. Lần mở này không ghi gì.",
+          "Hai người đã đọc tờ ý kiến giống nhau, và ông/bà không tự bỏ phiếu trước khi phiên đóng, nên ý kiến đó là lá phiếu của ông/bà. Việc mở trang này không làm thay đổi gì.",
       },
       "by-deputy": {
         title: "Người thay ông/bà đã bỏ phiếu",
         tell: (_at: string, deputy: string) =>
-          `${deputy} đã bỏ phiếu thay ông/bà; phiếu đó đã được niêm phong và có hiệu lực. Lần mở này không ghi gì.`,
+          `${deputy} đã bỏ phiếu thay ông/bà; phiếu đó đã được niêm phong và có hiệu lực. Việc mở trang này không làm thay đổi gì.`,
       },
       deputed: {
         title: "Ông/bà đã cử người thay",
         tell: (_at: string, deputy: string) =>
-          `${deputy === "" ? "Người được cử" : deputy} bỏ phiếu thay ông/bà, nên đường dẫn này không bỏ phiếu được. Lần mở này không ghi gì. Khi người thay chưa bỏ phiếu, ông/bà có thể tự bỏ phiếu trở lại.`,
+          `${deputy === "" ? "Người được cử" : deputy} bỏ phiếu thay ông/bà, nên đường dẫn này không bỏ phiếu được. Việc mở trang này không làm thay đổi gì. Khi người thay chưa bỏ phiếu, ông/bà có thể tự bỏ phiếu trở lại.`,
       },
       "not-yet": {
         title: "Phiên chưa đến giờ mở",
@@ -87,7 +87,8 @@ export const ballotMessages = defineMessages({
       },
       closed: {
         title: "Phiên đã đóng",
-        tell: (at: string) => `Phiên nhận phiếu đến ${at}. Lần mở này không ghi gì.`,
+        tell: (at: string) =>
+          `Phiên nhận phiếu đến ${at}. Việc mở trang này không làm thay đổi gì.`,
       },
     },
     hasOpinion: "Có một ý kiến bằng văn bản được nhập cho ông/bà",
@@ -111,7 +112,7 @@ export const ballotMessages = defineMessages({
       province: "Tỉnh, thành phố",
       achievements: "Thành tích",
       earlier: "Khen thưởng đã khai",
-      history: "Khen thưởng trong sổ",
+      history: "Khen thưởng Liên minh đã ghi nhận",
       score: "Điểm thẩm định",
       files: "Tài liệu trong hồ sơ",
       noFiles: "Hồ sơ không có tệp.",

@@ -7,15 +7,15 @@ export const sessionMessages = defineMessages({
     title: "Phiên bình xét, suy tôn",
     lead: "Mỗi phiên là một lần bỏ phiếu kín cho một danh sách đề nghị.",
     power: {
-      title: "Ai làm được gì một mình",
+      title: "Việc nào cần người thứ hai đồng ý",
       vote: "Bỏ phiếu: chỉ thành viên, bằng đường dẫn riêng, hoặc người do chính thành viên cử. Không ai xem được ai đã bỏ phiếu, ai chọn gì, hay kết quả trước khi đóng phiên.",
-      run: "Mở, gia hạn, nhắc: trưởng cụm làm một mình cho phiên của cụm, Ban Tổ chức cán bộ cho phiên của Hội đồng. Mọi thành viên được báo, và biên bản ghi lại.",
+      run: "Mở, gia hạn, nhắc: Cụm trưởng tự quyết định đối với phiên của cụm, Ban Tổ chức cán bộ đối với phiên của Hội đồng. Mọi thành viên được báo, và biên bản ghi lại.",
       written:
-        "Ý kiến bằng văn bản: không ai một mình biến thành phiếu được. Trưởng cụm nhập thì Ban Tổ chức cán bộ đọc lại; Ban nhập thì một thành viên Hội đồng đọc lại. Thành viên được báo ngay, và lá phiếu của chính thành viên luôn được ưu tiên.",
+        "Ý kiến bằng văn bản: phải có hai người đối chiếu mới được tính là phiếu. Cụm trưởng nhập thì Ban Tổ chức cán bộ đọc lại; Ban nhập thì một thành viên Hội đồng đọc lại. Thành viên được báo ngay, và lá phiếu của chính thành viên luôn được ưu tiên.",
       cancel:
         "Hủy phiên: khi trong hòm đã có phiếu, người có phiếu trong phiên không hủy được nữa; chỉ Ban Tổ chức cán bộ hủy được.",
       seats:
-        "Chuyển vai trò khi phiên đang mở: một người không chuyển được nhiều vị trí đến mức những người nhận quyết định được cuộc bỏ phiếu.",
+        "Chuyển vai trò khi phiên đang mở: một người không được thay nhiều thành viên đến mức chi phối kết quả bỏ phiếu.",
     },
     none: "Chưa có phiên nào.",
     open: (body: string) => `Mở phiên của ${body}`,
@@ -95,7 +95,7 @@ export const sessionMessages = defineMessages({
       unanimousTitle: "Có kết quả nhất trí hoàn toàn",
       unanimous: (names: string) =>
         `Mọi phiếu đều giống nhau đối với: ${names}. Vì vậy lựa chọn của những người đã bỏ phiếu ở đây không còn kín.`,
-      digest: "Dấu vân tay của kết quả",
+      digest: "Mã kiểm tra kết quả",
       minutes: "Tải biên bản (PDF)",
     },
     absence: {

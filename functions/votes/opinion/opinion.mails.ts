@@ -16,7 +16,7 @@ const messages = {
     intro: (name: string, at: string) =>
       `${name} đã nhập một tờ ý kiến ghi là của ông/bà, kèm bản quét, lúc ${at}.`,
     counts:
-      "Ý kiến này chưa phải là phiếu. Nó chỉ vào hòm khi phiên đóng, nếu một người thứ hai đọc bản quét và đọc giống như vậy, và nếu ông/bà không tự bỏ phiếu. Đến lúc đó, lá phiếu của chính ông/bà luôn được ưu tiên.",
+      "Ý kiến này chưa phải là phiếu. Ý kiến chỉ được bỏ vào hòm phiếu khi phiên đóng, nếu một người thứ hai đọc bản quét và đọc giống như vậy, và nếu ông/bà không tự bỏ phiếu. Đến lúc đó, lá phiếu của chính ông/bà luôn được ưu tiên.",
     agreed: {
       subject: (title: string) => `Hai người đã đọc tờ ý kiến ghi là của ông/bà: ${title}`,
       intro: (name: string, other: string) =>
@@ -34,7 +34,7 @@ const messages = {
   },
   compare: {
     subject: (member: string, due: string, title: string) =>
-      `Cần đọc lại ý kiến của ${member} trước ${due}: ${title}`,
+      `Cần đọc lại ý kiến của ${member}, hạn ${due}: ${title}`,
     ask: (name: string, member: string) =>
       `${name} đã nhập ý kiến bằng văn bản của ${member}, thành viên vắng mặt. Ý kiến chỉ được tính khi một người thứ hai đọc bản quét và đọc giống như vậy. Xin ông/bà mở bản quét và nhập lại những gì ghi trên đó; ông/bà không được xem bản đã nhập.`,
     differs: (member: string, names: string) =>

@@ -7,7 +7,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const opinionMessages = defineMessages({
   vi: {
     title: "Ý kiến bằng văn bản",
-    lead: "Thành viên vắng mặt có thể gửi giấy ý kiến có chữ ký. Không ai một mình biến tờ giấy đó thành phiếu được: một người nhập, một người khác đọc lại bản quét, thành viên được báo ngay và luôn có thể tự bỏ phiếu.",
+    lead: "Thành viên vắng mặt có thể gửi giấy ý kiến có chữ ký. Ý kiến chỉ được tính là phiếu khi có hai người đối chiếu: một người nhập, một người khác đọc lại bản quét, thành viên được báo ngay và luôn có thể tự bỏ phiếu.",
     notCounted: "Theo quy định của phiên này, ý kiến bằng văn bản không được tính là phiếu",
     closed: "Phiên không còn nhận phiếu, nên không nhập thêm ý kiến được",
     choose: { enters: "Thành viên", compares: "Chờ ông/bà đọc lại" },
@@ -42,7 +42,7 @@ export const opinionMessages = defineMessages({
     opinion: (name: string) => `Ý kiến về ${name}`,
     recused:
       "Không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh. Ý kiến trên giấy về đối tượng này không được nhập.",
-    record: { enters: "Ghi ý kiến và báo thành viên", compares: "Gửi điều tôi đọc được" },
+    record: { enters: "Ghi ý kiến và báo thành viên", compares: "Gửi kết quả đối chiếu" },
     back: "Về danh sách ý kiến bằng văn bản",
     backToSession: "Về phiên",
     hints: {
@@ -65,13 +65,13 @@ export const opinionMessages = defineMessages({
       agreedNext: (name: string) =>
         `Ý kiến vào hòm khi phiên đóng, trừ khi ${name} tự bỏ phiếu. Không ai sửa được nữa, kể cả người nhập.`,
       yourself: "Ông/bà đã tự nhập ý kiến này",
-      yourselfNext: "Cần một người khác đọc lại bản quét. Lần này không ghi gì.",
+      yourselfNext: "Cần một người khác đọc lại bản quét. Thao tác vừa rồi không được ghi nhận.",
       late: "Phiên sắp đóng, nên không nhập ý kiến được nữa",
       lateNext: (hours: number) =>
-        `Thành viên phải có ít nhất ${hours} giờ để xem ý kiến được nhập cho mình và tự bỏ phiếu nếu không đúng. Xin gia hạn phiên rồi nhập, hoặc nhắc thành viên tự bỏ phiếu. Lần này không ghi gì; bản quét đã gửi vẫn được lưu.`,
+        `Thành viên phải có ít nhất ${hours} giờ để xem ý kiến được nhập cho mình và tự bỏ phiếu nếu không đúng. Xin gia hạn phiên rồi nhập, hoặc nhắc thành viên tự bỏ phiếu. Thao tác vừa rồi không được ghi nhận; bản quét đã gửi vẫn được lưu.`,
       closed: "Phiên đã đóng",
       closedNext:
-        "Phiên không còn nhận phiếu. Lần này không ghi gì. Trang phiên cho biết bao nhiêu ý kiến được tính.",
+        "Phiên không còn nhận phiếu. Thao tác vừa rồi không được ghi nhận. Trang phiên cho biết bao nhiêu ý kiến được tính.",
     },
     errors: {
       choice: (name: string) => `Người kia đọc ý kiến về ${name} khác; xin xem lại bản quét`,

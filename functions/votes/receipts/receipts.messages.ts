@@ -32,7 +32,7 @@ export const receiptMessages = defineMessages({
     cancelledNext:
       "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời và mã biên nhận mới.",
     missingTitle: "Lá phiếu có trong hòm nhưng không có trong kết quả đã công bố",
-    missing: "Điều này không được phép xảy ra. Phiếu gốc còn được giữ, nên có thể kiểm phiếu lại.",
+    missing: "Đây là sự cố cần được kiểm tra. Phiếu gốc còn được giữ, nên có thể kiểm phiếu lại.",
     missingNext:
       "Xin giữ mã biên nhận và báo ngay Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     countedTitle: "Lá phiếu của ông/bà đã được đếm",

@@ -5,7 +5,7 @@ export const chairMessages = defineMessages({
   vi: {
     title: "Quyết định khi bằng phiếu",
     lead: (body: string, places: number) =>
-      `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một chỗ" : `mà vẫn còn ${places} chỗ`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa cùng đơn vị, cùng tỉnh với một đối tượng.`,
+      `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một suất" : `mà vẫn còn ${places} suất`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa cùng đơn vị, cùng tỉnh với một đối tượng.`,
     rounds: "Kết quả các vòng",
     columns: {
       name: "Đối tượng",
@@ -20,7 +20,7 @@ export const chairMessages = defineMessages({
     choose: (places: number) =>
       places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`,
     chooseAmong: (places: number, names: string) => `Chọn ${places} trong số: ${names}.`,
-    chooseHint: "Đối tượng không được chọn sẽ nhận lý do của ông/bà.",
+    chooseHint: "Lý do được thông báo cho đối tượng không được chọn.",
     reason: "Lý do",
     reasonHint:
       "Ghi vào biên bản và hồ sơ của từng đối tượng. Ví dụ: Phong trào bền hơn, nhiều thành viên hơn",

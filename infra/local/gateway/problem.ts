@@ -11,7 +11,7 @@ const problems = {
     "Dữ liệu gửi quá lớn",
     "Chưa có gì được ghi. Hãy quay lại, rút ngắn nội dung hoặc chọn tệp dưới 4 MB rồi gửi lại.",
   ],
-  500: ["Có lỗi ở phía chúng tôi", "Chưa có gì bị mất. Hãy thử lại sau ít phút."],
+  500: ["Hệ thống gặp sự cố", "Chưa có gì bị mất. Hãy thử lại sau ít phút."],
   503: ["Hệ thống đang bận", "Chưa có gì được ghi. Hãy thử lại sau ít phút."],
 } as const;
 

@@ -177,7 +177,7 @@ describe("webhooks", () => {
   });
 
   it.each([
-    ["HTTP%20404", "phần mềm kia trả lời lỗi 404"],
+    ["HTTP%20404", "phần mềm nhận tin trả lời lỗi 404"],
     ["ENOTFOUND", "không có tên miền này"],
     ["ECONNREFUSED", "không kết nối được"],
     ["DEPTH_ZERO_SELF_SIGNED_CERT", "chưa có chứng thư hợp lệ"],

@@ -122,7 +122,7 @@ describe("a five-year report", () => {
 describe("sparse data", () => {
   it("renders a period without data", async () => {
     const { text, statuses } = await renderReport("from=2016&to=2017");
-    expect(statuses.join(" ")).toContain("Giai đoạn này chưa có gì để đếm");
+    expect(statuses.join(" ")).toContain("Giai đoạn này chưa có số liệu");
     expect(text).toContain("0 hồ sơ đã nộp và 0 khen thưởng đã ghi");
     expect(text).not.toMatch(/NaN|undefined|null/);
   });
