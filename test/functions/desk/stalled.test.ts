@@ -200,7 +200,7 @@ describe("bulk actions on nominations", () => {
     const refused = await bulkRequest("POST", [...chosen, ["to", ""]]);
     expect([refused.status, String(refused.body)]).toEqual([
       422,
-      expect.stringContaining("Ghi lý do giao"),
+      expect.stringContaining("Ghi lý do chuyển"),
     ]);
     const to = ["to", "desk@lien-minh-htx-viet-nam"] as const;
     await bulkRequest("POST", [...chosen, to, ["reason", "Đi công tác."]]);
