@@ -6,7 +6,7 @@ import * as z from "zod";
 
 const read = (path: string) => readFileSync(path, "utf8");
 const axe = read(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
-const checksScript = read(join(import.meta.dirname, "look-inside.js"));
+const checksScript = read(join(import.meta.dirname, "page-checks.js"));
 const Faults = z.array(z.string());
 
 /** Colours do not depend on width, so dark mode is checked at one width and for contrast only. */

@@ -1,9 +1,9 @@
 /*
- * A page that answers a form is fetched again by "Back" as if the form were sent again, and browsers ask for that.
- * Whoever goes on from here leaves its address in the history instead, and "Back" only looks at what stands there.
+ * Going back to a page that was the response to a POST makes the browser ask to resubmit the form.
+ * Replacing the history entry before leaving turns that navigation into a GET of the same URL.
  */
-const leave = () => history.replaceState(null, "", location.href);
-addEventListener("formdata", leave);
+const replaceHistoryEntry = () => history.replaceState(null, "", location.href);
+addEventListener("formdata", replaceHistoryEntry);
 addEventListener("click", ({ target }) => {
-  if (target.closest("a")) leave();
+  if (target.closest("a")) replaceHistoryEntry();
 });

@@ -1,17 +1,17 @@
 /*
- * Tells whether a file is an issued decision without sending it anywhere: the browser computes its
- * SHA-256 and asks for the page that says what it is. Without this script, or outside a secure
- * context, the same form sends the file.
+ * Checks a file against an issued decision without uploading it: the browser computes its SHA-256
+ * and loads the result page for that hash. Without this script, or outside a secure context, the
+ * form uploads the file.
  */
 document.querySelectorAll("form[data-compare]").forEach((form) => {
   if (!globalThis.crypto?.subtle) return;
   const input = form.querySelector("input[type=file]");
   const button = form.querySelector("button");
-  const said = document.createElement("p");
-  said.setAttribute("role", "status");
-  form.append(said);
+  const statusLine = document.createElement("p");
+  statusLine.setAttribute("role", "status");
+  form.append(statusLine);
 
-  const hex = async (bytes) =>
+  const sha256Hex = async (bytes) =>
     [...new Uint8Array(await crypto.subtle.digest("SHA-256", bytes))]
       .map((byte) => byte.toString(16).padStart(2, "0"))
       .join("");
@@ -21,16 +21,16 @@ document.querySelectorAll("form[data-compare]").forEach((form) => {
     if (!file) return;
     event.preventDefault();
     button.disabled = true;
-    said.textContent = form.dataset.comparing;
+    statusLine.textContent = form.dataset.comparing;
     try {
       const bytes = await file.arrayBuffer();
-      const asked = new URLSearchParams({ file: await hex(bytes) });
-      // An update that was added after the signature leaves the issued bytes at the beginning.
+      const query = new URLSearchParams({ file: await sha256Hex(bytes) });
+      // An incremental PDF update appends to the file, so the issued bytes remain its prefix.
       const size = Number(form.dataset.size);
-      if (size > 0 && file.size > size) asked.set("start", await hex(bytes.slice(0, size)));
-      location.assign(`${form.action}?${asked}`);
+      if (size > 0 && file.size > size) query.set("start", await sha256Hex(bytes.slice(0, size)));
+      location.assign(`${form.action}?${query}`);
     } catch {
-      said.textContent = form.dataset.failed;
+      statusLine.textContent = form.dataset.failed;
       button.disabled = false;
       input.focus();
     }

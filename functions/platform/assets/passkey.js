@@ -1,53 +1,57 @@
-/* Asks for somebody's passkey before a form that needs one is sent: no page can do that by itself. */
-const bytesOf = (text) =>
-  Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (one) => one.charCodeAt(0));
-const textOf = (buffer) =>
+/* Runs the WebAuthn ceremony before submitting a form that needs a passkey. */
+const fromBase64Url = (text) =>
+  Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (char) =>
+    char.charCodeAt(0),
+  );
+const toBase64Url = (buffer) =>
   btoa(String.fromCharCode(...new Uint8Array(buffer)))
     .replaceAll("+", "-")
     .replaceAll("/", "_")
     .replaceAll("=", "");
-const parts = [
+const responseFields = [
   "clientDataJSON",
   "authenticatorData",
   "signature",
   "attestationObject",
   "userHandle",
 ];
-const written = ({ id, type, response }) =>
+const serializeCredential = ({ id, type, response }) =>
   JSON.stringify({
     id,
     rawId: id,
     type,
     clientExtensionResults: {},
     response: Object.fromEntries(
-      parts.filter((part) => response[part]).map((part) => [part, textOf(response[part])]),
+      responseFields
+        .filter((field) => response[field])
+        .map((field) => [field, toBase64Url(response[field])]),
     ),
   });
 
-const named = (ids) =>
+const toDescriptors = (ids) =>
   ids
     .split(" ")
     .filter(Boolean)
-    .map((id) => ({ type: "public-key", id: bytesOf(id) }));
+    .map((id) => ({ type: "public-key", id: fromBase64Url(id) }));
 
-const proofOf = ({ challenge, allow }) =>
+const getAssertion = ({ challenge, allow }) =>
   navigator.credentials.get({
     publicKey: {
       challenge: new TextEncoder().encode(challenge),
-      allowCredentials: named(allow),
-      // Where the passkey alone says who it is, it must have recognised its owner.
+      allowCredentials: toDescriptors(allow),
+      // Without an allow list the passkey is the only factor, so it must verify the user.
       userVerification: allow === "" ? "required" : "preferred",
     },
   });
 
-const newOne = ({ challenge, site, person, address, exclude }) =>
+const createCredential = ({ challenge, site, person, address, exclude }) =>
   navigator.credentials.create({
     publicKey: {
       challenge: new TextEncoder().encode(challenge),
       rp: { name: site },
       user: { id: new TextEncoder().encode(person), name: address, displayName: address },
       pubKeyCredParams: [-7, -257, -8].map((alg) => ({ type: "public-key", alg })),
-      excludeCredentials: named(exclude),
+      excludeCredentials: toDescriptors(exclude),
       authenticatorSelection: { residentKey: "preferred", userVerification: "preferred" },
     },
   });
@@ -56,13 +60,16 @@ document.querySelectorAll("form[data-passkey]").forEach((form) => {
   const { proof, made } = form.elements;
   form.addEventListener("submit", async (event) => {
     const { submitter } = event;
-    const chosen = [submitter, ...form.querySelectorAll("input:checked")].map((one) => one?.value);
-    const needed = form.dataset.passkey === "" || chosen.includes(form.dataset.passkey);
-    if (!needed || form.dataset.ready === "yes") return;
+    const chosenValues = [submitter, ...form.querySelectorAll("input:checked")].map(
+      (control) => control?.value,
+    );
+    const needsPasskey = form.dataset.passkey === "" || chosenValues.includes(form.dataset.passkey);
+    if (!needsPasskey || form.dataset.ready === "yes") return;
     event.preventDefault();
     try {
-      if (proof && proof.value === "") proof.value = written(await proofOf(proof.dataset));
-      if (made) made.value = written(await newOne(made.dataset));
+      if (proof && proof.value === "")
+        proof.value = serializeCredential(await getAssertion(proof.dataset));
+      if (made) made.value = serializeCredential(await createCredential(made.dataset));
       form.dataset.ready = "yes";
       form.requestSubmit(submitter);
     } catch {

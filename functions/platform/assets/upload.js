@@ -14,7 +14,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   // After a lost connection, pressing the button again sends only the files that did not arrive.
   const sent = new Set();
 
-  const report = (text) => {
+  const showStatus = (text) => {
     form.append(status);
     status.textContent = text;
   };
@@ -24,12 +24,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     new Promise((resolve) => {
       const fields = new FormData(form);
       fields.set("file", file);
-      // Checks finish in any order; the index in the key keeps the pages in this one.
+      // Checks finish in any order; the index in the key preserves the page order.
       if (input.multiple) fields.set("key", `${fields.get("key")}/${sent.size}`);
-      // The store keeps the name only as ASCII, and half a surrogate pair cannot be encoded.
+      // S3 metadata must be ASCII, and half a surrogate pair cannot be encoded.
       const name = Array.from(file.name).slice(-150).join("");
       fields.set("x-amz-meta-name", encodeURIComponent(name));
-      // A script may not read our page through another origin's redirect, so it navigates itself.
+      // CORS blocks following S3's redirect to our origin, so the script navigates by itself.
       fields.set("success_action_redirect", "");
 
       const request = new XMLHttpRequest();
@@ -38,7 +38,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
       request.upload.addEventListener("progress", ({ lengthComputable, loaded, total }) => {
         if (!lengthComputable) return;
         const percent = Math.floor((100 * loaded) / total);
-        // A screen reader hears every quarter, not every packet.
+        // Announce progress to screen readers in steps of 25% only.
         if (Math.floor(percent / 25) > Math.floor(bar.value / 25))
           status.textContent = `${label} ${percent} %`;
         bar.value = percent;
@@ -49,7 +49,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
       request.send(fields);
     });
 
-  // The store's signature lasts an hour. The same page, loaded again, carries a new one.
+  // The presigned POST expires after an hour. Fetching the page again yields a new one.
   const renewSignature = async () => {
     // Without a connection there is no page, and the caller reports the expiry.
     const html = await fetch(location.href)
@@ -69,11 +69,11 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     );
     if (files.length === 0) return;
     event.preventDefault();
-    const about = (file, text) => (files.length > 1 ? `${file.name}: ${text}` : text);
-    if (files.length > Number(maxFiles)) return report(tooMany);
-    // The store would refuse it too, but only when all of it has been sent.
+    const withFileName = (file, text) => (files.length > 1 ? `${file.name}: ${text}` : text);
+    if (files.length > Number(maxFiles)) return showStatus(tooMany);
+    // S3 would reject it too, but only after the whole upload.
     const oversized = files.find(({ size }) => size > Number(largest));
-    if (oversized) return report(about(oversized, tooLarge));
+    if (oversized) return showStatus(withFileName(oversized, tooLarge));
 
     form.append(bar, status);
     button.disabled = true;
@@ -88,7 +88,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
         bar.remove();
         button.disabled = false;
         button.focus();
-        return report(about(file, code === 403 ? expired : failed));
+        return showStatus(withFileName(file, code === 403 ? expired : failed));
       }
       sent.add(file);
     }

@@ -62,7 +62,7 @@ export class Website extends Construct {
       });
       acknowledge(route, {
         "AwsSolutions-APIG4":
-          "The function itself asks who visits: by session cookie, or by the link in a mail.",
+          "The function authenticates the caller by session cookie or emailed link token.",
       });
     }
   }

@@ -5,39 +5,42 @@ globalThis.headFaults = () => {
   return [
     ...(/^(vi|en)$/.test(documentElement.lang) ? [] : ["no language"]),
     ...(title.trim() === "" ? ["no title"] : []),
-    ...(headings === 1 ? [] : [`${headings} first headings`]),
+    ...(headings === 1 ? [] : [`${headings} h1 headings`]),
   ];
 };
 
 /** Reports horizontal overflow, and touch targets less than 44 pixels high. */
 globalThis.layoutFaults = () => {
-  const tall = 43;
+  const minTargetHeightPx = 43;
   const root = document.documentElement;
   const faults = [];
   if (root.scrollWidth > root.clientWidth) {
-    const over = [...document.querySelectorAll("body *")]
-      .filter((one) => one.getBoundingClientRect().right > root.clientWidth + 1)
-      .map((one) => `${one.tagName.toLowerCase()}.${one.className}`);
-    faults.push(`wider than the window: ${over.slice(0, 3).join(", ")}`);
+    const overflowing = [...document.querySelectorAll("body *")]
+      .filter((element) => element.getBoundingClientRect().right > root.clientWidth + 1)
+      .map((element) => `${element.tagName.toLowerCase()}.${element.className}`);
+    faults.push(`wider than the window: ${overflowing.slice(0, 3).join(", ")}`);
   }
   /** Inline links in running text are exempt from the target size. */
-  const isInText = (one) =>
-    one.tagName === "A" &&
-    getComputedStyle(one).display === "inline" &&
-    [...(one.parentElement?.childNodes ?? [])].some(
-      (node) => node !== one && (node.textContent ?? "").trim() !== "" && node.nodeName === "#text",
+  const isInText = (element) =>
+    element.tagName === "A" &&
+    getComputedStyle(element).display === "inline" &&
+    [...(element.parentElement?.childNodes ?? [])].some(
+      (node) =>
+        node !== element && (node.textContent ?? "").trim() !== "" && node.nodeName === "#text",
     );
   const main = document.querySelector("main");
   const edge = main.getBoundingClientRect().right - parseFloat(getComputedStyle(main).paddingRight);
-  const beyond = [...main.querySelectorAll("*")].filter(
-    (one) =>
-      one.checkVisibility() &&
-      one.getBoundingClientRect().right > edge + 1 &&
-      one.getBoundingClientRect().width > 1 &&
-      one.closest(".scroll") === null,
+  const outsideMain = [...main.querySelectorAll("*")].filter(
+    (element) =>
+      element.checkVisibility() &&
+      element.getBoundingClientRect().right > edge + 1 &&
+      element.getBoundingClientRect().width > 1 &&
+      element.closest(".scroll") === null,
   );
-  if (beyond.length > 0) {
-    const names = beyond.map((one) => `${one.tagName.toLowerCase()}.${one.getAttribute("class")}`);
+  if (outsideMain.length > 0) {
+    const names = outsideMain.map(
+      (element) => `${element.tagName.toLowerCase()}.${element.getAttribute("class")}`,
+    );
     faults.push(`reaches past the edge of the text: ${[...new Set(names)].slice(0, 3).join(", ")}`);
   }
   const targets = document.querySelectorAll(
@@ -54,23 +57,25 @@ globalThis.layoutFaults = () => {
     const middle = line.top + line.height / 2;
     const hits = (y) => {
       const found = document.elementFromPoint(x, y);
-      return [target, ...labels].some((one) => one === found || one.contains(found));
+      return [target, ...labels].some((element) => element === found || element.contains(found));
     };
     let [top, bottom] = [middle, middle];
     while (middle - top < 44 && hits(top - 1)) top -= 1;
     while (bottom - middle < 44 && hits(bottom + 1)) bottom += 1;
-    if (bottom - top < tall) {
-      const words = (target.textContent || target.id).trim().slice(0, 40);
-      faults.push(`${target.tagName.toLowerCase()} “${words}” is ${bottom - top} px high`);
+    if (bottom - top < minTargetHeightPx) {
+      const label = (target.textContent || target.id).trim().slice(0, 40);
+      faults.push(`${target.tagName.toLowerCase()} “${label}” is ${bottom - top} px high`);
     }
   }
   scrollTo(0, 0);
   return faults;
 };
 
-/* A dark page differs from the light one in its colours only. */
-globalThis.axeFaults = async (only) => {
-  const { violations } = await globalThis.axe.run(only === undefined ? {} : { runOnly: [only] });
+/** Runs axe. `ruleId` limits it to one rule, such as colour contrast for the dark theme. */
+globalThis.axeFaults = async (ruleId) => {
+  const { violations } = await globalThis.axe.run(
+    ruleId === undefined ? {} : { runOnly: [ruleId] },
+  );
   return violations.map(
     ({ id, nodes }) =>
       `${id}: ${nodes.map(({ html, failureSummary }) => `${html} ${failureSummary}`).join("; ")}`,
