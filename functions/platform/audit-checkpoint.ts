@@ -1,9 +1,15 @@
 import type { ChainHead } from "../../schemas/checkpoint.ts";
 import { canonicalJson, genesisHash } from "../../schemas/values/audit-chain.ts";
 import { reportFailure } from "./report-failure.ts";
+import { StaleWrite } from "./pure/errors.ts";
+import { retryOnConflict } from "./retry-on-conflict.ts";
 import type { Deps } from "../ports/deps.ts";
 
 const maxAttempts = 8;
+
+const reportCheckpointFailure = (error: unknown): void => {
+  reportFailure(error, { metric: "CheckpointFailures", operation: "Write audit checkpoint" });
+};
 
 /**
  * Writes the next signed audit checkpoint, with the head of every chain that changed since the last
@@ -14,7 +20,7 @@ export const writeAuditCheckpoint =
   (deps: Pick<Deps, "checkpoints" | "clock" | "digester" | "movedHeads">) =>
   async (untrackedHeads: readonly ChainHead[] = []): Promise<void> => {
     const { checkpoints, clock, digester, movedHeads } = deps;
-    for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
+    const writeNext = async (): Promise<void> => {
       const moved = await movedHeads.listAll();
       if (moved.length + untrackedHeads.length === 0) return;
       const last = await checkpoints.findLatest();
@@ -30,11 +36,12 @@ export const writeAuditCheckpoint =
         heads,
         previous: last ? digester(canonicalJson(last)) : genesisHash,
       };
-      // Another writer took this checkpoint number. The remaining heads go into the next one.
-      if (!(await checkpoints.add(next))) continue;
+      if (!(await checkpoints.add(next)))
+        throw new StaleWrite(`Another writer took audit checkpoint ${next.number}`);
       await movedHeads.markCheckpointed(moved);
-      return;
-    }
+    };
+    // The heads stay pending if every attempt loses, so a later checkpoint includes them.
+    await retryOnConflict(writeNext, { maxAttempts, onExhausted: reportCheckpointFailure });
   };
 
 /**
@@ -48,9 +55,6 @@ export const tryWriteAuditCheckpoint = async (
     await writeAuditCheckpoint(deps)();
   } catch (error) {
     // The hourly sweep writes the checkpoint instead.
-    reportFailure(error, {
-      metric: "CheckpointFailures",
-      operation: "Write audit checkpoint",
-    });
+    reportCheckpointFailure(error);
   }
 };
