@@ -115,7 +115,7 @@ export const bySheetMessages = defineMessages({
     namesakesNext: (names) =>
       `${names}. If this is the same person, remove the extra row and send the sheet again.`,
     first: (count) => `The first ${count} people`,
-    draft: (count) => `Create ${count} dossiers`,
+    draft: (count) => (count === 1 ? "Create 1 dossier" : `Create ${count} dossiers`),
     draftNext: "The dossiers will be created and saved, but not submitted yet.",
     again: "Send another sheet",
     staleTitle: "Something has changed since the list was checked",
@@ -124,16 +124,16 @@ export const bySheetMessages = defineMessages({
     writingNext: (done, all) =>
       `${done} of ${all} people are done. This page reloads until all are done. If you close it, open it again to continue; nothing is done twice.`,
     look: "Check progress",
-    drafted: (count) => `${count} dossiers were created`,
+    drafted: (count) => `${count} ${count === 1 ? "dossier was" : "dossiers were"} created`,
     draftedLead: "None has been submitted yet. To change a person’s dossier, select their name.",
     papersFirst: (papers) =>
       `Before you submit, upload the shared documents once for the whole list: ${papers}.`,
     sendPapers: "Upload the shared documents",
     papers: "See the shared documents",
-    submit: (count) => `Submit all ${count} dossiers`,
+    submit: (count) => (count === 1 ? "Submit the dossier" : `Submit all ${count} dossiers`),
     submitNext:
       "The shared documents are added to each dossier; a dossier that has its own documents keeps them. After this, a dossier cannot be changed until it is returned or you withdraw it.",
-    submitted: (count) => `${count} dossiers were submitted`,
+    submitted: (count) => `${count} ${count === 1 ? "dossier was" : "dossiers were"} submitted`,
     submittedLead:
       "From here on, each is handled separately. You will get an email with the result or with what is missing.",
     left: (count) => `${count} could not be submitted`,

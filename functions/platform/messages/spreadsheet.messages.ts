@@ -28,7 +28,8 @@ export const spreadsheetMessages = defineMessages({
       old: "This is an old Excel file (.xls), or it has a password. Save it as .xlsx without a password and upload it again",
       damaged: "This file cannot be read. Open it in Excel, save it as .xlsx and upload it again",
     },
-    wrongTitle: (count) => `${count} cells need correcting; nothing was saved`,
+    wrongTitle: (count) =>
+      `${count} ${count === 1 ? "cell needs" : "cells need"} correcting; nothing was saved`,
     wrongNext: "Correct these cells in the spreadsheet, save it and upload the whole file again.",
     merged: "Unmerge any merged cells first: only the first cell of a merged range can be read.",
     wrongShown: (shown, all) =>

@@ -90,7 +90,7 @@ export const organisationMessages = defineMessages({
     search: "Name",
     searchHint: "Accents are optional, for example: nam yang.",
     count: (shown: number, all: number) =>
-      shown < all ? `${shown} of ${all} units` : `${all} units`,
+      shown < all ? `${shown} of ${all} units` : `${all} ${all === 1 ? "unit" : "units"}`,
     more: "Type more of the name to see the others.",
     part: (shown: number) => `${shown} units on this page`,
     next: "Next units",

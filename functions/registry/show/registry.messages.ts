@@ -324,7 +324,8 @@ export const registryMessages = defineMessages<RegistryMessages>({
         "Accents are optional, for example: kon tum. Officers of cooperatives are shown only in search results: include the end of the person’s or unit’s name.",
       role: "Role",
       all: "All",
-      count: (shown, all) => (shown < all ? `${shown} of ${all} roles` : `${all} roles`),
+      count: (shown, all) =>
+        shown < all ? `${shown} of ${all} roles` : `${all} ${all === 1 ? "role" : "roles"}`,
       none: "No matching roles.",
       more: "More officers match than are listed here. Type more of the name, for example “Văn An” instead of “An”, or the email address.",
       organisation: "Organisation",

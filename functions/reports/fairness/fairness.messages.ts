@@ -278,9 +278,11 @@ export const fairnessMessages = defineMessages({
     provinces: {
       title: "Never chosen",
       lead: "Provinces whose dossiers ended without an award, and those that submitted none.",
-      neverChosen: (count) => `${count} provinces had dossiers, and no award`,
+      neverChosen: (count) =>
+        `${count} ${count === 1 ? "province" : "provinces"} had dossiers, and no award`,
       neverChosenNone: "There is no province whose dossiers all came to an end without an award.",
-      neverNominated: (count) => `${count} provinces submitted nothing and have no award`,
+      neverNominated: (count) =>
+        `${count} ${count === 1 ? "province" : "provinces"} submitted nothing and won no award`,
       neverNominatedNone: "Every province has a dossier or an award.",
       others: "The other provinces",
       othersNone: "There are no others yet.",
