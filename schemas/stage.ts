@@ -50,6 +50,7 @@ export const stallKinds = [
   /** A question about it is unanswered. */
   "asked",
 ] as const;
+/** The reason why a nomination is stalled. */
 export type StallKind = (typeof stallKinds)[number];
 
 /** Why a vote produced no result for a nomination that is not frozen. */

@@ -56,8 +56,10 @@ export const TallySessionOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("tied"), secondsToAnswer: z.int().positive() }),
 ]);
 export type TallySessionOutput = z.infer<typeof TallySessionOutput>;
+/** Input of the step that waits for the session's chair to break a tie. */
 export const AskChairInput = z.object({ sessionId: Id, taskToken });
 export type AskChairInput = z.infer<typeof AskChairInput>;
+/** Input of the step that reminds the chair of an unbroken tie. */
 export const EscalateChairInput = z.object({ sessionId: Id });
 export type EscalateChairInput = z.infer<typeof EscalateChairInput>;
 /** The result of reminding the chair. `settled`: the tie was broken or the wait lapsed. */
@@ -68,6 +70,7 @@ export const EscalateChairOutput = z.discriminatedUnion("outcome", [
 export type EscalateChairOutput = z.infer<typeof EscalateChairOutput>;
 export const AnnounceResultInput = z.object({ sessionId: Id });
 export type AnnounceResultInput = z.infer<typeof AnnounceResultInput>;
+/** The number of nominees that the session chose. */
 export const AnnounceResultOutput = z.object({ chosen: z.int().nonnegative() });
 export type AnnounceResultOutput = z.infer<typeof AnnounceResultOutput>;
 export const DraftDecisionsInput = z.object({ sessionId: Id });
@@ -91,6 +94,7 @@ export const IssueDecisionOutput = z.object({ number: z.string().optional() });
 export type IssueDecisionOutput = z.infer<typeof IssueDecisionOutput>;
 export const PublishDecisionInput = z.object({ decisionId: Id });
 export type PublishDecisionInput = z.infer<typeof PublishDecisionInput>;
+/** The number of awardees in the published decision. */
 export const PublishDecisionOutput = z.object({ published: z.int().nonnegative() });
 export type PublishDecisionOutput = z.infer<typeof PublishDecisionOutput>;
 
@@ -105,6 +109,7 @@ export type LoadedRegistryCounts = z.infer<typeof LoadedRegistryCounts>;
 /** The id of an email that SES reported as bounced. */
 export const RecordBounceInput = z.object({ mailId: z.string().min(1).max(200) });
 export type RecordBounceInput = z.infer<typeof RecordBounceInput>;
+/** The number of nominations on which the bounce was recorded. */
 export const RecordBounceOutput = z.object({ noted: z.int().nonnegative() });
 export type RecordBounceOutput = z.infer<typeof RecordBounceOutput>;
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { once } from "../platform/request-cache.ts";
 import { readSetting } from "../platform/setting.ts";
 import { provide } from "../platform/inject.ts";
-import type { drawDecision as decisionMaker } from "./pdf/draw-decision.ts";
+import type { drawDecision as drawDecisionPdf } from "./pdf/draw-decision.ts";
 import { dynamoBallotBoxes } from "./dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { dynamoChangeFeed } from "./dynamodb/dynamo-changes.ts";
 import { dynamoDecisions } from "./dynamodb/dynamo-decisions.ts";
@@ -199,7 +199,7 @@ export const drawCertificates = /* @__PURE__ */ provide(
 );
 /** Provides the decision PDF renderer, without the organisation's seal images. */
 export const drawDecision = /* @__PURE__ */ provide("drawDecision", () => renderDecision);
-const renderDecision = async (...args: Parameters<typeof decisionMaker>) =>
+const renderDecision = async (...args: Parameters<typeof drawDecisionPdf>) =>
   (await import("./pdf/draw-decision.ts")).drawDecision(...args);
 /** Provides the QR code encoder. */
 export const drawCode = /* @__PURE__ */ provide("drawCode", () => buildQrCode);
@@ -266,6 +266,7 @@ export const readTable = /* @__PURE__ */ provide("readTable", () => readSpreadsh
 export const signingKey = /* @__PURE__ */ provide("signingKey", () =>
   kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")),
 );
+/** Provides the store of the table's data format version. */
 export const dataFormat = /* @__PURE__ */ provide("dataFormat", () =>
   dynamoDataFormat({
     table: workTable(),

@@ -68,6 +68,7 @@ export const webauthnPasskeys = (
       if (!response || !passkey) return undefined;
       const { id, publicKey, counter } = passkey;
       const { verifyAuthenticationResponse } = await loadWebAuthn();
+      // The library throws on an invalid response, which is a rejected passkey and not a failure.
       const verified = await verifyAuthenticationResponse({
         response,
         ...site,
@@ -90,6 +91,7 @@ export const webauthnPasskeys = (
       const response = tryParseJson(RegistrationResponse, responseJson);
       if (!response) return false;
       const { verifyRegistrationResponse } = await loadWebAuthn();
+      // The library throws on an invalid response, which is a rejected passkey and not a failure.
       const verified = await verifyRegistrationResponse({
         response,
         ...site,

@@ -1,10 +1,6 @@
 import { ServiceError } from "./aws-call.ts";
 import type { Invoke } from "./functions/invocation.ts";
-import {
-  type InvokeTask as CallTask,
-  parseFunctionName,
-  createEndpointInvoker,
-} from "./states/invoke.ts";
+import { type InvokeTask, parseFunctionName, createEndpointInvoker } from "./states/invoke.ts";
 import { fromJson } from "./states/payload.ts";
 
 /**
@@ -15,7 +11,7 @@ export const createTaskCaller = (
   invoke: Invoke,
   isOwn: (name: string) => boolean,
   lambdaUrl: string | undefined,
-): CallTask => {
+): InvokeTask => {
   const invokeExternal = lambdaUrl === undefined ? undefined : createEndpointInvoker(lambdaUrl);
   return async (nameOrArn, payload) => {
     const name = parseFunctionName(nameOrArn);

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { currentDataFormat } from "../../schemas/data-format.ts";
 import { createAccess, type Access } from "./access.ts";
@@ -169,7 +169,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     log: log("functions.jsonl"),
   });
   cleanup.defer(() =>
-    Promise.race([functionRunner.settled(), pause(shutdownGraceMs, undefined, { ref: false })]),
+    Promise.race([functionRunner.settled(), sleep(shutdownGraceMs, undefined, { ref: false })]),
   );
   // Workflows and requests wait until the data has the current format.
   if (tableFormat !== currentDataFormat && "MigrateData" in functions) {

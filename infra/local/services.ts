@@ -14,7 +14,7 @@ import { withSavedPorts } from "./state-files.ts";
 import { localConfig } from "./local-config.ts";
 import { describeError, StartFailure } from "./errors.ts";
 import { endpointVariables, type Endpoints, type ServiceName } from "./settings.ts";
-import type { InvokeTask as CallTask } from "./states/invoke.ts";
+import type { InvokeTask } from "./states/invoke.ts";
 import { startStates, type StatesEmulator } from "./states/start-states.ts";
 import { ensureTables, tableDefinitions } from "./tables.ts";
 
@@ -26,7 +26,7 @@ type ServiceOptions = {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The organisation's own signing key. If omitted, one is generated and stored. */
   readonly signingKey?: KeyObject | undefined;
-  readonly callTask: CallTask;
+  readonly callTask: InvokeTask;
   readonly fileReceived: (file: object) => Promise<void>;
   readonly mailBounced: (bounce: object) => Promise<void>;
 };

@@ -33,6 +33,7 @@ export type ReportOutline = {
   readonly figures: readonly OutlineFigure[];
 };
 
+/** The achievement report's question on the nominee's measures and initiatives. */
 export const methods: OutlineQuestion = {
   key: "methods",
   heading: "Biện pháp, sáng kiến",

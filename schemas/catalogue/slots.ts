@@ -33,6 +33,7 @@ export const slotNames: readonly Slot[] = [
  * instead.
  */
 export const generatedSlots = ["achievement-report", "submission-letter"] as const;
+/** A dossier slot whose document the system can generate. */
 export type GeneratedSlot = (typeof generatedSlots)[number];
 
 /** Whether the system can generate the document for a slot. */

@@ -2,6 +2,7 @@ import type { LocalDate } from "../primitives.ts";
 import { formatShortDate } from "../values/dates.ts";
 import { formatDecisionNumber } from "./decision-number.rules.ts";
 
+/** The number and issue date by which a decision is cited. */
 export type NumberAndDate = { readonly number: number; readonly date: LocalDate };
 
 /**

@@ -41,7 +41,8 @@ export const deriveEnvelopeKey = (secret: Buffer, ephemeral: Buffer) => {
 export const padToBallotSize = (content: unknown, candidates: number): Buffer => {
   const bytes = Buffer.from(JSON.stringify(content));
   const size = paddedSizeBytes(candidates);
-  if (bytes.length > size) throw new InvalidInput("ballot-too-long");
+  if (bytes.length > size)
+    throw new InvalidInput(`The ballot exceeds the fixed size of ${size} bytes`);
   return Buffer.concat([bytes, Buffer.alloc(size - bytes.length, " ")]);
 };
 

@@ -1,4 +1,4 @@
-import { setImmediate as soon } from "node:timers/promises";
+import { setImmediate } from "node:timers/promises";
 import { BatchGetCommand, GetCommand, type DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import { createCachedReader } from "../../platform/request-cache.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -36,7 +36,7 @@ export const createBatchReader = (client: DynamoDBDocumentClient, TableName: str
 
   const flush = async (): Promise<ReadonlyMap<string, Item>> => {
     // Yield, so that concurrent callers can add their keys to this batch.
-    await soon();
+    await setImmediate();
     const keys = [...new Map(pendingKeys.map((key) => [toCacheKey(key), key])).values()];
     pendingKeys = [];
     pendingBatch = undefined;

@@ -37,6 +37,7 @@ const parseCursor = (cursor: string): KeyAttributes | undefined => {
     const validEntries = entries.filter((entry): entry is [string, string] => isKeyPart(entry[1]));
     return validEntries.length === entries.length ? Object.fromEntries(validEntries) : undefined;
   } catch {
+    // The cursor comes from the client, so a malformed one is bad input and not a failure.
     return undefined;
   }
 };

@@ -99,11 +99,11 @@ export const createPagePen = (
       operators.push("Q");
     },
 
-    drawText: (messages, x, baseline, { extraSpacing = 0, continues = false } = {}) => {
+    drawText: (words, x, baseline, { extraSpacing = 0, continues = false } = {}) => {
       let face = "";
       let glyphCodes = "";
       const textOperators: string[] = [];
-      messages.forEach((word, index) => {
+      words.forEach((word, index) => {
         const fontOperator = `/${word.style} ${formatPdfNumber(word.size)} Tf `;
         const { encode } = font(word.style);
         if (fontOperator !== face) {
@@ -118,7 +118,7 @@ export const createPagePen = (
         }
         glyphCodes += encode(word.text);
         // An invisible trailing space stops screen readers from joining two words across lines.
-        if (continues && index === messages.length - 1) glyphCodes += encode(" ");
+        if (continues && index === words.length - 1) glyphCodes += encode(" ");
       });
       textOperators.push(showText(face, glyphCodes));
       write(

@@ -53,7 +53,7 @@ export type Pen = {
 
   /** Draws a line of words starting at `x`, on the given baseline. */
   readonly drawText: (
-    messages: readonly MeasuredWord[],
+    words: readonly MeasuredWord[],
     x: number,
     baseline: number,
     options?: LineOptions,

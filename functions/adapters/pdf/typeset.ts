@@ -43,10 +43,10 @@ export const breakLines = (runs: readonly TextRun[], width: number, indent = 0):
     }
   }
   if (line.length > 0) lines.push(line);
-  return lines.map((messages, index) => ({
-    words: messages,
-    width: lineWidth(messages),
-    size: Math.max(...messages.map(({ size }) => size)),
+  return lines.map((words, index) => ({
+    words,
+    width: lineWidth(words),
+    size: Math.max(...words.map(({ size }) => size)),
     last: index === lines.length - 1,
   }));
 };
@@ -54,14 +54,14 @@ export const breakLines = (runs: readonly TextRun[], width: number, indent = 0):
 /** Returns the width of the space before a word. */
 const spaceWidth = ({ style, size }: TextRun): number => loadTypeface(style).width(" ", size);
 
-const lineWidth = (messages: readonly MeasuredWord[]) =>
-  messages.reduce(
+const lineWidth = (words: readonly MeasuredWord[]) =>
+  words.reduce(
     (total, word, index) => total + word.width + (index > 0 && word.spaced ? spaceWidth(word) : 0),
     0,
   );
 
-const totalWidth = (messages: readonly MeasuredWord[]) =>
-  messages.reduce((total, { width }) => total + width, 0);
+const totalWidth = (words: readonly MeasuredWord[]) =>
+  words.reduce((total, { width }) => total + width, 0);
 
 /**
  * Splits runs into groups that must stay on one line. A group has several words where the style
@@ -143,7 +143,7 @@ export const breakBalancedLines = (texts: readonly TextRun[], width: number): Te
 };
 
 const maxWordWidth = (lines: readonly TextLine[]) =>
-  Math.max(...lines.flatMap(({ words: messages }) => messages.map((word) => word.width)));
+  Math.max(...lines.flatMap(({ words }) => words.map((word) => word.width)));
 
 /**
  * Inserts non-breaking spaces: a date split across lines is easily misread, and a line starting

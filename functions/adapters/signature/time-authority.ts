@@ -1,6 +1,6 @@
 import { fromBER, Integer, Null, OctetString } from "asn1js";
 import { createHash, randomBytes } from "node:crypto";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { AlgorithmIdentifier, MessageImprint, PKIStatus, TimeStampReq, TimeStampResp } from "pkijs";
 import {
   timeStampRules,
@@ -42,7 +42,7 @@ export const createTimeAuthorityClient =
             { cause: error },
           );
         }
-        await pause(rules.retryDelaySeconds * 1000);
+        await sleep(rules.retryDelaySeconds * 1000);
       }
     }
   };

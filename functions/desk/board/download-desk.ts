@@ -1,12 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
-import { inject } from "../../platform/inject.ts";
+import { inject, type DepsFrom } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { formatCsv } from "../../platform/pure/csv.ts";
 import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { csvReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import type { Deps } from "../../ports/deps.ts";
 import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
 import { parseDeskFilter } from "./desk-filter.rules.ts";
@@ -14,6 +13,15 @@ import { buildDeskSheet } from "./desk-workbook.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import { loadOpenNominations } from "./list-desk.ts";
 import { attachStalls } from "./stalled-rows.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.mailRecords,
+  providers.makeWorkbook,
+  providers.nominations,
+  providers.registry,
+  providers.stalls,
+];
 
 /** Row limit of an export, so that it finishes within the request timeout. */
 const maxExportRows = 2_000;
@@ -26,13 +34,7 @@ const batchSize = 300;
  * CSV.
  */
 export const downloadDesk =
-  (
-    deps: Pick<
-      Deps,
-      "clock" | "mailRecords" | "makeWorkbook" | "nominations" | "registry" | "stalls"
-    >,
-    limit = maxExportRows,
-  ) =>
+  (deps: DepsFrom<typeof dependencies>, limit = maxExportRows) =>
   async ({ pageContext: { language }, viewer, query }: SignedInRequest): Promise<Reply> => {
     if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may export open nominations");
     const messages = deskMessages[language];
@@ -63,15 +65,5 @@ export const downloadDesk =
 export const handler = page({
   name: "download-desk",
   for: "signed-in",
-  run: inject(
-    [
-      providers.clock,
-      providers.mailRecords,
-      providers.makeWorkbook,
-      providers.nominations,
-      providers.registry,
-      providers.stalls,
-    ],
-    (deps) => downloadDesk(deps),
-  ),
+  run: inject(dependencies, (deps) => downloadDesk(deps)),
 });

@@ -4,12 +4,12 @@ import { buildPledgeInvitations } from "../../campaigns/pledge-invitations.ts";
 import { toLocalDate, endOfDay } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import type { Deps as World } from "../../ports/deps.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { buildJoinApprovalEmails } from "../join-approval.ts";
 import { completeUnitJoin } from "../complete-unit-join.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
-type ReminderDeps = Pick<World, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
+type ReminderDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
 /**
  * Reminders start this many working days before a campaign's registration ends, since a pledge

@@ -56,8 +56,11 @@ export const loadReviewWork = async (
     nominations.find(target.id),
     nominations.findStage(target.id, target.visit),
   ]);
-  if (link?.purpose !== "review") throw new NotFound("link");
-  if (!nomination || stage?.kind !== "review") throw new NotFound("review");
+  if (link?.purpose !== "review") throw new NotFound("The token names no review link");
+  if (!nomination || stage?.kind !== "review")
+    throw new NotFound(
+      `Stage ${target.visit} of nomination ${target.id} was not found or is not a review`,
+    );
   return {
     link: {
       ...link,

@@ -47,7 +47,7 @@ export const ReviewAnswers = (props: Props) => {
         <AnswerForm
           {...props}
           answer="approve"
-          words={messages.approve}
+          messages={messages.approve}
           consequence={messages.approve.then(next)}
         >
           {requiresScore(stage.stage) && nomination.scoreSheet && (
@@ -86,7 +86,7 @@ export const ReviewAnswers = (props: Props) => {
       <AnswerForm
         {...props}
         answer="return"
-        words={messages.returnDossier}
+        messages={messages.returnDossier}
         consequence={messages.returnDossier.then(ownerName)}
       >
         <ReturnParts {...props} />
@@ -94,7 +94,7 @@ export const ReviewAnswers = (props: Props) => {
       <AnswerForm
         {...props}
         answer="reject"
-        words={messages.reject}
+        messages={messages.reject}
         consequence={messages.reject.then(ownerName)}
       >
         <TextArea
@@ -135,7 +135,7 @@ const buttonKinds: Readonly<Record<ReviewAnswer["answer"], ButtonKind>> = {
 
 type FormProps = Pick<Props, "pageContext" | "formInput"> & {
   readonly answer: ReviewAnswer["answer"];
-  readonly words: { readonly title: string; readonly act: string };
+  readonly messages: { readonly title: string; readonly act: string };
   readonly consequence: string;
   readonly children?: Child;
 };
@@ -144,7 +144,7 @@ const AnswerForm = ({
   pageContext,
   formInput,
   answer,
-  words: messages,
+  messages,
   consequence,
   children,
 }: FormProps) => (

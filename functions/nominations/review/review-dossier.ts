@@ -51,16 +51,16 @@ export const reviewDossier =
     const address = reviewAddressFromParams(token, params);
     const unchecked = await loadReviewWork(deps, address);
     const showsDossier = method === "GET" && !unchecked.stage.answer;
-    const [loaded, loadedMatter] = await Promise.all([
+    const [access, preloadedContent] = await Promise.all([
       checkReviewAccess(deps, address, unchecked),
       showsDossier ? loadReviewContent(deps)(unchecked) : undefined,
     ]);
-    if (loaded.outcome === "dead") return showDeadLink(deps)(pageContext, loaded.why);
-    const { link, nomination, stage } = loaded;
+    if (access.outcome === "dead") return showDeadLink(deps)(pageContext, access.why);
+    const { link, nomination, stage } = access;
     const context = { link, nomination, stage };
     const { award, scoreSheet } = nomination;
     const parsed = parseReviewForm(stage.stage, award, [...form.entries()], scoreSheet);
-    if (loaded.outcome === "answered") {
+    if (access.outcome === "answered") {
       // A repeated POST retries resuming a workflow that missed the recorded answer.
       if (method === "POST") await resumeWorkflow(deps)(stage);
       const isTooLate =
@@ -79,8 +79,8 @@ export const reviewDossier =
       if (storedLink && isSingleDossierLink(storedLink)) return seeOther(pagePathname(pageContext));
       return seeOther(await findNextReviewUrl(deps, request, nomination, link));
     }
-    const content = showsDossier ? loadedMatter : await loadReviewContent(deps)(context);
-    if (!content) throw new NotFound("dossier");
+    const content = showsDossier ? preloadedContent : await loadReviewContent(deps)(context);
+    if (!content) throw new NotFound(`The dossier of nomination ${nomination.id} was not found`);
     if (method === "GET") {
       const done = parsePreviousReviewPath(query.get("after") ?? "");
       const left = /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0];

@@ -47,7 +47,7 @@ export const correctPerson =
       registry.listCurrentAndFutureSeats(id, toLocalDate(deps.clock.now())),
       deps.seatChanges.getLogHead(),
     ]);
-    if (!person) throw new NotFound("Person was not found");
+    if (!person) throw new NotFound(`Person ${id} was not found`);
     const [actingSeat, guarded] = await Promise.all([
       requireManagerSeat(deps, viewer, seats),
       findGuardedSeat(deps, viewer, person, seats),

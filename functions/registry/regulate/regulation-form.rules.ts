@@ -1,5 +1,5 @@
 import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
-import { regulations as catalogue } from "../../../schemas/catalogue/regulations.ts";
+import { regulations as builtInRegulations } from "../../../schemas/catalogue/regulations.ts";
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
@@ -151,7 +151,9 @@ const findConflictError = (
   existingRegulations: readonly VoteRegulation[],
 ): RegulationError | undefined => {
   const { id, awards, changes, from } = regulation;
-  const builtIn = catalogue.find(({ number }) => number !== undefined && slugify(number) === id);
+  const builtIn = builtInRegulations.find(
+    ({ number }) => number !== undefined && slugify(number) === id,
+  );
   if (builtIn) return { field: "number", problem: "taken", other: builtIn.title };
   const conflict = findRegulationConflict(regulation, existingRegulations);
   if (conflict) {

@@ -36,7 +36,7 @@ export const withdrawRegulation =
     const found = await findRegulation(deps, params["regulation"] ?? "");
     // The form was resubmitted and the regulation is already withdrawn.
     if (!found && method === "POST") return seeOther("/registry?said=withdrawn");
-    if (!found) throw new NotFound("Regulation was not found");
+    if (!found) throw new NotFound("The URL names no entered regulation");
 
     const { regulation, proposal } = found;
     const reason = Line.parse(form.get("reason") ?? "");

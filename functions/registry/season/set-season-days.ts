@@ -22,7 +22,7 @@ export const setSeasonDays =
     if (!seat) throw new Forbidden("Only the desk may change a season's dates");
     const { registry, clock } = deps;
     const existing = await registry.findSeason(params["season"] ?? "");
-    if (!existing) throw new NotFound("Season was not found");
+    if (!existing) throw new NotFound("The URL names no season");
     const today = toLocalDate(clock.now());
     const pageProps = { pageContext, season: existing, begun: hasSeasonBegun(existing, today) };
     const { opens, closes } = existing;

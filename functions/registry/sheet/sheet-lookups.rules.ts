@@ -25,7 +25,9 @@ export type RegistrySnapshot = {
   readonly personId: () => string;
 };
 
+/** Builds the key that matches units by province and normalised name. */
 export const nameKey = (province: string, name: string) => `${province} ${normaliseUnitName(name)}`;
+/** Builds the key that matches units by province and registration number. */
 export const numberKey = (province: string, number: string) =>
   `${province} ${normaliseRegistrationNumber(number)}`;
 
@@ -39,6 +41,7 @@ const memoise = <Value>(compute: (text: string) => Value) => {
   };
 };
 
+/** Builds the lookup maps used to validate an imported spreadsheet against the registry. */
 export const buildLookups = (
   rows: readonly SheetRow[],
   { units, kinds, provinces }: RegistrySnapshot,

@@ -21,7 +21,7 @@ type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
 type DeputyContext = {
   readonly session: Session;
   readonly voter: Voter;
-  readonly visit: LinkRequest;
+  readonly request: LinkRequest;
   readonly mandate: Mandate | undefined;
 };
 
@@ -36,7 +36,7 @@ export const nameDeputyRoute =
     const { pageContext } = request;
     if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
     const { session, voter, mandate, byDeputy, outcome } = resolved;
-    const context = { session, voter, visit: request, mandate };
+    const context = { session, voter, request, mandate };
     const status = request.method === "POST" ? 409 : 200;
     if (outcome !== "open" && outcome !== "deputed" && outcome !== "not-yet") {
       return showBallotStatus(deps, context, outcome, status);
@@ -46,11 +46,11 @@ export const nameDeputyRoute =
     return request.method === "POST" ? handleDeputyPost(deps, context) : showDeputyPage(context);
   };
 
-const ballotPath = ({ visit: request }: DeputyContext): string => `/ballot/${request.token}`;
+const ballotPath = ({ request }: DeputyContext): string => `/ballot/${request.token}`;
 
 const showBallotStatus = async (
   deps: Pick<Deps, "clock" | "registry">,
-  { visit: { pageContext }, session, mandate }: DeputyContext,
+  { request: { pageContext }, session, mandate }: DeputyContext,
   ballotStatus: BallotStatus,
   status: number,
 ): Promise<Reply> => {
@@ -74,7 +74,7 @@ const showBallotStatus = async (
 const showDeputyPage = ({
   session,
   mandate,
-  visit: { pageContext },
+  request: { pageContext },
 }: DeputyContext): Promise<Reply> =>
   mandate
     ? htmlReply(NamedDeputyPage({ pageContext, session, mandate }))
@@ -84,7 +84,7 @@ const handleDeputyPost = async (
   deps: Parameters<typeof nameDeputy>[0],
   context: DeputyContext,
 ): Promise<Reply> => {
-  const { session, voter, mandate, visit: request } = context;
+  const { session, voter, mandate, request } = context;
   const { pageContext, form } = request;
   const rule = absenceRuleFor(session);
   const step = form.getAll("step").join();

@@ -33,7 +33,7 @@ type OpenSessionRequest = Pick<
   "method" | "query" | "form" | "pageContext" | "viewer"
 >;
 type FormContext = {
-  readonly visit: OpenSessionRequest;
+  readonly request: OpenSessionRequest;
   readonly season: Season;
   readonly body: SessionBody;
   readonly waiting: WaitingList;
@@ -66,7 +66,7 @@ export const openSessionRoute =
       );
     if (method === "GET") {
       const context = {
-        visit: request,
+        request,
         season,
         body,
         waiting: await loadWaitingList(deps)(season, body),
@@ -74,7 +74,7 @@ export const openSessionRoute =
       return showForm(deps, context, deps.random.id("s"), defaultForm(deps, context), []);
     }
     const waiting = await loadWaitingListWithHistory(deps)(season, body);
-    const context = { visit: request, season, body, waiting };
+    const context = { request, season, body, waiting };
     const id = Id.safeParse(form.get("id"));
     if (!id.success || !id.data.startsWith("s-"))
       throw new InvalidInput("The form field id is not a valid session id");
@@ -108,7 +108,7 @@ export const openSessionRoute =
   };
 
 const showPreview = (
-  { visit: request, season }: FormContext,
+  { request, season }: FormContext,
   form: SessionForm,
   { session, list }: Extract<PrepareSessionResult, { outcome: "prepared" }>,
 ): Promise<Reply> =>
@@ -140,13 +140,13 @@ const readFormInput = (form: URLSearchParams): SessionForm => {
   };
 };
 
-const bodyDisplayName = ({ visit: request, body }: FormContext): string =>
+const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
 
 const defaultForm = ({ clock }: Pick<Deps, "clock">, context: FormContext): SessionForm => ({
   title: suggestSessionTitle(
     { season: context.season, body: context.body.kind },
-    context.visit.pageContext.language,
+    context.request.pageContext.language,
   ),
   note: "",
   agenda: "",
@@ -165,7 +165,7 @@ const showForm = async (
   form: SessionForm,
   errors: readonly SessionFormError[],
 ): Promise<Reply> => {
-  const { visit: request, season, body, waiting } = context;
+  const { request, season, body, waiting } = context;
   const day = toLocalDate(deps.clock.now());
   const { eligible, ineligible, electorate, rules } = await checkSessionEligibility(deps)(
     season,

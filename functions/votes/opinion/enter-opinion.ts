@@ -68,7 +68,7 @@ export const enterOpinionRoute =
       reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
     const scan =
       (opinion?.ready === undefined ? latestAcceptedScan(scans) : undefined) ?? opinion?.scan;
-    const context = { visit: request, session, member, reader, opinion, scans, scan };
+    const context = { request, session, member, reader, opinion, scans, scan };
 
     const now = deps.clock.now();
     const isOpen = session.state === "open" && session.closesAt > now;
@@ -113,7 +113,7 @@ const latestAcceptedScan = (scans: readonly OpinionScan[]): PinnedScan | undefin
  */
 const redirectToScan = async (
   { files }: Pick<Deps, "files">,
-  { visit: request, opinion, scan }: OpinionContext,
+  { request, opinion, scan }: OpinionContext,
   isOpen: boolean,
 ): Promise<Reply> => {
   const mayView = isOpen || readerIds(opinion).includes(request.viewer.person.id);
@@ -138,7 +138,7 @@ const showOpinionForm = async (
   formState: FormState,
   status: number,
 ): Promise<Reply> => {
-  const { visit: request, session, member, reader, scans, scan } = context;
+  const { request, session, member, reader, scans, scan } = context;
   const { pageContext, query } = request;
   const pagePath = `/sessions/${session.id}/opinions/${member.personId}`;
   const returnUrl = `${deps.publicUrl}${pagePath}?${buildScanPollQuery(scans.length)}`;
@@ -173,7 +173,7 @@ const showOpinionForm = async (
 };
 
 const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Promise<Reply> => {
-  const { visit: request, session, member, reader, scan } = context;
+  const { request, session, member, reader, scan } = context;
   const { form, pageContext, viewer } = request;
   const parsed = parseBallotAnswers(buildBallotPaper(session, member, session.round), [
     ...form.entries(),

@@ -14,8 +14,9 @@ export type OpinionRequest = Pick<
   SignedInRequest,
   "method" | "params" | "query" | "form" | "pageContext" | "viewer" | "path"
 >;
+/** The request and loaded records of the page that enters a member's written opinion. */
 export type OpinionContext = {
-  readonly visit: OpinionRequest;
+  readonly request: OpinionRequest;
   readonly session: Session;
   readonly member: Voter;
   readonly reader: OpinionReaderRole;
@@ -50,7 +51,7 @@ export const statusForReader = ({
 /** Loads the viewer's own earlier reading of the same scan. Never returns the other reader's. */
 export const loadOwnReading = async (
   deps: Pick<Deps, "files" | "readingSealer">,
-  { visit: request, reader, opinion, scan }: OpinionContext,
+  { request, reader, opinion, scan }: OpinionContext,
 ): Promise<BallotFormInput | undefined> => {
   const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
   if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)

@@ -1,6 +1,6 @@
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
-import { inject } from "../../platform/inject.ts";
+import { inject, type DepsFrom } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -18,6 +18,18 @@ import { listUnreachedVoters } from "../unreached.rules.ts";
 import { buildBallotReminderMail } from "./remind-voters.mails.ts";
 import { RemindVotersPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 import { sessionActionMessages } from "./session-actions.messages.ts";
+
+const dependencies = [
+  providers.ballotBoxes,
+  providers.clock,
+  providers.mailer,
+  providers.mailRecords,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+  providers.seating,
+  providers.sessions,
+];
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
 
@@ -64,20 +76,7 @@ type Reminded = "reminded" | "closed" | "changed";
  * only the remaining emails.
  */
 export const remindVoters =
-  (
-    deps: Pick<
-      Deps,
-      | "ballotBoxes"
-      | "clock"
-      | "mailer"
-      | "mailRecords"
-      | "nominations"
-      | "publicUrl"
-      | "registry"
-      | "seating"
-      | "sessions"
-    >,
-  ) =>
+  (deps: DepsFrom<typeof dependencies>) =>
   async (session: Session, by: string, number: number): Promise<Reminded> => {
     const { clock, sessions } = deps;
     if (session.state !== "open" || session.closesAt <= clock.now()) return "closed";
@@ -163,18 +162,5 @@ export const handler = page({
   name: "remind-voters",
   for: "signed-in",
   prefetch: ({ params }) => providers.sessions.get().find(params["id"] ?? ""),
-  run: inject(
-    [
-      providers.ballotBoxes,
-      providers.clock,
-      providers.mailer,
-      providers.mailRecords,
-      providers.nominations,
-      providers.publicUrl,
-      providers.registry,
-      providers.seating,
-      providers.sessions,
-    ],
-    remindVotersRoute,
-  ),
+  run: inject(dependencies, remindVotersRoute),
 });

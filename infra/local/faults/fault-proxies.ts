@@ -1,4 +1,4 @@
-import { request as ask, type IncomingMessage, type ServerResponse } from "node:http";
+import { request as httpRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { startLoopbackServer } from "../emulators/emulator.ts";
 import type { Endpoints } from "../settings.ts";
@@ -98,7 +98,7 @@ const forwardRequest = async (
   response: ServerResponse,
 ): Promise<void> => {
   const finished = Promise.withResolvers<unknown>();
-  const upstreamRequest = ask(
+  const upstreamRequest = httpRequest(
     new URL(url ?? "/", target),
     { method, headers },
     (upstreamResponse) => {

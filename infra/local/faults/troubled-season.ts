@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../../functions/manifest.ts";
 import { playTayNguyen } from "../demo/play-tay-nguyen.ts";
 import { createScenarioContext } from "../demo/scenario.ts";
@@ -72,7 +72,7 @@ const injectFault = async (): Promise<void> => {
   };
   // Wait in real time for at most just over a function timeout; the rest passes on the virtual
   // clock.
-  await pause(Math.min(seconds * 100, (faultTimeoutSeconds + 0.3) * 1_000));
+  await sleep(Math.min(seconds * 100, (faultTimeoutSeconds + 0.3) * 1_000));
   // The scenario may already be advancing the clock by days. A timer ends the fault during that
   // advance, not after it.
   host.clock.at(host.clock.now() + seconds * 1_000, end);
@@ -84,7 +84,7 @@ const isOver = () => ended;
 const injectFaults = async () => {
   for (let number = 0; number < Number(times) && !isOver(); number += 1) {
     const next = services.requestCount() + 10 + Math.floor(random() * 60);
-    while (services.requestCount() < next && !isOver()) await pause(20);
+    while (services.requestCount() < next && !isOver()) await sleep(20);
     if (!isOver()) await injectFault();
   }
 };
@@ -96,7 +96,7 @@ const injectFaults = async () => {
 const advanceWhenIdle = async () => {
   while (!isOver()) {
     const before = services.requestCount();
-    await pause(3_000);
+    await sleep(3_000);
     if (services.requestCount() === before && !isOver()) await host.clock.advance(3_600_000);
   }
 };
@@ -112,7 +112,7 @@ const runSeasonWithRetries = async () => {
     } catch (error) {
       if (attempt === 100) throw error;
       process.stdout.write(`${JSON.stringify({ again: describeError(error).slice(0, 120) })}\n`);
-      await pause(200);
+      await sleep(200);
     }
   }
 };

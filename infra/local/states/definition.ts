@@ -61,6 +61,7 @@ const Retrier = z
       error: "MaxDelaySeconds must be greater than IntervalSeconds",
     },
   );
+/** One entry of a state's `Retry` list. */
 export type Retrier = z.infer<typeof Retrier>;
 
 const Catcher = z.strictObject({ ErrorEquals: errorNames, Next: stateName, ...exitFields });
@@ -159,6 +160,7 @@ const Fail = z.strictObject({
 
 /** One state of a definition, before its expressions are compiled. */
 const State = z.discriminatedUnion("Type", [Pass, Wait, Task, Choice, Succeed, Fail]);
+/** One state of an Amazon States Language definition. */
 export type State = z.infer<typeof State>;
 
 /**

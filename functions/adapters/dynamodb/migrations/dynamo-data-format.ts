@@ -31,6 +31,7 @@ const implementations: Readonly<
   "mark-issued-awards": markIssuedAwards,
 };
 
+/** Creates the store that reads the table's data format version and runs its migrations. */
 export const dynamoDataFormat = (
   deps: Omit<MigrationContext, "firstUpgrade">,
 ): DataFormatStore => ({

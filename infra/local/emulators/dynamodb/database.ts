@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readdir, readFile, readlink } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /** A handle on the supervised dynoxide process, which is replaced when it crashes. */
 export type DatabaseSupervisor = {
@@ -31,7 +31,7 @@ export const superviseDatabase = async (
         return await startChild(binary, file);
       } catch (error) {
         console.error("the embedded database failed to restart; retrying", error);
-        await pause(1_000, undefined, { ref: false });
+        await sleep(1_000, undefined, { ref: false });
       }
     }
     throw new Error("the embedded database was stopped");

@@ -1,6 +1,6 @@
 import { readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
 import { writeDurably } from "../write-durably.ts";
 
@@ -42,7 +42,7 @@ const killOrphans = async (file: string) => {
     }
     // Acknowledged writes survive SIGKILL, and a hung database responds to no other signal.
     for (const pid of orphans) killIfAlive(pid);
-    await pause(5);
+    await sleep(5);
   }
 };
 

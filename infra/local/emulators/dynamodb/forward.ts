@@ -1,5 +1,5 @@
 import { Agent, request } from "node:http";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { DatabaseSupervisor } from "./database.ts";
 
 /**
@@ -30,7 +30,7 @@ export const createForwarder = (
         return await sendRequest(agent, port, operation, body);
       } catch (error) {
         if (wait === undefined || !(idempotent || wasNeverSent(error))) throw error;
-        await pause(wait);
+        await sleep(wait);
       }
     }
     throw new Error("The embedded database did not respond");
@@ -45,7 +45,7 @@ export const createForwarder = (
 
 const withRestartTimeout = async <T>(promise: Promise<T>): Promise<T> => {
   const abort = new AbortController();
-  const timeout = pause(restartTimeoutMs, undefined, { signal: abort.signal }).then(() => {
+  const timeout = sleep(restartTimeoutMs, undefined, { signal: abort.signal }).then(() => {
     throw new Error("Timed out waiting for the embedded database to restart");
   });
   // The timer is aborted if it loses the race; ignore that rejection.

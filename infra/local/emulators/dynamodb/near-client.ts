@@ -4,7 +4,7 @@
  * which dominate the cost of a local call. The bundles for AWS contain the real SDK.
  */
 import { marshall, unmarshall, type NativeAttributeValue } from "@aws-sdk/util-dynamodb";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { isRecord } from "../../is-record.ts";
 import type { SendDynamodbRequest } from "./authorizer.ts";
 
@@ -81,7 +81,7 @@ export class DynamoDBClient {
       const { status, body } = await this.#ask(operation, marshalled);
       if (status === 200) return convertFields(body, unmarshall);
       if (status < 500 || attempt === maxAttempts) throw toSdkError(body, attempt);
-      await pause(50 * attempt);
+      await sleep(50 * attempt);
     }
   }
 }

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type MailFile, type MailFiles, readEnvelope } from "./mail-files.ts";
 import { parseMailHeaders } from "./outgoing.ts";
 
@@ -46,7 +46,7 @@ export const createBounceNotifier = (files: MailFiles, onBounced: OnBounced) => 
       } catch (error) {
         console.error(`reporting the bounce of email ${mail.id} failed; retrying`, error);
         const options = { ref: false, signal: stopped.signal };
-        await pause(wait, undefined, options).catch(() => undefined);
+        await sleep(wait, undefined, options).catch(() => undefined);
       }
     }
   };
