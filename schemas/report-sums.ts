@@ -30,8 +30,8 @@ export const NominationSum = z.object({
 export type NominationSum = z.infer<typeof NominationSum>;
 
 /**
- * The number of one award granted in a year, by province or by alliance. With neither field it
- * covers awards that belong to neither.
+ * How many times an award was granted in a year to one province or one alliance. A row with
+ * neither `province` nor `allianceId` counts the remaining awardees.
  */
 export const AwardSum = z.object({
   year: z.int(),

@@ -98,7 +98,7 @@ export const nominations = /* @__PURE__ */ provide("nominations", () =>
 /** Provides the store of stalled nominations. */
 export const stalls = /* @__PURE__ */ provide("stalls", () => dynamoStalls(workTable()));
 /** Provides the store for counts of waiting nominations. */
-export const standings = /* @__PURE__ */ provide("standings", () =>
+export const waitingCounts = /* @__PURE__ */ provide("waitingCounts", () =>
   dynamoWaitingCounts(workTable()),
 );
 /** Provides the store for uploaded lists of people to nominate. */
@@ -128,7 +128,7 @@ export const seating = /* @__PURE__ */ provide("seating", () =>
   dynamoSeating(readSetting("BALLOT_TABLE_NAME"), readSetting("TABLE_NAME")),
 );
 /** Provides ballot encryption and the derivation of receipts. */
-export const ballotSealer = /* @__PURE__ */ provide("ballotSealer", () => ({
+export const ballotEncryptor = /* @__PURE__ */ provide("ballotEncryptor", () => ({
   encrypt: encryptBallot,
   deriveReceipt,
   encryptPending: encryptPendingBallot,
@@ -136,7 +136,10 @@ export const ballotSealer = /* @__PURE__ */ provide("ballotSealer", () => ({
   deriveEntryCode,
 }));
 /** Provides encryption for transcriptions of scanned written opinions. */
-export const readingSealer = /* @__PURE__ */ provide("readingSealer", () => transcriptionEncryptor);
+export const opinionEncryptor = /* @__PURE__ */ provide(
+  "opinionEncryptor",
+  () => transcriptionEncryptor,
+);
 /** Provides the KMS-backed service that generates round keys and decrypts ballots. */
 export const ballotKeys = /* @__PURE__ */ provide("ballotKeys", () =>
   kmsBallotKeys(readSetting("BALLOT_KEY_ID"), () => ballotVerifier()()),
@@ -145,11 +148,11 @@ const ballotVerifier = /* @__PURE__ */ once(() =>
   kmsRecordVerifierLoader(readSetting("STAMP_KEY_ID")),
 );
 /** Provides the function that signs an encrypted ballot with KMS. */
-export const stampBallot = /* @__PURE__ */ provide("stampBallot", () =>
+export const signBallot = /* @__PURE__ */ provide("signBallot", () =>
   kmsBallotSigner(readSetting("STAMP_KEY_ID")),
 );
 /** Provides the write-once log of who voted. */
-export const castSeals = /* @__PURE__ */ provide("castSeals", () =>
+export const participationLog = /* @__PURE__ */ provide("participationLog", () =>
   s3ParticipationLog(readSetting("DECISION_BUCKET"), {
     stamp: kmsRecordSigner(readSetting("STAMP_KEY_ID")),
     check: kmsRecordVerifierLoader(readSetting("STAMP_KEY_ID")),
@@ -259,7 +262,10 @@ export const readSignature = /* @__PURE__ */ provide("readSignature", () => asyn
   return reader(isSealConfigured() ? sealFiles() : () => Promise.resolve(undefined))(pdf);
 });
 /** Provides the function that extracts the data embedded in a decision PDF. */
-export const readPaper = /* @__PURE__ */ provide("readPaper", () => readDecisionData);
+export const extractDecisionData = /* @__PURE__ */ provide(
+  "extractDecisionData",
+  () => readDecisionData,
+);
 /** Provides the parser for uploaded spreadsheets. */
 export const readTable = /* @__PURE__ */ provide("readTable", () => readSpreadsheet);
 /** Provides the fingerprint of the key that signs decisions. */
@@ -276,7 +282,7 @@ export const dataFormat = /* @__PURE__ */ provide("dataFormat", () =>
   }),
 );
 /** Provides the store of hash chain heads that await the next checkpoint. */
-export const movedHeads = /* @__PURE__ */ provide("movedHeads", () =>
+export const pendingHeads = /* @__PURE__ */ provide("pendingHeads", () =>
   dynamoPendingHeads(workTable()),
 );
 /** Provides the store of signed audit checkpoints. */
@@ -287,11 +293,14 @@ export const checkpoints = /* @__PURE__ */ provide("checkpoints", () =>
   }),
 );
 /** Provides the fingerprints of the public keys that an audit relies on. */
-export const provingKeys = /* @__PURE__ */ provide("provingKeys", () => async () => ({
-  decisions: await signingKey.get()(),
-  stamps: await kmsKeyFingerprintLoader(readSetting("STAMP_KEY_ID"))(),
-  checkpoints: await kmsKeyFingerprintLoader(readSetting("CHECKPOINT_KEY_ID"))(),
-}));
+export const auditKeyFingerprints = /* @__PURE__ */ provide(
+  "auditKeyFingerprints",
+  () => async () => ({
+    decisions: await signingKey.get()(),
+    stamps: await kmsKeyFingerprintLoader(readSetting("STAMP_KEY_ID"))(),
+    checkpoints: await kmsKeyFingerprintLoader(readSetting("CHECKPOINT_KEY_ID"))(),
+  }),
+);
 /** Provides the write-once archive of issued decision PDFs. */
 export const archive = /* @__PURE__ */ provide("archive", () =>
   s3DecisionArchive(readSetting("DECISION_BUCKET")),

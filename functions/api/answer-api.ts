@@ -91,7 +91,7 @@ const operations = once(() => {
     mailRecords: providers.mailRecords.get(),
     mock: process.env["SEAL_MODE"] !== "configured",
     nominations: providers.nominations.get(),
-    readPaper: providers.readPaper.get(),
+    extractDecisionData: providers.extractDecisionData.get(),
     readSignature: providers.readSignature.get(),
     registry: providers.registry.get(),
     sessions: providers.sessions.get(),

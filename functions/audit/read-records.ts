@@ -25,7 +25,7 @@ export const loadNominationRecords =
       record: await tryRead(`the nomination ${id}`, () => loadNominationRecord(deps)(id)),
     }));
     const differences = results.flatMap(({ id, record }) => {
-      if (record.outcome === "spoilt") return [record.why];
+      if (record.outcome === "corrupt") return [record.why];
       return record.found ? [] : [`the nomination ${id} is missing`];
     });
     return {
@@ -77,10 +77,10 @@ const loadRelatedRecords = async (
   };
 };
 
-/** The value read, or `spoilt` with a report line if the stored data is corrupt. */
+/** The value read, or `corrupt` with a report line if the stored data is corrupt. */
 type ReadResult<Value> =
   | { readonly outcome: "read"; readonly found: Value }
-  | { readonly outcome: "spoilt"; readonly why: string };
+  | { readonly outcome: "corrupt"; readonly why: string };
 
 /**
  * Infrastructure and programming errors. They are no evidence of tampering, so they are rethrown.
@@ -89,7 +89,7 @@ const unrelatedErrorNames =
   /^(Unavailable|AccessDenied.*|CredentialsProviderError|TypeError|RangeError|ReferenceError)$/u;
 
 /**
- * Runs a read of data that may have been tampered with, and returns a failure as `spoilt` instead
+ * Runs a read of data that may have been tampered with, and returns a failure as `corrupt` instead
  * of throwing. Infrastructure and programming errors are rethrown.
  */
 export const tryRead = async <Value>(
@@ -101,6 +101,6 @@ export const tryRead = async <Value>(
   } catch (error) {
     const name = error instanceof Error ? error.name : "unknown";
     if (unrelatedErrorNames.test(name)) throw error;
-    return { outcome: "spoilt", why: `${label} is corrupt or unreadable (${name})` };
+    return { outcome: "corrupt", why: `${label} is corrupt or unreadable (${name})` };
   }
 };

@@ -12,7 +12,7 @@ const dependencies = [
   providers.checkpoints,
   providers.clock,
   providers.digester,
-  providers.movedHeads,
+  providers.pendingHeads,
   providers.sessions,
 ];
 

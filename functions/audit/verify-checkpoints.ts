@@ -35,7 +35,7 @@ export const verifyCheckpoints =
   (deps: CheckpointDeps & Pick<Deps, "seatChanges">) =>
   async (audited: AuditedRecords): Promise<readonly VerificationCheck[]> => {
     const result = await tryRead("a checkpoint", () => deps.checkpoints.listAll());
-    if (result.outcome === "spoilt")
+    if (result.outcome === "corrupt")
       return [{ checked: "Checkpoints.", differences: [result.why] }];
     const { check, sealed } = replayCheckpoints(result.found, deps.digester);
     const seats = await tryRead("the log of roles", () => deps.seatChanges.listEvents());

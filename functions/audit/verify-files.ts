@@ -18,7 +18,7 @@ export const verifyDossierFiles =
       async (file) => {
         const what = `the file ${file.name} (${file.id})`;
         const result = await tryRead(what, () => store.computeHash(file));
-        if (result.outcome === "spoilt") return [result.why];
+        if (result.outcome === "corrupt") return [result.why];
         return listDifferences([{ what, recorded: file.sha256, found: result.found }]);
       },
       4,

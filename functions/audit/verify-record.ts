@@ -21,16 +21,16 @@ const dependencies = [
   providers.archive,
   providers.ballotBoxes,
   providers.ballotKeys,
-  providers.ballotSealer,
-  providers.castSeals,
+  providers.ballotEncryptor,
+  providers.participationLog,
   providers.checkpoints,
   providers.clock,
   providers.decisions,
   providers.digester,
   providers.files,
   providers.nominations,
-  providers.provingKeys,
-  providers.readPaper,
+  providers.auditKeyFingerprints,
+  providers.extractDecisionData,
   providers.readSignature,
   providers.registry,
   providers.sealCheck,
@@ -116,9 +116,9 @@ const findDecisionByNumber = async (
  * copy.
  */
 const reportKeyFingerprints = async ({
-  provingKeys,
-}: Pick<Deps, "provingKeys">): Promise<VerificationCheck> => {
-  const { decisions, stamps, checkpoints } = await provingKeys();
+  auditKeyFingerprints,
+}: Pick<Deps, "auditKeyFingerprints">): Promise<VerificationCheck> => {
+  const { decisions, stamps, checkpoints } = await auditKeyFingerprints();
   return {
     checked: `SHA-256 fingerprints of the public keys: decisions ${decisions}; ballot signatures ${stamps}; checkpoints ${checkpoints}.`,
     differences: [],

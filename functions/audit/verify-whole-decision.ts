@@ -29,14 +29,14 @@ export const verifyWholeDecision =
       | "archive"
       | "ballotBoxes"
       | "ballotKeys"
-      | "ballotSealer"
-      | "castSeals"
+      | "ballotEncryptor"
+      | "participationLog"
       | "checkpoints"
       | "decisions"
       | "digester"
       | "files"
       | "nominations"
-      | "readPaper"
+      | "extractDecisionData"
       | "readSignature"
       | "registry"
       | "seatChanges"
@@ -122,7 +122,7 @@ const verifyArchivedPdf =
       ];
     }
     const result = await tryRead("the archived PDF", () => deps.archive.read(file));
-    if (result.outcome === "spoilt")
+    if (result.outcome === "corrupt")
       return [{ checked: "Archived PDF.", differences: [result.why] }];
     return checkArchivedPdf(
       decision,
@@ -189,7 +189,8 @@ const verifyAmendments =
   ) =>
   async (decision: Decision): Promise<readonly VerificationCheck[]> => {
     const result = await tryRead("a related decision", () => loadRelatedDecisions(deps, decision));
-    if (result.outcome === "spoilt") return [{ checked: "Amendments.", differences: [result.why] }];
+    if (result.outcome === "corrupt")
+      return [{ checked: "Amendments.", differences: [result.why] }];
     const others = result.found;
     const referencedIds = referencedDecisionIds(decision);
     const related = others.filter(

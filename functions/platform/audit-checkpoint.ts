@@ -14,14 +14,14 @@ const reportCheckpointFailure = (error: unknown): void => {
 /**
  * Writes the next signed audit checkpoint, with the head of every chain that changed since the last
  * one. Rewriting a chain afterwards no longer matches it. `untrackedHeads` are heads whose changes
- * `movedHeads` does not record. Idempotent, and cheap when nothing changed.
+ * `pendingHeads` does not record. Idempotent, and cheap when nothing changed.
  */
 export const writeAuditCheckpoint =
-  (deps: Pick<Deps, "checkpoints" | "clock" | "digester" | "movedHeads">) =>
+  (deps: Pick<Deps, "checkpoints" | "clock" | "digester" | "pendingHeads">) =>
   async (untrackedHeads: readonly ChainHead[] = []): Promise<void> => {
-    const { checkpoints, clock, digester, movedHeads } = deps;
+    const { checkpoints, clock, digester, pendingHeads } = deps;
     const writeNext = async (): Promise<void> => {
-      const moved = await movedHeads.listAll();
+      const moved = await pendingHeads.listAll();
       if (moved.length + untrackedHeads.length === 0) return;
       const last = await checkpoints.findLatest();
       const checkpointed = new Set(last?.heads.map(canonicalJson));
@@ -38,7 +38,7 @@ export const writeAuditCheckpoint =
       };
       if (!(await checkpoints.add(next)))
         throw new StaleWrite(`Another writer took audit checkpoint ${next.number}`);
-      await movedHeads.markCheckpointed(moved);
+      await pendingHeads.markCheckpointed(moved);
     };
     // The heads stay pending if every attempt loses, so a later checkpoint includes them.
     await retryOnConflict(writeNext, { maxAttempts, onExhausted: reportCheckpointFailure });

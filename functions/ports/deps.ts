@@ -53,9 +53,9 @@ export type Deps = {
   readonly archive: DecisionArchive;
   readonly ballotBoxes: BallotBoxStore;
   readonly ballotKeys: BallotKeys;
-  readonly ballotSealer: BallotEncryptor;
+  readonly ballotEncryptor: BallotEncryptor;
   readonly callHook: WebhookSender;
-  readonly castSeals: ParticipationLog;
+  readonly participationLog: ParticipationLog;
   readonly changes: ChangeFeed;
   readonly checkpoints: CheckpointStore;
   readonly clock: Clock;
@@ -78,7 +78,7 @@ export type Deps = {
   readonly makeWorkbook: WorkbookRenderer;
   /** Whether decisions carry the organisation's real seal or a sample. */
   readonly mode: DocumentMode;
-  readonly movedHeads: PendingHeadStore;
+  readonly pendingHeads: PendingHeadStore;
   readonly nominations: NominationStore;
   readonly opinionScans: OpinionScanStore;
   readonly passkeys: PasskeyStore;
@@ -87,10 +87,10 @@ export type Deps = {
   readonly pause: (milliseconds: number) => Promise<void>;
   /** The public base URL of the site. */
   readonly publicUrl: string;
-  readonly provingKeys: AuditKeyFingerprintLoader;
+  readonly auditKeyFingerprints: AuditKeyFingerprintLoader;
   readonly random: Random;
-  readonly readPaper: DecisionDataReader;
-  readonly readingSealer: TranscriptionEncryptor;
+  readonly extractDecisionData: DecisionDataReader;
+  readonly opinionEncryptor: TranscriptionEncryptor;
   readonly readSignature: SignatureReader;
   readonly readTable: SpreadsheetReader;
   readonly registry: Registry;
@@ -102,9 +102,9 @@ export type Deps = {
   readonly seating: SeatingStore;
   readonly sessions: SessionStore;
   readonly stalls: StallStore;
-  readonly standings: WaitingCountStore;
+  readonly waitingCounts: WaitingCountStore;
   readonly sign: DecisionSigner;
   readonly signingKey: SigningKeyFingerprintLoader;
-  readonly stampBallot: BallotSigner;
+  readonly signBallot: BallotSigner;
   readonly webSessions: WebSessionStore;
 };

@@ -2,7 +2,10 @@ import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Person } from "../../schemas/registry.ts";
 import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 
-/** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
+/**
+ * The Vietnamese registry messages, used in emails because most recipients have chosen no
+ * language.
+ */
 export const messages = {
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
   role: "Vai trò",

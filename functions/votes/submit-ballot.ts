@@ -33,13 +33,13 @@ export const submitBallot =
     deps: Pick<
       Deps,
       | "ballotBoxes"
-      | "ballotSealer"
-      | "castSeals"
+      | "ballotEncryptor"
+      | "participationLog"
       | "clock"
       | "executions"
       | "mailer"
       | "sessions"
-      | "stampBallot"
+      | "signBallot"
     >,
   ) =>
   async (
@@ -48,7 +48,7 @@ export const submitBallot =
     { answers, receipt, how, mail }: SubmitBallotInput,
   ): Promise<SubmitBallotResult> => {
     const { ballotBoxes, clock, mailer } = deps;
-    const ballot = await deps.stampBallot(encryptAnswers(deps)(session, answers, receipt));
+    const ballot = await deps.signBallot(encryptAnswers(deps)(session, answers, receipt));
     const cast = await ballotBoxes.cast(ballot, personId, clock.now(), how, [mail(undefined)]);
     if (cast.outcome !== "cast") return cast;
     const [mailed] = await Promise.all([
@@ -61,12 +61,12 @@ export const submitBallot =
 
 /** Writes the write-once cast record. Never throws, because the ballot is already in the box. */
 const recordCast = async (
-  { castSeals, clock }: Pick<Deps, "castSeals" | "clock">,
+  { participationLog, clock }: Pick<Deps, "participationLog" | "clock">,
   { id, round }: Session,
   personId: string,
 ): Promise<void> => {
   try {
-    await castSeals.add(id, round, personId, clock.now());
+    await participationLog.add(id, round, personId, clock.now());
   } catch (error) {
     // The next checkpoint still records the number of ballots.
     reportFailure(error, {
@@ -79,7 +79,7 @@ const recordCast = async (
 
 /** Encrypts a voter's answers with the current round's public key. */
 export const encryptAnswers =
-  ({ ballotSealer }: Pick<Deps, "ballotSealer">) =>
+  ({ ballotEncryptor }: Pick<Deps, "ballotEncryptor">) =>
   (
     { id: sessionId, round, keys, candidates }: Session,
     answers: readonly BallotAnswer[],
@@ -87,7 +87,7 @@ export const encryptAnswers =
   ): EncryptedBallot => {
     const key = keys.find((roundKey) => roundKey.round === round);
     if (!key) throw new NotFound(`Round ${round} of session ${sessionId} has no ballot key`);
-    const envelope = ballotSealer.encrypt(
+    const envelope = ballotEncryptor.encrypt(
       { sessionId, round, receipt, answers: [...answers] },
       key.publicKey,
       candidates.length,
@@ -95,7 +95,7 @@ export const encryptAnswers =
     return {
       sessionId,
       round,
-      id: ballotSealer.deriveBallotId(sessionId, round, receipt),
+      id: ballotEncryptor.deriveBallotId(sessionId, round, receipt),
       envelope,
     };
   };

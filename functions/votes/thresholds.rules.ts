@@ -3,7 +3,7 @@ import type { BallotAnswer, Candidate, CandidateResult, Voter } from "../../sche
 import type { VoteRule } from "../../schemas/vote-rule.ts";
 import { sessionRule, type SessionRules } from "./applicable-rule.rules.ts";
 
-/** Returns `total * parts / of`, rounded up, without floating-point error. */
+/** Returns the fraction `parts / of` of `total`, rounded up, without floating-point error. */
 export const ceilShare = (total: number, { parts, of }: { parts: number; of: number }): number =>
   Math.floor((total * parts + of - 1) / of);
 

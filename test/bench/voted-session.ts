@@ -4,7 +4,7 @@ import { aCandidate, anId, aSession } from "../support/a-session.ts";
 
 type VotingDeps = Pick<
   Deps,
-  "ballotBoxes" | "ballotKeys" | "ballotSealer" | "clock" | "random" | "sessions" | "stampBallot"
+  "ballotBoxes" | "ballotKeys" | "ballotEncryptor" | "clock" | "random" | "sessions" | "signBallot"
 >;
 type Size = {
   readonly number: number;
@@ -22,7 +22,7 @@ export const createVotedSession = async (
   parts: VotingDeps,
   { number, voters, nominees, atOnce = false }: Size,
 ) => {
-  const { sessions, ballotBoxes, ballotKeys, ballotSealer, random, clock, stampBallot } = parts;
+  const { sessions, ballotBoxes, ballotKeys, ballotEncryptor, random, clock, signBallot } = parts;
   const id = anId("s", number);
   const key = await ballotKeys.generate(id, 1);
   const candidates = Array.from({ length: nominees }, (_, at) => aCandidate(at + 1, { visit: 1 }));
@@ -39,13 +39,13 @@ export const createVotedSession = async (
     }));
     const begun = performance.now();
     const ballot = { sessionId: id, round: 1, receipt: random.receipt(), answers };
-    const envelope = ballotSealer.encrypt(ballot, key.publicKey, nominees);
+    const envelope = ballotEncryptor.encrypt(ballot, key.publicKey, nominees);
     const sealed = {
       sessionId: id,
       round: 1,
-      id: ballotSealer.deriveBallotId(id, 1, ballot.receipt),
+      id: ballotEncryptor.deriveBallotId(id, 1, ballot.receipt),
     };
-    const stamped = await stampBallot({ ...sealed, envelope });
+    const stamped = await signBallot({ ...sealed, envelope });
     const { outcome } = await ballotBoxes.cast(stamped, personId, clock.now());
     casts.push(performance.now() - begun);
     if (outcome !== "cast") throw new Error(`a ballot was not taken: ${outcome}`);

@@ -13,7 +13,7 @@ import { handleBulkAction } from "../../functions/desk/several/help-several.ts";
 import { createStallRecorder } from "../../functions/desk/sweep/record-stalls.ts";
 import type { Reply } from "../../functions/platform/reply.ts";
 import { describeNomination } from "../../functions/nominations/describe/describe-nomination.ts";
-import { askHead } from "../../functions/nominations/report/ask-head.ts";
+import { manageReportConfirmation } from "../../functions/nominations/report/ask-head.ts";
 import { showNomination } from "../../functions/nominations/follow/show-nomination.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
@@ -123,7 +123,7 @@ const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<
         requestAs("hoa", "/nominations/1?part=awards", { id: anId("n", 30) }),
       ),
     "the papers of a report": () =>
-      askHead({ ...seen, inspector: inspectFile, files: filesInMemory() })(
+      manageReportConfirmation({ ...seen, inspector: inspectFile, files: filesInMemory() })(
         requestAs("hoa", "/nominations/1", { id: anId("n", 30) }),
       ),
     "a nomination": () =>

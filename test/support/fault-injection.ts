@@ -29,7 +29,7 @@ const readOnlyCalls = new Set([
 ]);
 
 /** Local dependencies that cannot fail or be interleaved. */
-const localPorts = new Set(["clock", "digester", "publicUrl", "mode", "random", "ballotSealer"]);
+const localPorts = new Set(["clock", "digester", "publicUrl", "mode", "random", "ballotEncryptor"]);
 
 /** Returns a copy of the ports that routes every call through `interceptor`. */
 export const interceptPorts = <TestDeps extends Ports>(

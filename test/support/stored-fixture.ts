@@ -81,7 +81,7 @@ export const storedFixture = async (
     ...realStores(clock),
     ...parts,
     archive,
-    castSeals: { add: () => Promise.resolve(), listVoterIds: () => Promise.resolve([]) },
+    participationLog: { add: () => Promise.resolve(), listVoterIds: () => Promise.resolve([]) },
     pause: () => Promise.resolve(),
     ...pdfAdapters,
   });
@@ -146,7 +146,7 @@ export const realStores = (clock: Clock) => {
     callHook: sendWebhook,
     changes: dynamoChangeFeed(table),
     hooks: dynamoWebhooks(table),
-    movedHeads: dynamoPendingHeads(table),
+    pendingHeads: dynamoPendingHeads(table),
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table),
     registry: dynamoRegistry(table, clock),
@@ -154,7 +154,7 @@ export const realStores = (clock: Clock) => {
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),
     stalls: dynamoStalls(table),
-    standings: dynamoWaitingCounts(table),
+    waitingCounts: dynamoWaitingCounts(table),
     passkeys: webauthnPasskeys(table, clock, "https://suyton.example", {
       ...access,
       removals: marksInMemory(),
@@ -171,15 +171,15 @@ export const realStores = (clock: Clock) => {
       localConfig.keys.ballots,
       kmsRecordVerifierLoader(localConfig.keys.stamps),
     ),
-    stampBallot: kmsBallotSigner(localConfig.keys.stamps),
-    ballotSealer: {
+    signBallot: kmsBallotSigner(localConfig.keys.stamps),
+    ballotEncryptor: {
       encrypt: encryptBallot,
       encryptPending: encryptPendingBallot,
       deriveReceipt,
       deriveBallotId,
       deriveEntryCode,
     },
-    readingSealer: transcriptionEncryptor,
+    opinionEncryptor: transcriptionEncryptor,
     mode: "mock" as const,
     publicUrl: "https://suyton.example",
   };
@@ -211,7 +211,7 @@ const pdfAdapters: Pick<
   | "drawMinutes"
   | "sign"
   | "signingKey"
-  | "readPaper"
+  | "extractDecisionData"
   | "readSignature"
 > = {
   sign: async ({ bytes, at, reason }) => {
@@ -224,7 +224,7 @@ const pdfAdapters: Pick<
     createHash("sha256")
       .update(await signer().publicKey())
       .digest("hex"),
-  readPaper: readDecisionData,
+  extractDecisionData: readDecisionData,
   readSignature: async (pdf) =>
     (await import("../../functions/adapters/signature/read-signature.ts")).createSignatureReader(
       () => Promise.resolve(undefined),

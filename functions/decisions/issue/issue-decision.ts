@@ -32,7 +32,7 @@ const dependencies = [
   providers.decisions,
   providers.digester,
   providers.mode,
-  providers.movedHeads,
+  providers.pendingHeads,
   providers.nominations,
   providers.drawSealedDecision,
   providers.publicUrl,

@@ -8,7 +8,7 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { sweepSteps, type SweepSteps } from "./sweep-steps.ts";
+import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
 /**
  * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
@@ -17,7 +17,7 @@ import { sweepSteps, type SweepSteps } from "./sweep-steps.ts";
  */
 export const reconcileSessions =
   (deps: Pick<Deps, "clock" | "executions" | "sessions">) =>
-  async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
+  async ({ attempt }: SweepSteps = createSweepSteps()): Promise<number> => {
     const unfinished = await deps.sessions.listUnfinished();
     const results = await mapInBatches(unfinished, ({ id }) =>
       attempt("Reconcile session", () => reconcileSession(deps, id), id),
@@ -69,7 +69,7 @@ const resumeIfSettled = async (
  */
 export const reconcileDecisions =
   (deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "nominations">) =>
-  async ({ attempt }: SweepSteps = sweepSteps()): Promise<number> => {
+  async ({ attempt }: SweepSteps = createSweepSteps()): Promise<number> => {
     const open = await deps.decisions.listUnfinished();
     const reconcile = async (decision: Decision) =>
       (await cancelIfNoAwardeesLeft(deps)(decision.id)) ||

@@ -17,7 +17,7 @@ import {
 
 type StallRecorderDeps = Pick<
   Deps,
-  "clock" | "mailRecords" | "nominations" | "registry" | "sessions" | "stalls" | "standings"
+  "clock" | "mailRecords" | "nominations" | "registry" | "sessions" | "stalls" | "waitingCounts"
 >;
 
 /** An open nomination, its current stage, and whether its workflow could not be recovered. */
@@ -39,7 +39,7 @@ export const createStallRecorder =
       mailRecords.listUndelivered(clock.now()),
       registry.listNonOfficerSeats(today),
       stalls.listAll(),
-      deps.standings.getLatest(),
+      deps.waitingCounts.getLatest(),
     ]);
     const holdersBySeat = Map.groupBy(offices, seatKey);
     const previousStalls = new Map(storedStalls.map((stall) => [stall.nominationId, stall]));

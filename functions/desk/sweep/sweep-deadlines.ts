@@ -26,7 +26,7 @@ import { createStallRecorder } from "./record-stalls.ts";
 import { createClusterReassigner } from "./reassign-to-cluster.ts";
 import { sendPledgeReminders, followUpJoinRequests } from "./registry-reminders.ts";
 import { refreshQueuedEmail } from "./refresh-queued-email.ts";
-import { sweepSteps } from "./sweep-steps.ts";
+import { createSweepSteps } from "./sweep-steps.ts";
 
 /** Time that one run spends scanning nominations. The next run continues from there. */
 const scanBudgetSeconds = 120;
@@ -50,7 +50,7 @@ const dependencies = [
   providers.seatChanges,
   providers.sessions,
   providers.stalls,
-  providers.standings,
+  providers.waitingCounts,
 ];
 
 /**
@@ -60,7 +60,7 @@ const dependencies = [
  */
 export const sweepDeadlines =
   (deps: DepsFrom<typeof dependencies>) => async (): Promise<SweepDeadlinesOutput> => {
-    const steps = sweepSteps();
+    const steps = createSweepSteps();
     const { attempt } = steps;
     // An accepted spreadsheet whose upload request ended before all rows were written.
     await attempt("Write registry sheets", () =>

@@ -13,8 +13,8 @@ export type SweepSteps = {
   readonly failureCount: () => number;
 };
 
-/** Starts counting failed steps from zero. The next sweep retries whatever failed. */
-export const sweepSteps = (): SweepSteps => {
+/** Creates a runner for the sweep's steps that counts failures. The next sweep retries them. */
+export const createSweepSteps = (): SweepSteps => {
   let failureCount = 0;
   return {
     attempt: async (operation, run, recordId) => {

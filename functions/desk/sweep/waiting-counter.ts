@@ -7,7 +7,10 @@ import { type WaitingCounts, restoreWaitingCounts, addToWaitingCounts } from "..
  * Creates a counter of how many nominations wait for whom, fed page by page by the sweep. A full
  * scan can span several runs, so partial counts are saved and continued.
  */
-export const createWaitingCounter = ({ clock, standings }: Pick<Deps, "clock" | "standings">) => {
+export const createWaitingCounter = ({
+  clock,
+  waitingCounts,
+}: Pick<Deps, "clock" | "waitingCounts">) => {
   let counts: WaitingCounts | undefined;
   let isComplete = false;
   return {
@@ -16,13 +19,13 @@ export const createWaitingCounter = ({ clock, standings }: Pick<Deps, "clock" | 
       { isFirst, isLast }: BatchPosition,
     ): Promise<void> => {
       if (isFirst) counts = new Map();
-      counts ??= restoreWaitingCounts(await standings.getPartial());
+      counts ??= restoreWaitingCounts(await waitingCounts.getPartial());
       addToWaitingCounts(counts, batch);
       isComplete = isLast;
     },
     save: async (): Promise<void> => {
       if (!counts) return;
-      await standings.save(isComplete ? "whole" : "begun", clock.now(), [...counts.values()]);
+      await waitingCounts.save(isComplete ? "whole" : "begun", clock.now(), [...counts.values()]);
     },
   };
 };

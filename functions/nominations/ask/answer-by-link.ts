@@ -17,7 +17,7 @@ const dependencies = [
 ];
 
 /** Lets an officer read (GET) and answer (POST) questions through an emailed link. */
-export const answerByLink =
+export const answerQuestionsByLink =
   (deps: DepsFrom<typeof dependencies>) =>
   async (
     request: Pick<PageRequest, "form" | "pageContext" | "method" | "query"> & {
@@ -41,5 +41,5 @@ export const answerByLink =
 export const handler = page({
   name: "answer-by-link",
   for: "link",
-  run: inject(dependencies, answerByLink),
+  run: inject(dependencies, answerQuestionsByLink),
 });

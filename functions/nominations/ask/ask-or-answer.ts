@@ -21,7 +21,7 @@ const dependencies = [
  * Handles a nomination's questions page for a signed-in user: its officers answer, while its
  * province and the desk ask.
  */
-export const askOrAnswer =
+export const handleQuestionsPage =
   (deps: DepsFrom<typeof dependencies>) =>
   async (request: SignedInRequest): Promise<Reply> => {
     const { viewer, params } = request;
@@ -44,5 +44,5 @@ export const handler = page({
   name: "ask-or-answer",
   for: "signed-in",
   prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
-  run: inject(dependencies, askOrAnswer),
+  run: inject(dependencies, handleQuestionsPage),
 });

@@ -56,7 +56,7 @@ type AskHeadDeps = DepsFrom<typeof dependencies>;
  * Shows the generated report and letter (GET). On POST, either the officer confirms them as head of
  * the unit, or the head is emailed a link to confirm.
  */
-export const askHead =
+export const manageReportConfirmation =
   (deps: AskHeadDeps) =>
   async (request: SignedInRequest): Promise<Reply> => {
     const { viewer, params, method, form, query } = request;
@@ -224,5 +224,5 @@ export const handler = page({
   name: "ask-head",
   for: "signed-in",
   prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
-  run: inject(dependencies, askHead),
+  run: inject(dependencies, manageReportConfirmation),
 });

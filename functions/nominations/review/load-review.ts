@@ -39,13 +39,13 @@ const accessEndedReasons: readonly DeadLinkReason[] = [
 export const loadReview =
   (deps: LinkDeps & Pick<Deps, "nominations">) =>
   async (address: ReviewAddress): Promise<LoadReviewResult> =>
-    checkReviewAccess(deps, address, await loadReviewWork(deps, address));
+    checkReviewAccess(deps, address, await loadReviewRecords(deps, address));
 
 /**
  * Loads the link, nomination and stage that a review URL names. The link is not checked yet: show
  * nothing of the result before `checkReviewAccess` allows it.
  */
-export const loadReviewWork = async (
+export const loadReviewRecords = async (
   { links, nominations }: Pick<Deps, "links" | "nominations">,
   { token, nominationId, seen }: ReviewAddress,
 ): Promise<ReviewContext> => {

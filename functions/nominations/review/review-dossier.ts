@@ -19,7 +19,7 @@ import {
   parseReviewPath,
 } from "../waiting/waiting.rules.ts";
 import { loadPendingWork } from "../pending-work.ts";
-import { checkReviewAccess, loadReviewWork, type ReviewContext } from "./load-review.ts";
+import { checkReviewAccess, loadReviewRecords, type ReviewContext } from "./load-review.ts";
 import { isRepeatedAnswer, recordReview } from "./record-review.ts";
 import { loadReviewContent } from "./load-review-content.ts";
 import { RecordedReviewPage } from "./recorded-review.page.tsx";
@@ -49,7 +49,7 @@ export const reviewDossier =
   async (request: LinkRequest): Promise<Reply> => {
     const { pageContext, method, token, params, form, query } = request;
     const address = reviewAddressFromParams(token, params);
-    const unchecked = await loadReviewWork(deps, address);
+    const unchecked = await loadReviewRecords(deps, address);
     const showsDossier = method === "GET" && !unchecked.stage.answer;
     const [access, preloadedContent] = await Promise.all([
       checkReviewAccess(deps, address, unchecked),

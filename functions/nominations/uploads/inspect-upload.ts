@@ -5,7 +5,7 @@ import type { Deps } from "../../ports/deps.ts";
 import type { UploadedFile } from "../../ports/files.ts";
 
 /** Why an upload was refused without being read. Its name and true size are then unknown. */
-export type UnreadRefusalReason = "too-large" | "malware" | "not-scanned";
+export type EarlyRefusalReason = "too-large" | "malware" | "not-scanned";
 
 type NameAndSize = { readonly name: string; readonly size: number };
 
@@ -30,7 +30,7 @@ export const inspectAndStoreUpload =
   async (
     ownerId: Id,
     fileId: Id,
-    uploaded: UploadedFile | UnreadRefusalReason,
+    uploaded: UploadedFile | EarlyRefusalReason,
   ): Promise<InspectedUpload> => {
     if (typeof uploaded !== "object") {
       const name = sanitiseFileName("");

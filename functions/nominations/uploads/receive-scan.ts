@@ -7,7 +7,7 @@ import type { DossierFileStore } from "../../ports/files.ts";
 import {
   type InspectedUpload,
   inspectAndStoreUpload,
-  type UnreadRefusalReason,
+  type EarlyRefusalReason,
 } from "./inspect-upload.ts";
 
 type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinionKey"]>>;
@@ -22,7 +22,7 @@ export const receiveOpinionScan =
     { sessionId, personId, isExtraPage }: OpinionUploadTarget,
     id: Id,
     event: { readonly key: string; readonly versionId: string },
-    scanRefusal?: UnreadRefusalReason,
+    scanRefusal?: EarlyRefusalReason,
   ): Promise<FileCheckResult> => {
     const session = await deps.sessions.find(sessionId);
     const voter =

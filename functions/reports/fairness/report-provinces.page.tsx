@@ -26,7 +26,7 @@ export const ProvincesSection = ({ language, report }: Props) => {
       <ProvinceTable
         language={language}
         caption={messages.neverChosen(neverChosen.length)}
-        standings={neverChosen}
+        provinces={neverChosen}
         maxCount={most}
         empty={messages.neverChosenNone}
       />
@@ -46,7 +46,7 @@ export const ProvincesSection = ({ language, report }: Props) => {
       <ProvinceTable
         language={language}
         caption={messages.others}
-        standings={others}
+        provinces={others}
         maxCount={most}
         empty={messages.othersNone}
       />
@@ -58,13 +58,13 @@ export const ProvincesSection = ({ language, report }: Props) => {
 type ProvinceTableProps = {
   readonly language: Language;
   readonly caption: string;
-  readonly standings: readonly ProvinceResult[];
+  readonly provinces: readonly ProvinceResult[];
   /** The count that corresponds to a full-length bar. */
   readonly maxCount: number;
   readonly empty: string;
 };
 
-const ProvinceTable = ({ language, caption, standings, maxCount, empty }: ProvinceTableProps) => {
+const ProvinceTable = ({ language, caption, provinces, maxCount, empty }: ProvinceTableProps) => {
   const { province, provinces: messages } = fairnessMessages[language];
   const bar = (count: number, title: string) => (
     <ShareBar percent={Math.round((100 * count) / maxCount)} label={`${title}: ${count}`} />
@@ -80,7 +80,7 @@ const ProvinceTable = ({ language, caption, standings, maxCount, empty }: Provin
         { key: "won", title: messages.won, numeric: true },
         { key: "chart", title: messages.chart },
       ]}
-      rows={standings.map((line) => ({
+      rows={provinces.map((line) => ({
         province: <ProvinceName language={language} line={line} />,
         nominated: line.nominated,
         ended: line.ended,

@@ -20,7 +20,7 @@ const dependencies = [
   providers.clock,
   providers.registry,
   providers.reportSums,
-  providers.standings,
+  providers.waitingCounts,
 ];
 
 /**
@@ -32,12 +32,12 @@ export const showSeason =
   async ({ pageContext, viewer, query }: SignedInRequest): Promise<Reply> => {
     if (!findReportSeat(viewer))
       throw new Forbidden("The viewer has no seat that may read reports");
-    const { registry, reportSums, standings } = deps;
+    const { registry, reportSums, waitingCounts } = deps;
     const today = toLocalDate(deps.clock.now());
     const year = Number(today.slice(0, 4));
     const [seasons, counts, holders, alliances, ...years] = await Promise.all([
       registry.listSeasons(),
-      standings.getLatest(),
+      waitingCounts.getLatest(),
       registry.listNonOfficerHolders(today),
       registry.listAlliances(),
       reportSums.listStageSums(String(year - 1)),

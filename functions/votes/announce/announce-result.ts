@@ -33,7 +33,7 @@ const dependencies = [
   providers.executions,
   providers.links,
   providers.mailer,
-  providers.movedHeads,
+  providers.pendingHeads,
   providers.nominations,
   providers.publicUrl,
   providers.registry,

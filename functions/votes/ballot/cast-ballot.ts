@@ -33,8 +33,8 @@ type VotingContext = {
 
 const dependencies = [
   providers.ballotBoxes,
-  providers.ballotSealer,
-  providers.castSeals,
+  providers.ballotEncryptor,
+  providers.participationLog,
   providers.clock,
   providers.executions,
   providers.links,
@@ -43,7 +43,7 @@ const dependencies = [
   providers.registry,
   providers.seating,
   providers.sessions,
-  providers.stampBallot,
+  providers.signBallot,
 ];
 
 /**
@@ -57,7 +57,7 @@ export const castBallot =
     if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
     const { outcome, session, voter, mandate } = resolved;
     const { id, round } = session;
-    const receipt = deps.ballotSealer.deriveReceipt(id, round, token);
+    const receipt = deps.ballotEncryptor.deriveReceipt(id, round, token);
     if (outcome === "open") {
       const context = { session, voter, pageContext, mandate, receipt };
       return method === "POST"
@@ -66,7 +66,11 @@ export const castBallot =
     }
     const [contact, wasCastByThisLink] = await Promise.all([
       loadDeskContact(deps),
-      deps.ballotBoxes.hasBallot(id, round, deps.ballotSealer.deriveBallotId(id, round, receipt)),
+      deps.ballotBoxes.hasBallot(
+        id,
+        round,
+        deps.ballotEncryptor.deriveBallotId(id, round, receipt),
+      ),
     ]);
     const to = receiptRecipient(voter, resolved.byDeputy ? mandate : undefined);
     const mailStatus =

@@ -16,7 +16,7 @@ import { extendForUnreachedVoters } from "./extend-for-unreached.ts";
 const dependencies = [
   providers.ballotBoxes,
   providers.ballotKeys,
-  providers.ballotSealer,
+  providers.ballotEncryptor,
   providers.clock,
   providers.digester,
   providers.mailRecords,

@@ -29,18 +29,18 @@ import {
 
 const dependencies = [
   providers.ballotBoxes,
-  providers.ballotSealer,
+  providers.ballotEncryptor,
   providers.clock,
   providers.files,
   providers.mailer,
   providers.opinionScans,
   providers.publicUrl,
   providers.random,
-  providers.readingSealer,
+  providers.opinionEncryptor,
   providers.registry,
   providers.seating,
   providers.sessions,
-  providers.stampBallot,
+  providers.signBallot,
 ];
 type OpinionDeps = DepsFrom<typeof dependencies>;
 

@@ -50,13 +50,13 @@ export const statusForReader = ({
 
 /** Loads the viewer's own earlier reading of the same scan. Never returns the other reader's. */
 export const loadOwnReading = async (
-  deps: Pick<Deps, "files" | "readingSealer">,
+  deps: Pick<Deps, "files" | "opinionEncryptor">,
   { request, reader, opinion, scan }: OpinionContext,
 ): Promise<BallotFormInput | undefined> => {
   const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
   if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)
     return;
-  const { answers } = deps.readingSealer.decrypt(
+  const { answers } = deps.opinionEncryptor.decrypt(
     ownReading.sealed,
     await loadScanBytes(deps)(opinion.scan),
   );

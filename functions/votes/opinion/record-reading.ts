@@ -41,7 +41,7 @@ type RecordReadingResult =
 export const recordReading =
   (
     deps: OpinionMailDeps &
-      Pick<Deps, "ballotSealer" | "files" | "random" | "readingSealer" | "stampBallot">,
+      Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">,
   ) =>
   async (
     session: Session,
@@ -138,21 +138,21 @@ const withReading = (
 };
 
 const decryptReadings = (
-  { readingSealer }: Pick<Deps, "readingSealer">,
+  { opinionEncryptor }: Pick<Deps, "opinionEncryptor">,
   { entered, compared }: WrittenOpinion,
   scanBytes: Uint8Array,
 ): Readings => {
   const decrypt = ({ by, at, sealed: ciphertext }: WrittenOpinion["entered"]): Reading => ({
     by,
     at,
-    answers: readingSealer.decrypt(ciphertext, scanBytes).answers,
+    answers: opinionEncryptor.decrypt(ciphertext, scanBytes).answers,
   });
   return { entered: decrypt(entered), ...(compared && { compared: decrypt(compared) }) };
 };
 
 /** Encrypts the readings for storage. If they match, also builds the encrypted ballot. */
 const encryptReadings = async (
-  deps: Pick<Deps, "ballotSealer" | "random" | "readingSealer" | "stampBallot">,
+  deps: Pick<Deps, "ballotEncryptor" | "random" | "opinionEncryptor" | "signBallot">,
   session: Session,
   { personId }: Voter,
   { readings, paper: scanBytes }: { readonly readings: Readings; readonly paper: Uint8Array },
@@ -161,19 +161,19 @@ const encryptReadings = async (
   const encrypt = ({ by, at, answers }: Reading, receipt?: string) => {
     const reading = { answers: [...answers], ...(receipt !== undefined && { receipt }) };
     const { length } = session.candidates;
-    return { by, at, sealed: deps.readingSealer.encrypt(reading, scanBytes, length) };
+    return { by, at, sealed: deps.opinionEncryptor.encrypt(reading, scanBytes, length) };
   };
   if (!compared) return { entered: encrypt(entered) };
   if (compareReadings(entered.answers, compared.answers).length > 0)
     return { entered: encrypt(entered), compared: encrypt(compared) };
   const receipt = deps.random.receipt();
-  const ballot = await deps.stampBallot(encryptAnswers(deps)(session, entered.answers, receipt));
+  const ballot = await deps.signBallot(encryptAnswers(deps)(session, entered.answers, receipt));
   const agreed = { personId, enteredBy: entered.by, comparedBy: compared.by, ballot };
   const publicKey = session.keys.find(({ round }) => round === session.round)?.publicKey ?? "";
   return {
     entered: encrypt(entered, receipt),
     compared: { by: compared.by, at: compared.at, sealed: "" },
-    ready: deps.ballotSealer.encryptPending(agreed, publicKey),
+    ready: deps.ballotEncryptor.encryptPending(agreed, publicKey),
   };
 };
 

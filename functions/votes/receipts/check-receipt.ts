@@ -17,7 +17,7 @@ import { receiptMessages } from "./receipts.messages.ts";
 
 type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "form">;
 
-const dependencies = [providers.ballotBoxes, providers.ballotSealer, providers.sessions];
+const dependencies = [providers.ballotBoxes, providers.ballotEncryptor, providers.sessions];
 
 /**
  * Handles the public page on which a voter enters a receipt to see what happened to the ballot.
@@ -54,21 +54,21 @@ export const checkReceipt =
  * Queries the box of every possible round, so that a wrong receipt takes as long as a right one.
  */
 const lookUpReceipt = async (
-  { ballotBoxes, ballotSealer }: Pick<Deps, "ballotBoxes" | "ballotSealer">,
+  { ballotBoxes, ballotEncryptor }: Pick<Deps, "ballotBoxes" | "ballotEncryptor">,
   id: Id,
   session: Session | undefined,
   receipt: string,
 ): Promise<ReceiptStatus> => {
   const isInRound = await Promise.all(
     receiptRounds.map((round) =>
-      ballotBoxes.hasBallot(id, round, ballotSealer.deriveBallotId(id, round, receipt)),
+      ballotBoxes.hasBallot(id, round, ballotEncryptor.deriveBallotId(id, round, receipt)),
     ),
   );
   if (!session) return { status: "unknown" };
   return getReceiptStatus(
     session,
     receiptRounds.filter((_, index) => isInRound[index]),
-    (nominationId) => ballotSealer.deriveEntryCode(receipt, nominationId),
+    (nominationId) => ballotEncryptor.deriveEntryCode(receipt, nominationId),
   );
 };
 

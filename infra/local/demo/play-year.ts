@@ -3,7 +3,7 @@ import { readDemoNominees } from "./nominees.ts";
 import { playTayNguyen, type TayNguyenResult } from "./play-tay-nguyen.ts";
 import type { ScenarioContext } from "./scenario.ts";
 import { uploadScoringScale } from "./score.ts";
-import { openRegistration, pledgeByMail, pledgeSignedIn } from "./register.ts";
+import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./register.ts";
 
 /** When the demo year starts, in epoch milliseconds: Monday 10 January 2022, 08:30 in Vietnam. */
 export const demoYearStartMs = Date.parse("2022-01-10T01:30:00Z");
@@ -27,7 +27,8 @@ export const playDemoYear = async (scenario: ScenarioContext): Promise<TayNguyen
     for (const voter of Object.values(demoUsers.voters))
       await pledgeByMail(baseUrl, voter, 2022, targets);
     const cooperatives = readDemoNominees().filter(({ kind }) => kind === "cooperative");
-    for (const cooperative of cooperatives) await pledgeSignedIn(baseUrl, cooperative, targets);
+    for (const cooperative of cooperatives)
+      await signPledgeAsOfficer(baseUrl, cooperative, targets);
   });
   return playTayNguyen(scenario);
 };

@@ -23,7 +23,7 @@ export const pledgeByMail = async (
 };
 
 /** Signs a cooperative's pledge through the invitation on its officer's nominations page. */
-export const pledgeSignedIn = async (
+export const signPledgeAsOfficer = async (
   baseUrl: string,
   { id, contact }: DemoNominee,
   figures: readonly string[],

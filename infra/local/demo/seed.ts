@@ -13,7 +13,7 @@ import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nomi
 import { fileObjection } from "./objections.ts";
 import { readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
-import { openRegistration, pledgeByMail, pledgeSignedIn } from "./register.ts";
+import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./register.ts";
 import { crossCheckByMail, uploadScoringScale } from "./score.ts";
 import { reviewByMail } from "./reviews.ts";
 import { draftDecision, signByMail } from "./sign.ts";
@@ -166,6 +166,6 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
   await scene("2022-10-10T09:30", "the next year is opened, and the first pledge", async () => {
     await openRegistration(baseUrl);
     await pledgeByMail(baseUrl, demoUsers.voters["Gia Lai"], 2023, ["12"]);
-    await pledgeSignedIn(baseUrl, findNominee("htx-nam-yang"), ["2500"]);
+    await signPledgeAsOfficer(baseUrl, findNominee("htx-nam-yang"), ["2500"]);
   });
 };

@@ -105,7 +105,7 @@ const verifyDecision = async (baseUrl: string, decisionNumber: string): Promise<
 };
 
 /** Counts the awardees that match a planned nomination, per award, and lists those that do not. */
-export const countGranted = (
+export const compareAwardeesWithPlan = (
   decisions: readonly Pick<FoundDecision, "award" | "names">[],
   nominations: readonly PlannedNomination[],
 ): { readonly figures: AwardFigure[]; readonly unexpected: string[] } => {

@@ -9,7 +9,7 @@ import {
   matchesSource,
 } from "./award-table.ts";
 import { loadGroupsOf2021, nationalUsers } from "./clusters.ts";
-import { countGranted, gatherDecisions } from "./gather-decisions.ts";
+import { compareAwardeesWithPlan, gatherDecisions } from "./gather-decisions.ts";
 import { planSeason } from "./plan-season.ts";
 import { playHalfYear } from "./play-half-year.ts";
 import { loadSeasonRegistry } from "./season-registry.ts";
@@ -98,7 +98,7 @@ export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> =>
   for (const { number, pdf } of decisions)
     writeFileSync(join(run.out, decisionFileName(number)), pdf);
   writeFileSync(join(run.out, "bao-cao-6-thang.docx"), report);
-  const { figures: granted, unexpected } = countGranted(decisions, plan.nominations);
+  const { figures: granted, unexpected } = compareAwardeesWithPlan(decisions, plan.nominations);
   const awards = compareAwards(run.figures, granted);
   const faults = [
     ...unexpected.map((name) => `${name}: granted and not nominated`),

@@ -186,7 +186,7 @@ describe("checkpoints", () => {
       events: [{ kind: "reminded", at, actor: { kind: "system" }, facts: {} }],
     });
     await Promise.all([1, 2, 3].map(() => writeAuditCheckpoint(season.deps)()));
-    expect(await season.deps.movedHeads.listAll()).toEqual([]);
+    expect(await season.deps.pendingHeads.listAll()).toEqual([]);
     expect(await season.findDifferences(id)).toEqual([]);
     await writeAuditCheckpoint(season.deps)();
     const all = await season.deps.checkpoints.listAll();
@@ -234,15 +234,16 @@ describe("a checkpointed open ballot box", () => {
   });
 
   it("reveals the removal through the signed cast records, even before any checkpoint", async () => {
-    const { castSeals, ballotBoxes } = season.deps;
+    const { participationLog, ballotBoxes } = season.deps;
     // Every cast ballot writes a signed record for its voter.
-    expect((await castSeals.listVoterIds(anId("s", 1), 1)).toSorted()).toEqual(
+    expect((await participationLog.listVoterIds(anId("s", 1), 1)).toSorted()).toEqual(
       [1, 2, 3, 4, 5].map((number) => `voter-${number}`),
     );
     const at = "2022-10-12T03:00:00.000Z";
     const deps = { ...season.deps, clock: { now: () => at } };
     const { id: sessionId } = await createVotedSession(deps, { number: 7, voters: 4, nominees: 2 });
-    for (const number of [1, 2, 3, 4]) await castSeals.add(sessionId, 1, `voter-${number}`, at);
+    for (const number of [1, 2, 3, 4])
+      await participationLog.add(sessionId, 1, `voter-${number}`, at);
     const box = boxKeys(sessionId, 1);
     const [first] = await ballotBoxes.listBallots(sessionId, 1);
     await season.tamper("ballots", box.ballot(first!.id), () => undefined);

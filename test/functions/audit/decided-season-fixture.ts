@@ -130,7 +130,7 @@ export const startDecidedSeason = async () => {
     ...fakeOutbox(clock).parts,
     drawDecision,
     sign: kmsDecisionSigner(localConfig.keys.decisions),
-    castSeals: s3ParticipationLog(localConfig.buckets.decisions, {
+    participationLog: s3ParticipationLog(localConfig.buckets.decisions, {
       stamp: kmsRecordSigner(localConfig.keys.stamps),
       check: kmsRecordVerifierLoader(localConfig.keys.stamps),
     }),
@@ -140,7 +140,7 @@ export const startDecidedSeason = async () => {
       sign: kmsRecordSigner(localConfig.keys.checkpoints),
       check: kmsRecordVerifierLoader(localConfig.keys.checkpoints),
     }),
-    readPaper: readDecisionData,
+    extractDecisionData: readDecisionData,
     readSignature: createSignatureReader(() => Promise.resolve(undefined)),
     signingKey: kmsKeyFingerprintLoader(localConfig.keys.decisions),
   });

@@ -76,7 +76,7 @@ const differences = async (): Promise<string[]> => {
   ];
   return [
     ...checks.flatMap((check) => check.differences),
-    ...[session, decision].flatMap((entry) => (entry.outcome === "spoilt" ? [entry.why] : [])),
+    ...[session, decision].flatMap((entry) => (entry.outcome === "corrupt" ? [entry.why] : [])),
   ];
 };
 

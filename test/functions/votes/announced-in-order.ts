@@ -57,7 +57,7 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
             stamped: true,
           }),
       },
-      ballotSealer: { deriveEntryCode },
+      ballotEncryptor: { deriveEntryCode },
       // Replaces the shuffle with a sort, so that results can be compared.
       random: {
         shuffle: (items) => {

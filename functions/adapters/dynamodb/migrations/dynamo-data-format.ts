@@ -14,14 +14,14 @@ import {
   indexSessions,
   markIssuedAwards,
   type MigrationContext,
-  signLinks,
+  signLegacyLinks,
   sumStages,
 } from "./to-format-2.ts";
 
 const implementations: Readonly<
   Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
 > = {
-  "sign-links": signLinks,
+  "sign-links": signLegacyLinks,
   "index-registry": indexRegistry,
   "begin-seat-log": beginSeatLog,
   "index-nominations": indexNominations,

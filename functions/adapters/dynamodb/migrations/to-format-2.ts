@@ -40,8 +40,8 @@ export type MigrationContext = {
   readonly firstUpgrade: boolean;
 };
 
-/** Format 1 stored emailed links unsigned, and an unsigned link no longer grants access. */
-export const signLinks = async (context: MigrationContext): Promise<void> => {
+/** Signs the emailed links of format 1, because an unsigned link no longer grants access. */
+export const signLegacyLinks = async (context: MigrationContext): Promise<void> => {
   const { table, scanner, signAccess, firstUpgrade } = context;
   if (!firstUpgrade) return;
   for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {

@@ -114,7 +114,7 @@ export type ListingPage = {
   readonly next?: { readonly key: string; readonly version?: string };
 };
 
-/** Lists current objects, or all versions and delete markers. */
+/** The listing mode: current objects only, or all versions and delete markers. */
 export type Listing = {
   readonly objects: (query: ListingQuery) => ListingPage;
   readonly versions: (query: ListingQuery) => ListingPage;

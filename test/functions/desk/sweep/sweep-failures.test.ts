@@ -36,7 +36,7 @@ describe("a failed step of the sweep", () => {
     ["mailRecords", "makeGood", "Reconcile undelivered emails"],
     ["stalls", "all", "Load stalls"],
     ["stalls", "note", "Record stalls"],
-    ["standings", "keep", "Store waiting counts"],
+    ["waitingCounts", "keep", "Store waiting counts"],
   ] as const)("is logged and counted, and the rest runs: %s.%s", async (port, method, step) => {
     const result = await sweepWithFailing(port, method, new Unavailable("table"));
     expect(result).toMatchObject({ looked: 1, failed: 1 });

@@ -5,7 +5,7 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
 import { answerForOffice } from "../../../../functions/nominations/ask/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
-import { askOrAnswer } from "../../../../functions/nominations/ask/ask-or-answer.ts";
+import { handleQuestionsPage } from "../../../../functions/nominations/ask/ask-or-answer.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { localConfig } from "../../../../infra/local/local-config.ts";
@@ -128,7 +128,7 @@ describe("a question to another office", () => {
 
   it("can be asked only by reviewers and the desk, and cannot be answered by the unit", async () => {
     const postAs = (who: string, form: Readonly<Record<string, string>>) =>
-      askOrAnswer(deps)(
+      handleQuestionsPage(deps)(
         aSignedInRequest(signedInAs(who), {
           method: "POST",
           params: { id: anId("n", 1) },

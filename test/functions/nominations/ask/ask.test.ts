@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders as remindAll } from "../../../../functions/desk/remind.ts";
-import { answerByLink } from "../../../../functions/nominations/ask/answer-by-link.ts";
+import { answerQuestionsByLink } from "../../../../functions/nominations/ask/answer-by-link.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
-import { askOrAnswer } from "../../../../functions/nominations/ask/ask-or-answer.ts";
+import { handleQuestionsPage } from "../../../../functions/nominations/ask/ask-or-answer.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import {
@@ -28,7 +28,7 @@ const ask = async (fields?: Readonly<Record<string, string>>) =>
   parsePage(await askByReview(deps)(aReviewRequest(deps.tokens("lan")[0] ?? "", fields)));
 const answer = async (fields?: Readonly<Record<string, string>>) =>
   parsePage(
-    await answerByLink(deps)(
+    await answerQuestionsByLink(deps)(
       linkRequestBuilder("question")(deps.mailedTokens("question", "hoa").at(-1) ?? "", fields),
     ),
   );
@@ -80,7 +80,7 @@ describe("a question to the unit", () => {
   it("must not be empty, and can be asked only by reviewers and the desk", async () => {
     expect((await ask({ question: " " })).alerts.join()).toContain("Ghi câu hỏi");
     const askAs = (who: string) =>
-      askOrAnswer(deps)(
+      handleQuestionsPage(deps)(
         aSignedInRequest(signedInAs(who), {
           method: "POST",
           params: { id: anId("n", 1) },

@@ -4,7 +4,7 @@ import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts"
 import { describeNomination } from "../../../../functions/nominations/describe/describe-nomination.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { collectFiles } from "../../../../functions/nominations/papers/collect-files.ts";
-import { askHead } from "../../../../functions/nominations/report/ask-head.ts";
+import { manageReportConfirmation } from "../../../../functions/nominations/report/ask-head.ts";
 import { confirmReport } from "../../../../functions/nominations/report/confirm-report.ts";
 import { validateUnitHead } from "../../../../functions/nominations/report/unit-head.rules.ts";
 import type { Organisation } from "../../../../schemas/registry.ts";
@@ -34,7 +34,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 type Page =
-  | typeof askHead
+  | typeof manageReportConfirmation
   | typeof collectFiles
   | typeof describeNomination
   | typeof scoreSelf
@@ -90,46 +90,52 @@ it("refuses to email another head for a unit that is not admitted yet", () => {
 describe("the report and the letter of a unit", () => {
   it("list what is missing until all questions are answered", async () => {
     await callPage(describeNomination, { achievements: "Xuất 18 tấn." });
-    const page = await callPage(askHead);
+    const page = await callPage(manageReportConfirmation);
     expect(page.links.map(({ href }) => href)).toContain(
       `${nominationPath}/details?part=figures#revenue`,
     );
     const continueLink = page.links.find(({ text }) => text === "Trả lời tiếp");
     expect(continueLink?.href).toContain(`${nominationPath}/details?part=`);
     expect(page.html).not.toContain('name="seen"');
-    expect((await callPage(askHead, { who: "me", seen: "x" })).status).toBe(200);
+    expect((await callPage(manageReportConfirmation, { who: "me", seen: "x" })).status).toBe(200);
     expect(await generatedDocuments()).toEqual([]);
   });
 
   it("are added to the dossier once when an officer who is the head confirms them", async () => {
     await callPage(describeNomination, answers);
-    const fields = { who: "me", seen: readSeenField(await callPage(askHead)) };
-    expect((await callPage(askHead, fields)).location).toBe(`${nominationPath}?said=confirmed`);
+    const fields = { who: "me", seen: readSeenField(await callPage(manageReportConfirmation)) };
+    expect((await callPage(manageReportConfirmation, fields)).location).toBe(
+      `${nominationPath}?said=confirmed`,
+    );
     const generated = await generatedDocuments();
     expect(generated.map(({ slot }) => slot).toSorted()).toEqual([
       "achievement-report",
       "submission-letter",
     ]);
-    await callPage(askHead, fields);
+    await callPage(manageReportConfirmation, fields);
     expect(await generatedDocuments()).toEqual(generated);
     expect(deps.files.kept).toHaveLength(2);
   });
 
   it("send one confirmation request per form, and show the officer a bounce", async () => {
     await callPage(describeNomination, answers);
-    const shown = readShownField(await callPage(askHead));
-    await callPage(askHead, { ...director, shown });
-    await callPage(askHead, { ...director, shown });
+    const shown = readShownField(await callPage(manageReportConfirmation));
+    await callPage(manageReportConfirmation, { ...director, shown });
+    await callPage(manageReportConfirmation, { ...director, shown });
     expect(tokens()).toHaveLength(1);
     await recordBounce(deps)({
       mailId: deps.mails.at(-1)?.id ?? "",
     });
-    expect((await callPage(askHead)).statuses.join()).toContain("khai@htx.example không tới nơi");
+    expect((await callPage(manageReportConfirmation)).statuses.join()).toContain(
+      "khai@htx.example không tới nơi",
+    );
   });
 
   it("are confirmed by the head through an emailed link, and the officer is notified", async () => {
     await callPage(describeNomination, answers);
-    expect((await callPage(askHead, director)).location).toBe(`${nominationPath}?said=headAsked`);
+    expect((await callPage(manageReportConfirmation, director)).location).toBe(
+      `${nominationPath}?said=headAsked`,
+    );
     expect((await callPage(showNomination)).text).toContain("Đang chờ A Khai xác nhận");
     const [token = ""] = tokens();
     const before = await deps.nomination(1);
@@ -162,14 +168,14 @@ describe("the report and the letter of a unit", () => {
   it("wait for the cluster's self-assessment, and are removed from the dossier when the points change", async () => {
     await seedScale(deps);
     await callPage(describeNomination, answers);
-    const early = await callPage(askHead);
+    const early = await callPage(manageReportConfirmation);
     expect(early.statuses.join()).toContain("Còn phải tự chấm điểm");
     expect(early.text).not.toContain("Ai đứng đầu");
-    await callPage(askHead, director);
+    await callPage(manageReportConfirmation, director);
     expect(tokens(), "no confirmation is requested without the points").toEqual([]);
     const points = { "points-thanh-lap-moi": "55", "points-cung-co": "35" };
     await callPage(scoreSelf, points);
-    await callPage(askHead, director);
+    await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
     const page = await openLink(token);
     expect(page.text).toContain("Tổng số điểm: 90 trên 100.");
@@ -183,13 +189,15 @@ describe("the report and the letter of a unit", () => {
 
   it("are removed from the dossier when the text changes, and a confirmation of the old text is rejected", async () => {
     await callPage(describeNomination, answers);
-    await callPage(askHead, director);
+    await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
     const seen = readSeenField(await openLink(token));
     await openLink(token, { seen });
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
     expect(await generatedDocuments()).toEqual([]);
-    expect((await callPage(askHead)).statuses.join()).toContain("Cần xác nhận lại");
+    expect((await callPage(manageReportConfirmation)).statuses.join()).toContain(
+      "Cần xác nhận lại",
+    );
     expect((await openLink(token, { seen })).status).toBe(409);
     expect(await generatedDocuments()).toEqual([]);
     const again = await openLink(token);
@@ -199,7 +207,7 @@ describe("the report and the letter of a unit", () => {
 
   it("need a new confirmation request after a change", async () => {
     await callPage(describeNomination, answers);
-    await callPage(askHead, director);
+    await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
     expect((await callPage(collectFiles)).text).toContain("Đang chờ A Khai xác nhận");
     await openLink(token, { seen: readSeenField(await openLink(token)) });
@@ -209,15 +217,23 @@ describe("the report and the letter of a unit", () => {
       expect(text).toContain("Cần xác nhận lại");
       expect(text).not.toContain("Đang chờ");
     }
-    await callPage(askHead, { ...director, shown: readShownField(await callPage(askHead)) });
+    await callPage(manageReportConfirmation, {
+      ...director,
+      shown: readShownField(await callPage(manageReportConfirmation)),
+    });
     expect(tokens()).toHaveLength(2);
     expect((await callPage(showNomination)).text).toContain("Đang chờ A Khai xác nhận");
-    expect((await callPage(askHead)).statuses.join()).toMatch(/^Đang chờ A Khai xác nhận/u);
+    expect((await callPage(manageReportConfirmation)).statuses.join()).toMatch(
+      /^Đang chờ A Khai xác nhận/u,
+    );
   });
 
   it("are corrected in the text after a return, and confirmed again", async () => {
     await callPage(describeNomination, answers);
-    await callPage(askHead, { who: "me", seen: readSeenField(await callPage(askHead)) });
+    await callPage(manageReportConfirmation, {
+      who: "me",
+      seen: readSeenField(await callPage(manageReportConfirmation)),
+    });
     const before = await deps.nomination(1);
     const returned = {
       ...before,
@@ -234,7 +250,10 @@ describe("the report and the letter of a unit", () => {
     deps.setNow("2022-10-11T03:00:00.000Z");
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt cho 12 ha." });
     expect((await next())?.href).toBe(`${nominationPath}/report`);
-    await callPage(askHead, { who: "me", seen: readSeenField(await callPage(askHead)) });
+    await callPage(manageReportConfirmation, {
+      who: "me",
+      seen: readSeenField(await callPage(manageReportConfirmation)),
+    });
     expect((await next())?.href).toBe(`${nominationPath}/files#minutes`);
   });
 
@@ -242,11 +261,15 @@ describe("the report and the letter of a unit", () => {
     await callPage(describeNomination, answers);
     const { name, email } = signedInAs("hoa").person;
     for (const own of [{ headName: name }, { headEmail: email }]) {
-      expect((await callPage(askHead, { ...director, ...own })).status).toBe(422);
+      expect((await callPage(manageReportConfirmation, { ...director, ...own })).status).toBe(422);
     }
-    await callPage(askHead, director);
+    await callPage(manageReportConfirmation, director);
     const [old = ""] = tokens();
-    await callPage(askHead, { who: "other", headName: "Y Blan", headEmail: "blan@htx.example" });
+    await callPage(manageReportConfirmation, {
+      who: "other",
+      headName: "Y Blan",
+      headEmail: "blan@htx.example",
+    });
     expect((await openLink(old)).status).toBe(410);
     expect((await openLink(tokens().at(-1) ?? "")).status).toBe(200);
   });
@@ -254,7 +277,7 @@ describe("the report and the letter of a unit", () => {
   it("can be printed for signing by hand, by the unit's officers only", async () => {
     await callPage(describeNomination, answers);
     const print = (who: string) =>
-      askHead(deps)(
+      manageReportConfirmation(deps)(
         aSignedInRequest(signedInAs(who), {
           params: { id },
           query: new URLSearchParams("print=achievement-report"),
@@ -263,7 +286,9 @@ describe("the report and the letter of a unit", () => {
     const pdf = await print("hoa");
     expect(Buffer.from(pdf.body).subarray(0, 5).toString()).toBe("%PDF-");
     await expect(print("khac")).rejects.toMatchObject({ name: "NotFound" });
-    await expect(callPage(askHead, undefined, { who: "lan" })).rejects.toMatchObject({
+    await expect(
+      callPage(manageReportConfirmation, undefined, { who: "lan" }),
+    ).rejects.toMatchObject({
       name: "NotFound",
     });
   });

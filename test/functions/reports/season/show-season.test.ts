@@ -53,7 +53,7 @@ it("continues counting when a sweep takes several runs", async () => {
   let seconds = 0;
   const clock = { now: () => addSeconds("2022-10-10T04:00:00.000Z", (seconds += 1)) };
   const total = async () =>
-    (await deps.standings.getLatest()).waiting.reduce((sum, { count }) => sum + count, 0);
+    (await deps.waitingCounts.getLatest()).waiting.reduce((sum, { count }) => sum + count, 0);
   await sweepDeadlines({ ...deps, clock })();
   expect(await total()).toBe(0);
   for (let run = 0; run < 2; run += 1) await sweepDeadlines({ ...deps, clock })();

@@ -123,7 +123,7 @@ describe("posting a ballot", () => {
       status: 303,
       headers: { location: `${ballotPath}?receipt=failed` },
     });
-    const receipt = deps.ballotSealer.deriveReceipt(sessionId, 1, token);
+    const receipt = deps.ballotEncryptor.deriveReceipt(sessionId, 1, token);
     const answers = [
       await deps.ballotRoute(aBallotRequest(token)),
       await deps.ballotRoute(aBallotRequest(token, fields())),

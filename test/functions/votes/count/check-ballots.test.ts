@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
-  findBoxProblem,
-  type OpenedBox,
+  findBallotBoxProblem,
+  type OpenedBallotBox,
 } from "../../../../functions/votes/count/check-ballots.rules.ts";
 import type { Ballot } from "../../../../schemas/session.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
@@ -19,7 +19,7 @@ const ballot = (receipt: string, ...agreed: number[]): Ballot => ({
     choice: agreed.includes(number) ? "agree" : "abstain",
   })),
 });
-const box = (overrides: Partial<OpenedBox> = {}, cast = 2): OpenedBox => ({
+const box = (overrides: Partial<OpenedBallotBox> = {}, cast = 2): OpenedBallotBox => ({
   box: {
     sessionId: session.id,
     round: 1,
@@ -35,10 +35,10 @@ const box = (overrides: Partial<OpenedBox> = {}, cast = 2): OpenedBox => ({
 
 describe("ballot box validation before a count", () => {
   it("accepts a consistent box", () => {
-    expect(findBoxProblem(session, 1, box())).toBeUndefined();
+    expect(findBallotBoxProblem(session, 1, box())).toBeUndefined();
   });
 
-  it.each<[string, OpenedBox]>([
+  it.each<[string, OpenedBallotBox]>([
     ["a ballot was added", box({ ballots: [...box().ballots, ballot("C")] })],
     ["a ballot was removed", box({ ballots: [ballot("A", 1)] })],
     ["a ballot was copied over another", box({ ballots: [ballot("A", 1), ballot("A", 1)] })],
@@ -86,6 +86,6 @@ describe("ballot box validation before a count", () => {
       ),
     ],
   ])("reports a problem when %s", (_what, opened) => {
-    expect(findBoxProblem(session, 1, opened)).toBeDefined();
+    expect(findBallotBoxProblem(session, 1, opened)).toBeDefined();
   });
 });

@@ -126,7 +126,9 @@ describe("a cluster's vote on flags, end to end", () => {
     );
     const receipt = /[0-9A-Z]{16}/.exec(mail!.text)![0];
     const ownEntries = results[0]!.candidates.map(({ nominationId, entries }) =>
-      entries.find(({ code }) => code === deps.ballotSealer.deriveEntryCode(receipt, nominationId)),
+      entries.find(
+        ({ code }) => code === deps.ballotEncryptor.deriveEntryCode(receipt, nominationId),
+      ),
     );
     expect(ownEntries.map((entry) => entry?.choice)).toEqual([undefined, "agree", "agree"]);
     expect(mail!.text).not.toMatch(/đồng ý/i);

@@ -48,11 +48,11 @@ const forgeBallot = ({ id, keys }: Session, index: number): EncryptedBallot => {
     choice: "disagree" as const,
   }));
   const ballot = { sessionId: id, round: 1, receipt, answers };
-  const envelope = deps.ballotSealer.encrypt(ballot, keys[0]!.publicKey, 2);
+  const envelope = deps.ballotEncryptor.encrypt(ballot, keys[0]!.publicKey, 2);
   return {
     sessionId: id,
     round: 1,
-    id: deps.ballotSealer.deriveBallotId(id, 1, receipt),
+    id: deps.ballotEncryptor.deriveBallotId(id, 1, receipt),
     envelope,
   };
 };

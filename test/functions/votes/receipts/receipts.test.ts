@@ -163,7 +163,7 @@ describe("after the announcement, a receipt", () => {
     expect(status).toBe(200);
     expect(page).toContain("Lá phiếu của ông/bà đã được đếm");
     const code = (number: number) =>
-      deps.ballotSealer.deriveEntryCode(receiptFields("an-kon-tum").receipt, id(number));
+      deps.ballotEncryptor.deriveEntryCode(receiptFields("an-kon-tum").receipt, id(number));
     expect(rowsOf(page)).toEqual([
       "|HTX kon-tum|Không bỏ phiếu (cùng đơn vị hoặc cùng tỉnh)|–|",
       `|HTX gia-lai|Đồng ý|${code(2)}|`,
@@ -182,7 +182,7 @@ describe("after the announcement, a receipt", () => {
   it("shows a warning when its ballot is missing from the result", async () => {
     const ownCodes = new Set(
       [1, 2, 3].map((number) =>
-        deps.ballotSealer.deriveEntryCode(receiptFields("an-dak-nong").receipt, id(number)),
+        deps.ballotEncryptor.deriveEntryCode(receiptFields("an-dak-nong").receipt, id(number)),
       ),
     );
     const { page } = await check(receiptFields("an-dak-nong"), "", (session) => ({
