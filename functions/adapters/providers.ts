@@ -49,7 +49,7 @@ import { kmsDecisionSigner } from "./signature/kms-decision-signer.ts";
 import { kmsKeyFingerprintLoader } from "./signature/kms-signer.ts";
 import { readDecisionData } from "./signature/read-decision-data.ts";
 import { s3SealFilesLoader } from "./signature/s3-seal.ts";
-import { kmsSealCheck } from "./signature/seal-faults.ts";
+import { kmsSealCheck } from "./signature/validate-seal.ts";
 import { kmsBallotSigner } from "./kms/sign-ballots.ts";
 import { sendWebhook } from "./send-webhook.ts";
 import { systemClock, systemRandom } from "./system.ts";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Id, Instant, Language } from "../../schemas/primitives.ts";
-import { SessionCancellation } from "../../schemas/session-acts.ts";
+import { SessionCancellation } from "../../schemas/session-actions.ts";
 import {
   Candidate,
   CandidateResult,

@@ -6,7 +6,7 @@ import { findUnreachedRecipients } from "../platform/mails/unreached.rules.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
-import { canReassignStage } from "../nominations/follow/desk-acts.rules.ts";
+import { canReassignStage } from "../nominations/follow/desk-actions.rules.ts";
 import { needsDecisionDraft } from "../nominations/waiting/waiting.rules.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { UndeliveredMails } from "../ports/mail.ts";

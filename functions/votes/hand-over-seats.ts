@@ -1,6 +1,6 @@
 import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import type { Person, Seat } from "../../schemas/registry.ts";
-import type { SeatHandover } from "../../schemas/session-acts.ts";
+import type { SeatHandover } from "../../schemas/session-actions.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";

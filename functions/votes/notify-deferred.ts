@@ -3,7 +3,7 @@ import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { buildMailsForOfficers } from "../nominations/recipients.ts";
 import type { Deps } from "../ports/deps.ts";
 import { voteStageForBody } from "./session-body.rules.ts";
-import { buildDeferredMail } from "./kept-back.mails.ts";
+import { buildDeferredMail } from "./deferred.mails.ts";
 
 /**
  * Emails the owners of the nominations that a session deferred, with the reason. Skips nominations

@@ -2,7 +2,7 @@ import type { Mandate, Succession } from "../../schemas/ballots/ballot-box.ts";
 import { absenceRules, type AbsenceRule } from "../../schemas/catalogue/absence-rules.ts";
 import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { SeatHandover } from "../../schemas/session-acts.ts";
+import type { SeatHandover } from "../../schemas/session-actions.ts";
 import type {
   Candidate,
   Session,

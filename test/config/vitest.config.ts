@@ -11,7 +11,7 @@ const embeddedDatabasePlugin: Plugin = {
   enforce: "pre",
   resolveId: (id, importer = "") =>
     /^@aws-sdk\/(client|lib)-dynamodb$/u.test(id) && importer.includes("/functions/adapters/")
-      ? `${root}infra/local/emulators/dynamodb/near-client.ts`
+      ? `${root}infra/local/emulators/dynamodb/in-process-client.ts`
       : undefined,
 };
 

@@ -6,7 +6,7 @@ import { DatabaseSync } from "node:sqlite";
 import { json } from "node:stream/consumers";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import type { SendDynamodbRequest } from "../../infra/local/emulators/dynamodb/authorizer.ts";
-import { databaseGlobalKey } from "../../infra/local/emulators/dynamodb/near-client.ts";
+import { databaseGlobalKey } from "../../infra/local/emulators/dynamodb/in-process-client.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
 import { startLoopbackServer } from "../../infra/local/emulators/emulator.ts";
 import { startKms } from "../../infra/local/emulators/kms/start-kms.ts";

@@ -7,7 +7,7 @@ import { createDetachedCmsBuilder, type TimeStamper } from "./detached-cms.ts";
 import { kmsSigner, type DigestSigner } from "./kms-signer.ts";
 import { getSampleCertificate } from "./mock-certificate.ts";
 import type { SealFiles } from "./s3-seal.ts";
-import { validateSealFiles } from "./seal-faults.ts";
+import { validateSealFiles } from "./validate-seal.ts";
 import type { SignatureMetadata } from "./signature-facts.ts";
 import { addSignaturePlaceholder } from "./signature-placeholder.ts";
 import { type TimeAuthority, createTimeAuthorityClient } from "./time-authority.ts";

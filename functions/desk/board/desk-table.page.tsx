@@ -9,7 +9,7 @@ import { StateTag } from "../../platform/components/state-tag.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-actions.rules.ts";
 import { activeFreeze, isFrozen } from "../../nominations/freeze.rules.ts";
 import { freezeMessages } from "../../nominations/freeze.messages.ts";
 import { needsDecisionDraft } from "../../nominations/waiting/waiting.rules.ts";

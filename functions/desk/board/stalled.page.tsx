@@ -5,7 +5,7 @@ import { CsrfField } from "../../platform/components/field.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../nominations/follow/desk-actions.rules.ts";
 import { formatStallReason, formatStallSince } from "./desk-row.rules.ts";
 import { RowActions, NomineeCell } from "./desk-table.page.tsx";
 import { deskMessages } from "./desk.messages.ts";

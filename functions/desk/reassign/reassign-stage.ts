@@ -4,7 +4,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-actions.rules.ts";
 import { deskReturnUrl } from "../desk.rules.ts";
 import { reassignReview, loadReassignmentChoices } from "../reassign-review.ts";
 import { ReassignPage } from "./reassign.page.tsx";

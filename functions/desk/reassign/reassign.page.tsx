@@ -3,7 +3,7 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../nominations/follow/desk-actions.rules.ts";
 import { ReassignFields } from "../reassign-fields.page.tsx";
 import { reassignFieldMessages } from "../reassign-fields.messages.ts";
 import type { SeatChoice } from "./reassign.rules.ts";

@@ -4,7 +4,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { nominationFormId } from "../../nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../nominations/follow/desk-actions.rules.ts";
 import { deskReturnUrl } from "../desk.rules.ts";
 import { sendReminders } from "../remind.ts";
 

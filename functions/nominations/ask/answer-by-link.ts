@@ -5,7 +5,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { handleUnitAnswer } from "./answer-asked.ts";
+import { handleUnitAnswer } from "./handle-unit-answer.ts";
 
 const dependencies = [
   providers.clock,

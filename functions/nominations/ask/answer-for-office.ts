@@ -6,7 +6,7 @@ import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import { buildAnswerMails } from "./answer-asked.ts";
+import { buildAnswerMails } from "./handle-unit-answer.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
 import {
   validateOfficeAnswer,

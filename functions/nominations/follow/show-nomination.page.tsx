@@ -19,7 +19,7 @@ import { AlreadyRemindedNotice } from "../reminded.page.tsx";
 import { UnlistedNotice } from "../unlisted.page.tsx";
 import { filesOfVersion } from "../file-order.rules.ts";
 import { QuestionsSection, OpenQuestionNotice } from "./questions-section.page.tsx";
-import { nominationFormId, canReassignStage } from "./desk-acts.rules.ts";
+import { nominationFormId, canReassignStage } from "./desk-actions.rules.ts";
 import { DossierTasks } from "./dossier-tasks.page.tsx";
 import { NominationFacts } from "./nomination-facts.page.tsx";
 import { nominationMessages } from "./nomination.messages.ts";

@@ -1,7 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Mail } from "../../../schemas/mail.ts";
 import type { Person } from "../../../schemas/registry.ts";
-import type { RoundExtension } from "../../../schemas/session-acts.ts";
+import type { RoundExtension } from "../../../schemas/session-actions.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {

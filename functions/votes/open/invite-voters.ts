@@ -1,6 +1,6 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { RoundExtension } from "../../../schemas/session-acts.ts";
+import type { RoundExtension } from "../../../schemas/session-actions.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import { InviteVotersInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
 import * as providers from "../../adapters/providers.ts";

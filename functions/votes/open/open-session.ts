@@ -16,7 +16,7 @@ import {
 } from "../session-nominations.ts";
 import { quorumForList } from "../thresholds.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
-import { checkSessionEligibility } from "./check-list.ts";
+import { checkSessionEligibility } from "./check-session-eligibility.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import {

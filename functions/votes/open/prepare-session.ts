@@ -8,7 +8,7 @@ import { hasLimitedPlaces, withPlaceKinds } from "../../../schemas/rules/rounds.
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
-import { type SessionEligibility, checkSessionEligibility } from "./check-list.ts";
+import { type SessionEligibility, checkSessionEligibility } from "./check-session-eligibility.ts";
 import { remainingFlagPlaces } from "./places.rules.ts";
 import { parseSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
 

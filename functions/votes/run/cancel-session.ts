@@ -1,7 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Prose } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import type { SessionCancellation } from "../../../schemas/session-acts.ts";
+import type { SessionCancellation } from "../../../schemas/session-actions.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";

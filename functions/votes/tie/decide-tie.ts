@@ -1,5 +1,5 @@
 import type { Id } from "../../../schemas/primitives.ts";
-import type { ChairDecision } from "../../../schemas/session-acts.ts";
+import type { ChairDecision } from "../../../schemas/session-actions.ts";
 import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -6,7 +6,7 @@ import { bundlingOptions } from "../../../schemas/bundling.ts";
 
 const sourceFolders = ["functions", "schemas", "workflows"];
 const extraInputFiles = [
-  "infra/local/emulators/dynamodb/near-client.ts",
+  "infra/local/emulators/dynamodb/in-process-client.ts",
   "infra/routes.ts",
   "package-lock.json",
   "tsconfig.json",

@@ -27,7 +27,7 @@ export type Bundle = {
   readonly close: () => Promise<void>;
 };
 
-const inProcessClientPath = "infra/local/emulators/dynamodb/near-client.ts";
+const inProcessClientPath = "infra/local/emulators/dynamodb/in-process-client.ts";
 
 /**
  * Returns the bundle for these sources, starting a build if none is cached. On AWS each function

@@ -2,7 +2,7 @@ import type { Agent } from "node:http";
 import type { VirtualClock } from "../clock.ts";
 import { isRecord } from "../is-record.ts";
 import type { SendDynamodbRequest } from "../emulators/dynamodb/authorizer.ts";
-import { databaseGlobalKey } from "../emulators/dynamodb/near-client.ts";
+import { databaseGlobalKey } from "../emulators/dynamodb/in-process-client.ts";
 import type { CompiledBundle } from "./compile-bundle.ts";
 import { createSandboxConsole } from "./sandbox-console.ts";
 import { createSandboxProcess } from "./sandbox-process.ts";

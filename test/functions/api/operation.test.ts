@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import * as z from "zod";
-import { handleApiRequest } from "../../../functions/api/answer-api.ts";
+import { handleApiRequest } from "../../../functions/api/handle-api-request.ts";
 import { defineOperation } from "../../../functions/api/operation.ts";
 import { aViewer } from "../../support/a-request.ts";
 

@@ -42,7 +42,7 @@ import { submitBallot } from "../../../functions/votes/submit-ballot.ts";
 import { inviteVoters } from "../../../functions/votes/open/invite-voters.ts";
 import { operator } from "../../../infra/local/access.ts";
 import { createAwsRequester } from "../../../infra/local/aws-call.ts";
-import { databaseGlobalKey } from "../../../infra/local/emulators/dynamodb/near-client.ts";
+import { databaseGlobalKey } from "../../../infra/local/emulators/dynamodb/in-process-client.ts";
 import { startHost } from "../../../infra/local/host.ts";
 import { localConfig } from "../../../infra/local/local-config.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../functions/desk/reassign/reassign-stage.ts";
 import { remindHolder } from "../../../functions/desk/remind/remind-holder.ts";
-import { nominationFormId } from "../../../functions/nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../../functions/nominations/follow/desk-actions.rules.ts";
 import { reviewDossier } from "../../../functions/nominations/review/review-dossier.ts";
 import { openStage } from "../../../functions/nominations/stages/open-stage.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { SealFiles } from "../../../../functions/adapters/signature/s3-seal.ts";
-import { validateSealFiles } from "../../../../functions/adapters/signature/seal-faults.ts";
+import { validateSealFiles } from "../../../../functions/adapters/signature/validate-seal.ts";
 import {
   aCertificate,
   anRsaKey,

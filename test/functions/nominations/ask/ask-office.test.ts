@@ -5,7 +5,7 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { refreshQueuedEmail } from "../../../../functions/desk/sweep/refresh-queued-email.ts";
 import { answerForOffice } from "../../../../functions/nominations/ask/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
-import { handleQuestionsPage } from "../../../../functions/nominations/ask/ask-or-answer.ts";
+import { handleQuestionsPage } from "../../../../functions/nominations/ask/handle-questions-page.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { localConfig } from "../../../../infra/local/local-config.ts";

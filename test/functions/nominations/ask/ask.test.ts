@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders as remindAll } from "../../../../functions/desk/remind.ts";
 import { answerQuestionsByLink } from "../../../../functions/nominations/ask/answer-by-link.ts";
 import { askByReview } from "../../../../functions/nominations/ask/ask-by-review.ts";
-import { handleQuestionsPage } from "../../../../functions/nominations/ask/ask-or-answer.ts";
+import { handleQuestionsPage } from "../../../../functions/nominations/ask/handle-questions-page.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import {

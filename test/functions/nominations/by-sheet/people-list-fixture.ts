@@ -4,7 +4,7 @@ import { peopleSheetText } from "../../../../functions/nominations/by-sheet/by-s
 import { nominatePeople } from "../../../../functions/nominations/by-sheet/nominate-people.ts";
 import { peopleColumns } from "../../../../functions/nominations/by-sheet/people-sheet.rules.ts";
 import { nominationIdForRow } from "../../../../functions/nominations/by-sheet/people-list.rules.ts";
-import { uploadPeopleList } from "../../../../functions/nominations/by-sheet/take-people.ts";
+import { uploadPeopleList } from "../../../../functions/nominations/by-sheet/upload-people-list.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
 import type { NominationDetails } from "../../../../schemas/nomination.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";

@@ -4,7 +4,7 @@ import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../../functions/desk/reassign/reassign-stage.ts";
 import { remindHolder } from "../../../../functions/desk/remind/remind-holder.ts";
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
-import { nominationFormId } from "../../../../functions/nominations/follow/desk-acts.rules.ts";
+import { nominationFormId } from "../../../../functions/nominations/follow/desk-actions.rules.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/review-dossier.ts";
 import { aViewer, aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";

@@ -4,7 +4,7 @@ import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts"
 import { describeNomination } from "../../../../functions/nominations/describe/describe-nomination.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
 import { collectFiles } from "../../../../functions/nominations/papers/collect-files.ts";
-import { manageReportConfirmation } from "../../../../functions/nominations/report/ask-head.ts";
+import { manageReportConfirmation } from "../../../../functions/nominations/report/manage-report-confirmation.ts";
 import { confirmReport } from "../../../../functions/nominations/report/confirm-report.ts";
 import { validateUnitHead } from "../../../../functions/nominations/report/unit-head.rules.ts";
 import type { Organisation } from "../../../../schemas/registry.ts";

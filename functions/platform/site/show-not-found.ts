@@ -5,4 +5,4 @@ import { NotFound } from "../pure/errors.ts";
 const showNotFound = (): Promise<never> =>
   Promise.reject(new NotFound("No route matches the path"));
 
-export const handler = page({ name: "show-nowhere", for: "everyone", run: showNotFound });
+export const handler = page({ name: "show-not-found", for: "everyone", run: showNotFound });

@@ -12,7 +12,7 @@ import { reassignReview, loadReassignmentChoices } from "../reassign-review.ts";
 import { reconcileNomination } from "../reconcile-nomination.ts";
 import { parseReassignForm, type SeatChoice } from "../reassign/reassign.rules.ts";
 import { sendReminders, loadRelatedSessions } from "../remind.ts";
-import { BulkActionPage } from "./several.page.tsx";
+import { BulkActionPage } from "./bulk-action.page.tsx";
 import {
   type SelectedNomination,
   selectionValue,
@@ -21,7 +21,7 @@ import {
   commonSeatChoices,
   type BulkAction,
   parseBulkAction,
-} from "./several.rules.ts";
+} from "./bulk-action.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -159,7 +159,7 @@ const applyBulkAction = async (
 };
 
 export const handler = page({
-  name: "help-several",
+  name: "handle-bulk-action",
   for: "signed-in",
   run: inject(dependencies, handleBulkAction),
 });

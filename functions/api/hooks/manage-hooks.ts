@@ -111,7 +111,7 @@ const parseNotice = (value: string | null): HookNotice | undefined =>
   (["added", "changed", "ended", "not-taken", "taken"] as const).find((notice) => notice === value);
 
 export const handler = page({
-  name: "keep-hooks",
+  name: "manage-hooks",
   for: "signed-in",
   run: inject(dependencies, manageHooks),
 });

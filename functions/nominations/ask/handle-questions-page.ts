@@ -5,7 +5,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { findAllianceManagerSeat, findOwnerSeat } from "../../platform/pure/permissions.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../find-nomination.ts";
-import { handleUnitAnswer } from "./answer-asked.ts";
+import { handleUnitAnswer } from "./handle-unit-answer.ts";
 import { askUnitOrOffice } from "./ask-office.ts";
 
 const dependencies = [
@@ -41,7 +41,7 @@ export const handleQuestionsPage =
   };
 
 export const handler = page({
-  name: "ask-or-answer",
+  name: "handle-questions-page",
   for: "signed-in",
   prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, handleQuestionsPage),

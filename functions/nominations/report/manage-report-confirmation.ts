@@ -221,7 +221,7 @@ const showDocuments = async (
 };
 
 export const handler = page({
-  name: "ask-head",
+  name: "manage-report-confirmation",
   for: "signed-in",
   prefetch: ({ params: { id = "" } }) => providers.nominations.get().find(id),
   run: inject(dependencies, manageReportConfirmation),

@@ -11,7 +11,7 @@ import type { PeopleListTarget } from "./check-people.rules.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
 import { parsePeopleSheet } from "./people-sheet.rules.ts";
 import { buildPeopleTemplate } from "./people-workbook.rules.ts";
-import { UploadPeopleListPage } from "./take-people.page.tsx";
+import { UploadPeopleListPage } from "./upload-people-list.page.tsx";
 
 const dependencies = [
   providers.clock,
@@ -97,7 +97,7 @@ const loadSeasonAndAward = async (
 };
 
 export const handler = page({
-  name: "take-people",
+  name: "upload-people-list",
   for: "signed-in",
   files: true,
   run: inject(dependencies, uploadPeopleList),

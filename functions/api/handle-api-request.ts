@@ -129,7 +129,7 @@ const parsePathSegments = (path: string): string[] => {
 };
 
 export const handler = httpHandler({
-  name: "answer-api",
+  name: "handle-api-request",
   errors: "json",
   run: (event) => handleApiRequest(operations())(parseApiRequest(event)),
 });

@@ -1,6 +1,6 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
-import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-acts.rules.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-actions.rules.ts";
 import type { SessionScope } from "../../nominations/waiting/waiting.rules.ts";
 import { canRemindHolder } from "../desk.rules.ts";
 import type { SeatChoice } from "../reassign/reassign.rules.ts";

@@ -16,8 +16,8 @@ import {
   canApplyBulkAction,
   type BulkAction,
   bulkActions,
-} from "./several.rules.ts";
-import { bulkActionMessages } from "./several.messages.ts";
+} from "./bulk-action.rules.ts";
+import { bulkActionMessages } from "./bulk-action.messages.ts";
 
 type InvalidField = "act" | "reason" | "to";
 

@@ -94,7 +94,7 @@ const loadListedDossier = async (
 };
 
 export const handler = page({
-  name: "read-candidate",
+  name: "show-candidate-dossier",
   for: "link",
   run: inject(dependencies, showCandidateDossier),
 });
