@@ -5,7 +5,6 @@ import { Refusal, assertNoHiddenPdf, assertNoHiddenZip } from "./refusal.ts";
  * Validates the top-level boxes of an HEIC photo (ISO/IEC 23008-12) and rejects a truncated file.
  */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
-/** Validates the box structure of a HEIC image. Throws `Refusal` if it is damaged or a polyglot. */
 export const inspectHeic = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
   assertNoHiddenPdf(bytes);
   assertNoHiddenZip(bytes);

@@ -14,7 +14,6 @@ const maxScans = 200;
  * pixels.
  */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
-/** Validates the segments and size of a JPEG. Throws `Refusal` if it is damaged or a polyglot. */
 export const inspectJpeg = async (bytes: Buffer, budget: InspectionBudget): Promise<null> => {
   assertNoHiddenPdf(bytes);
   assertNoHiddenZip(bytes);
