@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
-import { checkBallotBox, type BoxContents } from "../../../functions/audit/check-ballot-box.rules.ts";
+import {
+  checkBallotBox,
+  type BoxContents,
+} from "../../../functions/audit/check-ballot-box.rules.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
 import { anId } from "../../support/a-session.ts";
 

@@ -28,15 +28,15 @@ const sweepWithFailing = (port: keyof typeof deps, method: string, error: Error)
 
 describe("a failed step of the sweep", () => {
   it.each([
-    ["registrySheets", "writeOn", "Write registry sheets"],
-    ["mailer", "sendWaiting", "Send waiting emails"],
-    ["registry", "joining", "Remind of join requests"],
-    ["registry", "campaignYears", "Remind of pledges"],
-    ["executions", "gaveUp", "List failed workflows"],
-    ["mailRecords", "makeGood", "Reconcile undelivered emails"],
-    ["stalls", "all", "Load stalls"],
-    ["stalls", "note", "Record stalls"],
-    ["waitingCounts", "keep", "Store waiting counts"],
+    ["registrySheets", "resumeImport", "Write registry sheets"],
+    ["mailer", "retryPending", "Send waiting emails"],
+    ["registry", "listOpenJoinRequests", "Remind of join requests"],
+    ["registry", "listCampaignYears", "Remind of pledges"],
+    ["executions", "loadFailureCheck", "List failed workflows"],
+    ["mailRecords", "resolveBounces", "Reconcile undelivered emails"],
+    ["stalls", "listAll", "Load stalls"],
+    ["stalls", "saveMany", "Record stalls"],
+    ["waitingCounts", "save", "Store waiting counts"],
   ] as const)("is logged and counted, and the rest runs: %s.%s", async (port, method, step) => {
     const result = await sweepWithFailing(port, method, new Unavailable("table"));
     expect(result).toMatchObject({ looked: 1, failed: 1 });
@@ -56,7 +56,7 @@ describe("a failed step of the sweep", () => {
   });
 
   it("raises no alarm for a write conflict", async () => {
-    await sweepWithFailing("stalls", "note", new StaleWrite("condition"));
+    await sweepWithFailing("stalls", "saveMany", new StaleWrite("condition"));
     expect(lines[0]).toMatchObject({ level: "INFO", error: { name: "StaleWrite" } });
     expect(lines.at(-1)).toMatchObject({ failures: 0 });
     expect(countMetric("SweepFailures")).toBe(0);
