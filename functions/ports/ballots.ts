@@ -114,7 +114,7 @@ export type ParticipationLog = {
 export type SeatingOutcome =
   | "done"
   /** The member already has a deputy, or has no mandate to revoke. */
-  | "stands"
+  | "unchanged"
   /** The deputy already votes for another member. */
   | "taken"
   /** The box no longer accepts ballots, or the seating changed since it was read. */

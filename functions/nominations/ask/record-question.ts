@@ -33,10 +33,10 @@ export type QuestionMailBuilder = (
 
 type RecordResult = {
   /**
-   * `stands`: the same question is still open, or the question already has an answer. `over`: the
+   * `duplicate`: the same question is still open, or the question already has an answer. `over`: the
    * nomination's state no longer allows it.
    */
-  readonly outcome: "said" | "stands" | "over";
+  readonly outcome: "said" | "duplicate" | "over";
   readonly mailCount: number;
 };
 
@@ -73,7 +73,7 @@ export const recordQuestionOrAnswer =
               !question.answer,
           )
         : answeredQuestion?.answer !== undefined;
-      if (isDuplicate) return { outcome: "stands", mailCount: 0 };
+      if (isDuplicate) return { outcome: "duplicate", mailCount: 0 };
       if (isQuestion ? nomination.state !== "in-stage" : nomination.state === "closed")
         return { outcome: "over", mailCount: 0 };
       const at = clock.now();

@@ -88,7 +88,7 @@ export const nameDeputy =
         return { mandate };
       }
       if (outcome === "taken") return { error: { field: "email", problem: "is-deputy" } as const };
-      if (outcome !== "stands") return outcome;
+      if (outcome !== "unchanged") return outcome;
       const existing = await deps.seating.findMandate(session.id, session.round, member.personId);
       return existing ? { mandate: existing } : "closed";
     });

@@ -129,10 +129,10 @@ describe("a member and a deputy", () => {
     expect(await name("lan", "minh")).toBe("done");
     const storedMandate = (await seating.findMandate(sessionId, 1, "lan"))!;
     expect(await seating.revokeMandate(storedMandate, now)).toBe("done");
-    expect(await seating.revokeMandate(storedMandate, now)).toBe("stands");
+    expect(await seating.revokeMandate(storedMandate, now)).toBe("unchanged");
     expect(await cast("lan", deputy("minh"))).toEqual({ outcome: "mandate-ended" });
     expect(await name("lan", "minh")).toBe("done");
-    expect(await seating.revokeMandate(storedMandate, now)).toBe("stands");
+    expect(await seating.revokeMandate(storedMandate, now)).toBe("unchanged");
   });
 });
 
@@ -141,7 +141,7 @@ describe("a deputy", () => {
     const { name } = await openBox();
     expect(await name("lan", "minh")).toBe("done");
     expect(await name("hoa", "minh")).toBe("taken");
-    expect(await name("lan", "an")).toBe("stands");
+    expect(await name("lan", "an")).toBe("unchanged");
   });
 
   it("cannot be named after the member has voted or the box has closed", async () => {

@@ -128,7 +128,7 @@ export const dynamoSeating = (TableName: string, workTable: string): SeatingStor
         requireNotVoted(mandate, memberId),
         {
           write: { Put: { ...ifAbsent, Item: { ...keys.mandate(memberId), ...mandate } } },
-          failureOutcome: "stands",
+          failureOutcome: "unchanged",
         },
         {
           write: { Put: { ...ifAbsent, Item: { ...keys.deputy(deputyId), memberId } } },
@@ -165,7 +165,7 @@ export const dynamoSeating = (TableName: string, workTable: string): SeatingStor
               ExpressionAttributeValues: { ":id": id },
             },
           },
-          failureOutcome: "stands",
+          failureOutcome: "unchanged",
         },
         { write: { Delete: { TableName, Key: keys.deputy(deputyId) } } },
         ...queueMails(mails, now),

@@ -2,7 +2,10 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { renderPageBitmaps } from "./page-images.ts";
 import { templates } from "./templates.ts";
 
-/** Run as a program, `node test/functions/adapters/pdf/take-pictures.ts`: takes the kept pictures anew, to be looked at before they are committed. */
+/**
+ * Regenerates the reference pictures: `node test/functions/adapters/pdf/take-pictures.ts`. Look at
+ * them before committing.
+ */
 const folder = new URL("pictures/", import.meta.url);
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder);
