@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { awardCodes } from "./catalogue/awards.ts";
 import { signingCapacities, type SigningCapacity } from "./catalogue/signing-capacities.ts";
 import { JoinRecord } from "./joining.ts";
 import { LocalDate, Slug } from "./primitives.ts";
@@ -121,6 +122,11 @@ export const Season = z.object({
   opens: LocalDate,
   closes: LocalDate,
   awards: z.array(z.string()).min(1),
+  /**
+   * Titles that a cooperative's own director grants, but for which this season also accepts its
+   * nominations. If absent, there are none.
+   */
+  openToCooperatives: z.array(z.enum(awardCodes)).optional(),
   /** The quota of emulation flags per cluster. */
   flagsPerCluster: z.int().positive().default(3),
   /**

@@ -1,4 +1,6 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
+import type { Organisation } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -12,6 +14,7 @@ import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-l
 import { parsePeopleSheet } from "./people-sheet.rules.ts";
 import { buildPeopleTemplate } from "./people-workbook.rules.ts";
 import { UploadPeopleListPage } from "./upload-people-list.page.tsx";
+import { competenceObstacles } from "../start/competence.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -47,9 +50,8 @@ export const uploadPeopleList =
     const owners = await deps.registry.findOrganisations(
       seats.map(({ organisationId }) => organisationId),
     );
-    const owner = owners.find(({ id }) => id === fields.get("organisation")) ?? owners[0];
-    if (!owner) throw new Forbidden("Uploading a people list requires an officer seat");
-    const target = { ...(await loadSeasonAndAward(deps, fields)), owner };
+    const target = await loadTarget(deps, fields, owners);
+    const { owner } = target;
     const obstacles = await loadPeopleListObstacles(deps)(target);
     const pageProps = { pageContext, owners, obstacles, ...target };
     if (method === "GET" || obstacles.length > 0)
@@ -83,6 +85,22 @@ export const uploadPeopleList =
   };
 
 /** Loads the season and award named in the request. The award must be open to individuals. */
+/** Unless the form names an organisation, one that may nominate for the award is preferred. */
+const loadTarget = async (
+  deps: UploadDeps,
+  fields: URLSearchParams,
+  owners: readonly Organisation[],
+): Promise<PeopleListTarget> => {
+  const [first] = owners;
+  if (!first) throw new Forbidden("Uploading a people list requires an officer seat");
+  const selection = await loadSeasonAndAward(deps, fields);
+  const day = toLocalDate(deps.clock.now());
+  const chosen =
+    owners.find(({ id }) => id === fields.get("organisation")) ??
+    owners.find((owner) => competenceObstacles({ ...selection, owner }, day).length === 0);
+  return { ...selection, owner: chosen ?? first };
+};
+
 const loadSeasonAndAward = async (
   { registry }: Pick<Deps, "registry">,
   fields: URLSearchParams,

@@ -3,6 +3,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { loadSeasonNominations } from "../season-nominations.ts";
 import { loadAwardHistories } from "../past-awards.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import { competenceObstacles } from "../start/competence.rules.ts";
 import {
   checkEligibility,
   type NominationObstacle,
@@ -25,6 +26,7 @@ export const loadPeopleListObstacles =
     const anyIndividual = { nominee: { kind: "individual" }, pastAwards: undefined } as const;
     return [
       ...unitObstacles(owner, day),
+      ...competenceObstacles({ season, award, owner }, day),
       ...checkEligibility({ season, campaign, award, ...anyIndividual }, day),
       ...(await findPledgeObstacles({ registry, clock })({ season, award, owner })),
     ];

@@ -5,6 +5,7 @@ import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { CompetenceObstacle } from "./competence.rules.ts";
 import type { NominationObstacle } from "./eligibility.rules.ts";
 import { formatObstacle, startMessages } from "./start.messages.ts";
 import { UnpledgedNotice } from "../unpledged.page.tsx";
@@ -12,6 +13,8 @@ import { UnpledgedNotice } from "../unpledged.page.tsx";
 type OfferedSeason = {
   readonly season: Season;
   readonly obstacles: readonly NominationObstacle[];
+  /** The season's awards that the user's organisations grant themselves. */
+  readonly grantedByOthers: readonly CompetenceObstacle[];
   /** Why the user cannot nominate for the titles of the season's year, which need a pledge. */
   readonly unpledged: readonly NominationObstacle[];
 };
@@ -48,7 +51,7 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
           <p>{messages.noneNext}</p>
         </Notice>
       )}
-      {open.map(({ season, unpledged }) => (
+      {open.map(({ season, unpledged, grantedByOthers }) => (
         <section aria-labelledby={`season-${season.id}`}>
           <h2 id={`season-${season.id}`}>{season.name}</h2>
           <p class="hint">{messages.openUntil(formatLongDate(season.closes, language))}</p>
@@ -58,12 +61,16 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
             canRegister={unit === undefined}
           />
           <LinkList
-            items={availableAwards(season, unpledged).map((code) => ({
+            items={availableAwards({ season, unpledged, grantedByOthers }).map((code) => ({
               href: `/nominations/new?season=${season.id}&award=${code}${unit === undefined ? "" : `&unit=${unit}`}`,
               title: getAward(code).name[language],
               hint: messages.forKinds[nomineeKindKey(getAward(code))],
             }))}
           />
+          {grantedByOthers.length > 0 && <h3>{messages.grantedByOthers}</h3>}
+          {grantedByOthers.map((obstacle) => (
+            <p>{formatObstacle(obstacle, language)}</p>
+          ))}
         </section>
       ))}
       {unavailable.length > 0 && (
@@ -81,8 +88,15 @@ export const ChooseAwardPage = ({ pageContext, seasons, blockedBy, unit }: Props
   );
 };
 
-const availableAwards = ({ awards }: Season, unpledged: readonly NominationObstacle[]) =>
-  awards.filter(isAwardCode).filter((code) => unpledged.length === 0 || !getAward(code).pledged);
+const availableAwards = ({
+  season,
+  unpledged,
+  grantedByOthers,
+}: Omit<OfferedSeason, "obstacles">) =>
+  season.awards
+    .filter(isAwardCode)
+    .filter((code) => unpledged.length === 0 || !getAward(code).pledged)
+    .filter((code) => !grantedByOthers.some(({ award }) => award === code));
 
 const nomineeKindKey = ({ for: kinds }: Award) =>
   kinds.length > 1 ? "both" : kinds.includes("collective") ? "collective" : "individual";

@@ -10,6 +10,7 @@ import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { loadSubmittedAwards } from "../season-nominations.ts";
 import { loadPastAwards } from "../past-awards.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import { competenceObstacles } from "./competence.rules.ts";
 import { checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
 import { buildDraftNomination, formatPastAwards } from "./new-nomination.rules.ts";
 
@@ -52,6 +53,7 @@ export const createDraftNomination =
     ]);
     const obstacles = [
       ...unitObstacles(owner, day),
+      ...competenceObstacles(input, day),
       ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
       ...pledgeProblems,
     ];

@@ -8,6 +8,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { FactName } from "../../../schemas/assisted-writing.ts";
 import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry.ts";
 import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
+import type { CompetenceObstacle } from "./competence.rules.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 
 /** A reason why a nomination cannot be started or submitted. */
@@ -26,6 +27,7 @@ export type NominationObstacle =
   | { readonly kind: "award-revoked"; readonly line: string; readonly decision: string }
   | { readonly kind: "unit-ended"; readonly until: LocalDate }
   | MissingPledgeObstacle
+  | CompetenceObstacle
   /** The cooperative's request to be listed is unconfirmed or was refused. */
   | { readonly kind: "unit-unconfirmed"; readonly province: string; readonly refused: boolean }
   /**

@@ -11,9 +11,11 @@ import {
   TextField,
 } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { CompetenceObstacle } from "./competence.rules.ts";
 import type { StartFormInput } from "./start-form.rules.ts";
-import { startMessages } from "./start.messages.ts";
+import { formatObstacle, startMessages } from "./start.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -23,6 +25,8 @@ type Props = {
    * Organisations for which the user may nominate. A selector is shown only when there are several.
    */
   readonly organisations: readonly Organisation[];
+  /** Set if none of the organisations may nominate for the award. */
+  readonly grantedByOthers: CompetenceObstacle | undefined;
   /** Points on the cluster's scale replace an uploaded score sheet. */
   readonly isScored: boolean;
   /** Id of the cooperative on whose behalf the user writes. */
@@ -39,6 +43,20 @@ export const StartNominationPage = (props: Props) => {
   const { language } = pageContext;
   const messages = startMessages[language];
   const rule = getAward(award);
+  const chooserUrl = `/nominations/new${unit === undefined ? "" : `?unit=${unit}`}`;
+  if (props.grantedByOthers) {
+    return (
+      <Layout pageContext={pageContext} title={messages.title}>
+        <PageHead title={messages.title} caption={season.name} />
+        <Notice kind="info" title={messages.grantedByOthers}>
+          <p>{formatObstacle(props.grantedByOthers, language)}</p>
+        </Notice>
+        <p>
+          <a href={chooserUrl}>{messages.otherAward}</a>
+        </p>
+      </Layout>
+    );
+  }
   const slotsToUpload = rule.required.filter(
     (slot) => !isGeneratedSlot(slot) && !(isScored && slot === "score-sheet"),
   );
@@ -78,9 +96,7 @@ export const StartNominationPage = (props: Props) => {
         )}
         <div class="acts">
           <Button>{messages.act}</Button>
-          <a href={`/nominations/new${unit === undefined ? "" : `?unit=${unit}`}`}>
-            {messages.otherAward}
-          </a>
+          <a href={chooserUrl}>{messages.otherAward}</a>
         </div>
       </form>
       {unit === undefined && rule.for.includes("individual") && (

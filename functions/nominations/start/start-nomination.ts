@@ -1,25 +1,22 @@
 import { getAward, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import type { Campaign, Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
+import type { Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import type { FieldError } from "../../platform/components/field.tsx";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { findAllianceManagerSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { Registry } from "../../ports/registry.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import { loadScoringScale } from "../scoring-scale.ts";
 import { createDraftNomination } from "./create-draft.ts";
-import { ChooseAwardPage } from "./choose-award.page.tsx";
-import { type NominationObstacle, seasonObstacles, unitObstacles } from "./eligibility.rules.ts";
+import { chooseAward, loadOwners } from "./choose-award.ts";
+import { findSharedCompetenceObstacle } from "./competence.rules.ts";
 import { validateNominee, parseStartForm, type StartFormInput } from "./start-form.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
 import { formatObstacle, startMessages } from "./start.messages.ts";
@@ -57,61 +54,6 @@ export const startNomination =
         });
   };
 
-const chooseAward = async (
-  deps: Pick<Deps, "clock" | "registry">,
-  { pageContext }: SignedInRequest,
-  seats: readonly PersonRole[],
-  unit: string | undefined,
-) => {
-  const { registry, clock } = deps;
-  const day = toLocalDate(clock.now());
-  const [owners, seasons] = await Promise.all([
-    loadOwners(registry, seats, unit),
-    registry.listSeasons(),
-    // Prefetched for the pledge lookup.
-    registry.listCampaignYears(),
-  ]);
-  const ended = owners.map((owner) => unitObstacles(owner, day));
-  // Block the user only if all their organisations have ended.
-  const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
-  const campaigns = await registry.findCampaignsForSeasons(seasons);
-  const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
-    campaigns.find(({ id }) => id === campaignId);
-  return htmlReply(
-    ChooseAwardPage({
-      pageContext,
-      blockedBy,
-      unit,
-      seasons: await mapInBatches(seasons, async (season) => {
-        const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
-        const isOpen = obstacles.length === 0;
-        return {
-          season,
-          obstacles,
-          unpledged: isOpen ? await unpledged(deps, season, owners) : [],
-        };
-      }),
-    }),
-  );
-};
-
-/**
- * Returns the pledge obstacles if none of the organisations can nominate for the titles of the
- * season's year.
- */
-const unpledged = async (
-  deps: Pick<Deps, "clock" | "registry">,
-  season: Season,
-  owners: readonly Organisation[],
-): Promise<readonly NominationObstacle[]> => {
-  const award = season.awards.filter(isAwardCode).find((code) => getAward(code).pledged);
-  if (!award) return [];
-  const perOwner = await mapInBatches(owners, (owner) =>
-    findPledgeObstacles(deps)({ season, award, owner }),
-  );
-  return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat() : [];
-};
-
 type Selection = {
   readonly season: Season;
   readonly award: AwardCode;
@@ -138,6 +80,11 @@ const showForm = async (
       season,
       award,
       organisations,
+      grantedByOthers: findSharedCompetenceObstacle(
+        { season, award },
+        organisations,
+        toLocalDate(deps.clock.now()),
+      ),
       isScored: await hasScale(deps, season, award, organisations[0]),
       unit,
       formInput,
@@ -213,15 +160,6 @@ const submitStartForm = async (
       );
   }
 };
-
-const loadOwners = (
-  registry: Registry,
-  seats: readonly PersonRole[],
-  unit: string | undefined,
-): Promise<readonly Organisation[]> =>
-  registry.findOrganisations(
-    unit === undefined ? seats.map(({ organisationId }) => organisationId) : [unit],
-  );
 
 /**
  * Returns the seat with which the viewer may write on behalf of a cooperative in a province that

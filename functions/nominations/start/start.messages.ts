@@ -1,4 +1,5 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { grantors } from "../../../schemas/catalogue/competences.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
@@ -12,6 +13,7 @@ export const startMessages = defineMessages({
     title: "Đề nghị khen thưởng mới",
     lead: "Chọn hình thức khen thưởng. Sau đó chỉ cần điền tên; mọi thứ được lưu lại, làm tiếp lúc nào cũng được.",
     openUntil: (day: string) => `Nhận hồ sơ đến hết ${day}`,
+    grantedByOthers: "Danh hiệu do hợp tác xã tự xét tặng",
     notNow: "Các đợt chưa nhận hoặc không còn nhận hồ sơ",
     hindered: "Đơn vị của ông/bà không đề nghị khen thưởng được nữa",
     unpledged: (year: number) => `Chưa đăng ký thi đua năm ${year}`,
@@ -60,6 +62,7 @@ export const startMessages = defineMessages({
     title: "New nomination",
     lead: "Choose an award. After that only a name is needed; everything is saved, and you can continue at any time.",
     openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
+    grantedByOthers: "Titles that the cooperative grants itself",
     notNow: "Seasons not accepting nominations now",
     hindered: "Your organisation can no longer nominate",
     unpledged: (year: number) => `Not registered for ${year}`,
@@ -117,6 +120,9 @@ const obstacleMessages = defineMessages({
     campaignSince: (day: string) =>
       `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, nên không đề nghị khen thưởng được.`,
     notOffered: "Đợt xét này không xét hình thức khen thưởng đã chọn.",
+    or: " hoặc ",
+    grantedByOthers: (award: string, grantor: string, basis: string) =>
+      `Danh hiệu “${award}” do ${grantor} xét tặng${basis && `, theo ${basis}`}; đơn vị không cần gửi hồ sơ lên Liên minh.`,
     notForCollective: "Hình thức này chỉ dành cho cá nhân. Hãy chọn “Một cá nhân”.",
     notForIndividual: "Hình thức này chỉ dành cho tập thể. Hãy chọn tập thể.",
     grantedBefore: (year: number) =>
@@ -150,6 +156,9 @@ const obstacleMessages = defineMessages({
     campaignSince: (day: string) =>
       `This season’s campaign ended on ${day}, so no one can be nominated.`,
     notOffered: "This season does not consider the chosen award.",
+    or: " or ",
+    grantedByOthers: (award: string, grantor: string, basis: string) =>
+      `The title “${award}” is granted by ${grantor}${basis && `, under ${basis}`}; no dossier goes to the Alliance.`,
     notForCollective: "This award is for individuals only. Choose “One person”.",
     notForIndividual: "This award is for collectives only. Choose a collective.",
     grantedBefore: (year: number) =>
@@ -191,6 +200,14 @@ export const formatObstacle = (obstacle: NominationObstacle, language: Language)
         : sentences.campaignSince(formatShortDate(obstacle.until));
     case "award-not-offered":
       return sentences.notOffered;
+    case "granted-by-others":
+      return sentences.grantedByOthers(
+        getAward(obstacle.award).name[language],
+        obstacle.competences.map(({ grantor }) => grantors[grantor][language]).join(sentences.or),
+        [
+          ...new Set(obstacle.competences.flatMap(({ citation }) => citation?.[language] ?? [])),
+        ].join("; "),
+      );
     case "award-not-for-kind":
       return obstacle.nominee === "collective"
         ? sentences.notForCollective

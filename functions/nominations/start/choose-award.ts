@@ -1,0 +1,81 @@
+import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
+import type { Campaign, Organisation, PersonRole, Season } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import type { SignedInRequest } from "../../platform/page.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { Registry } from "../../ports/registry.ts";
+import { ChooseAwardPage } from "./choose-award.page.tsx";
+import { findSharedCompetenceObstacle } from "./competence.rules.ts";
+import { type NominationObstacle, seasonObstacles, unitObstacles } from "./eligibility.rules.ts";
+
+/** Shows the open seasons with the awards that the user's organisations may nominate for. */
+export const chooseAward = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  { pageContext }: SignedInRequest,
+  seats: readonly PersonRole[],
+  unit: string | undefined,
+): Promise<Reply> => {
+  const { registry, clock } = deps;
+  const day = toLocalDate(clock.now());
+  const [owners, seasons] = await Promise.all([
+    loadOwners(registry, seats, unit),
+    registry.listSeasons(),
+    // Prefetched for the pledge lookup.
+    registry.listCampaignYears(),
+  ]);
+  const ended = owners.map((owner) => unitObstacles(owner, day));
+  // Block the user only if all their organisations have ended.
+  const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
+  const campaigns = await registry.findCampaignsForSeasons(seasons);
+  const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
+    campaigns.find(({ id }) => id === campaignId);
+  return htmlReply(
+    ChooseAwardPage({
+      pageContext,
+      blockedBy,
+      unit,
+      seasons: await mapInBatches(seasons, async (season) => {
+        const obstacles = seasonObstacles({ season, campaign: campaignOf(season) }, day);
+        const isOpen = obstacles.length === 0;
+        return {
+          season,
+          obstacles,
+          grantedByOthers: season.awards
+            .filter(isAwardCode)
+            .flatMap((award) => findSharedCompetenceObstacle({ season, award }, owners, day) ?? []),
+          unpledged: isOpen ? await unpledged(deps, season, owners) : [],
+        };
+      }),
+    }),
+  );
+};
+
+/**
+ * Returns the pledge obstacles if none of the organisations can nominate for the titles of the
+ * season's year.
+ */
+const unpledged = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  season: Season,
+  owners: readonly Organisation[],
+): Promise<readonly NominationObstacle[]> => {
+  const award = season.awards.filter(isAwardCode).find((code) => getAward(code).pledged);
+  if (!award) return [];
+  const perOwner = await mapInBatches(owners, (owner) =>
+    findPledgeObstacles(deps)({ season, award, owner }),
+  );
+  return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat() : [];
+};
+
+/** Loads the organisations for which the user nominates: their own, or the one they write for. */
+export const loadOwners = (
+  registry: Registry,
+  seats: readonly PersonRole[],
+  unit: string | undefined,
+): Promise<readonly Organisation[]> =>
+  registry.findOrganisations(
+    unit === undefined ? seats.map(({ organisationId }) => organisationId) : [unit],
+  );

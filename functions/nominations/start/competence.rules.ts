@@ -1,0 +1,54 @@
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { type Competence, competences } from "../../../schemas/catalogue/competences.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Organisation, Season } from "../../../schemas/registry.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
+
+/** The award is not the Alliance's to grant. `competences` says whose it is. */
+export type CompetenceObstacle = {
+  readonly kind: "granted-by-others";
+  readonly award: AwardCode;
+  readonly competences: readonly Competence[];
+};
+
+type Proposal = {
+  readonly season: Pick<Season, "openToCooperatives">;
+  readonly award: AwardCode;
+  readonly owner: Pick<Organisation, "kind">;
+};
+
+/** Returns the powers to grant an award within an organisation on a day. */
+export const findCompetences = (
+  { award, owner }: Omit<Proposal, "season">,
+  day: LocalDate,
+): readonly Competence[] =>
+  competences.filter(
+    (row) => row.awards.includes(award) && row.within.includes(owner.kind) && isInForce(row, day),
+  );
+
+/**
+ * Returns an obstacle if only other offices grant the award and the season makes no exception.
+ * Checked when a nomination is started, not when it is submitted, so that open ones continue.
+ */
+export const competenceObstacles = (
+  proposal: Proposal,
+  day: LocalDate,
+): readonly CompetenceObstacle[] => {
+  const { season, award } = proposal;
+  const inForce = findCompetences(proposal, day);
+  const isOffered =
+    inForce.length === 0 ||
+    inForce.some(({ grantor }) => grantor === "alliance") ||
+    season.openToCooperatives?.includes(award) === true;
+  return isOffered ? [] : [{ kind: "granted-by-others", award, competences: inForce }];
+};
+
+/** Returns the obstacle to an award if none of a user's organisations may nominate for it. */
+export const findSharedCompetenceObstacle = (
+  proposal: Omit<Proposal, "owner">,
+  owners: readonly Proposal["owner"][],
+  day: LocalDate,
+): CompetenceObstacle | undefined => {
+  const perOwner = owners.map((owner) => competenceObstacles({ ...proposal, owner }, day));
+  return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat()[0] : undefined;
+};
