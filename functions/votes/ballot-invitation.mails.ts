@@ -2,6 +2,7 @@ import type { Mail } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { roundCandidates } from "../../schemas/rules/rounds.rules.ts";
+import { describeMeeting } from "./meeting.rules.ts";
 import {
   ballotInvitationMailId,
   votingNoteBlocks,
@@ -56,11 +57,12 @@ export const buildBallotInvitationMail = (
           ? [{ label: messages.from, value: formatDateTime(opensAt, "vi") }]
           : []),
         deadlineRow(session),
+        ...(round === 1 ? describeMeeting(session, "vi") : []),
         ...(note === "" ? [] : [{ label: messages.note, value: note }]),
       ]),
       ...recusalBlocks(session, voter),
       voteButton(link),
-      ...votingNoteBlocks,
+      ...votingNoteBlocks(session),
     ],
   );
 };

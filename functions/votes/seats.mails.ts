@@ -90,7 +90,7 @@ export const buildSeatHandoverMail = (
             paragraph(messages.passed.vote),
             ...recusalBlocks(session, voter),
             voteButton(voteStatus.ballot),
-            ...votingNoteBlocks,
+            ...votingNoteBlocks(session),
           ]
         : voteStatus.outcome === "already-cast"
           ? [paragraph(messages.passed.cast)]

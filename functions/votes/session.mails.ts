@@ -1,8 +1,10 @@
 import type { Mandate } from "../../schemas/ballots/ballot-box.ts";
+import { getAward } from "../../schemas/catalogue/awards.ts";
 import type { Mail, MailKind } from "../../schemas/mail.ts";
 import type { Session, Voter } from "../../schemas/session.ts";
 import { renderMailBody, type MailBlock } from "../platform/mails/mail-body.ts";
-import { formatDateTime } from "../../schemas/values/dates.ts";
+import { sessionRule } from "./applicable-rule.rules.ts";
+import { formatDateTime, toLocalDate } from "../../schemas/values/dates.ts";
 import { roundCandidates } from "../../schemas/rules/rounds.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
@@ -15,8 +17,13 @@ const messages = {
   vote: "Mở phiếu bầu",
   secret:
     "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì, và không ai xem được kết quả trước khi đóng phiên.",
-  absenceNote:
-    "Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; người vắng mặt vẫn tính vào tổng số thành viên và không tính là đồng ý.",
+  absenceNote: (effect: string) =>
+    `Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; ${effect}.`,
+  absenceEffect: {
+    counted: "người vắng mặt vẫn tính vào tổng số thành viên và không tính là đồng ý",
+    "left-out": "người vắng mặt không tính vào tổng số khi tính tỷ lệ đồng ý",
+  },
+  forAwards: (awards: string, effect: string) => `đối với ${awards}, ${effect}`,
 };
 
 /** The recipient of an email about a session. */
@@ -100,13 +107,30 @@ export const voteButton = (url: string): MailBlock => ({
 });
 
 /**
- * The paragraphs sent with every ballot link: the ballot is secret, and not voting counts as
- * absence.
+ * The paragraphs sent with every ballot link: the ballot is secret, and how the session's rule
+ * counts a member who does not vote.
  */
-export const votingNoteBlocks: readonly MailBlock[] = [
+export const votingNoteBlocks = (session: Session): MailBlock[] => [
   paragraph(messages.secret),
-  paragraph(messages.absenceNote),
+  paragraph(messages.absenceNote(describeAbsenceEffect(session))),
 ];
+
+/** Awards on one list can have different rules. The awards are then named with each effect. */
+const describeAbsenceEffect = (session: Session): string => {
+  const day = toLocalDate(session.opensAt);
+  const awards = [...new Set(roundCandidates(session, session.round).map(({ award }) => award))];
+  const groups = (["counted", "left-out"] as const).flatMap((absent) => {
+    const names = awards
+      .filter((award) => sessionRule(session, award, day).absent === absent)
+      .map((award) => getAward(award).name.vi);
+    return names.length === 0 ? [] : [{ names, effect: messages.absenceEffect[absent] }];
+  });
+  return groups
+    .map(({ names, effect }) =>
+      groups.length === 1 ? effect : messages.forAwards(names.join(", "), effect),
+    )
+    .join("; ");
+};
 
 /**
  * How an email's recipient relates to a ballot: their `own`, one `deputed` to `other`, or one they

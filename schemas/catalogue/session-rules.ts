@@ -37,4 +37,6 @@ export const sessionRules = {
   /** The maximum number of agenda lines and characters per line. */
   maxAgendaLines: 20,
   maxAgendaLineLength: 200,
+  maxMeetingPlaceLength: 200,
+  maxSecretaryLength: 100,
 } as const;

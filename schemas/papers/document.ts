@@ -105,8 +105,13 @@ export const MinutesMember = z.object({
   role: shortLine,
   /** The member's organisation. */
   unit: shortLine.optional(),
-  /** `recused`: may not vote on any nominee, and does not count as absent. */
-  presence: z.enum(["remote", "written", "deputy", "absent", "recused"]),
+  /** How the member attended the meeting, if that was entered. */
+  attended: z.enum(["inPerson", "remote"]).optional(),
+  /**
+   * How the ballot was cast. `silent`: attended but did not vote. `recused`: may not vote on any
+   * nominee, and does not count as absent.
+   */
+  presence: z.enum(["link", "written", "deputy", "silent", "absent", "recused"]),
   /** Whose seat the member took over while the session was open, and when. */
   instead: longLine.optional(),
   /** The member's deputy, whether or not the deputy voted. */
@@ -171,7 +176,7 @@ export const MinutesRound = z.object({
 export type MinutesRound = z.infer<typeof MinutesRound>;
 
 /** The complete input for rendering the minutes of a ballot session. */
-export const MinutesDocument = Letterhead.extend({
+export const MinutesDocument = Letterhead.omit({ place: true }).extend({
   /** The legal bases (`Căn cứ …`), without final punctuation. */
   bases: z.array(longLine),
   /** The time, the venue and any schedule changes, as sentences. */

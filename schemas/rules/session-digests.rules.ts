@@ -47,6 +47,7 @@ export const sessionOpeningDigest = (
       regulations,
       rules: session.rules,
       placesByKind: session.placesByKind,
+      meeting: session.meeting,
     }),
   );
 };

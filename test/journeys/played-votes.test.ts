@@ -120,7 +120,7 @@ describe("a council of fifteen", () => {
 
   it("records written opinions, who entered them, the deputy and the totals in the minutes", async () => {
     const text = await minutesOf(council, demoUsers.desk);
-    expect(text).toContain("Có 14 trên 15 thành viên được bỏ phiếu đã bỏ phiếu; cần ít nhất 10");
+    expect(text).toContain("Có 14/15 thành viên có quyền bỏ phiếu đã bỏ phiếu; yêu cầu ít nhất 10");
     expect(text.match(/Ý kiến bằng văn bản, Nguyễn Thị Sổ nhập/g)).toHaveLength(2);
     expect(text).toMatch(/Tạ Thị Mười Bốn Ủy viên.*Người thay bỏ phiếu: Lê Thị Thay/);
     expect(text).toMatch(/Hà Văn Mười Lăm Ủy viên[^\d]* Vắng mặt/);

@@ -8,7 +8,9 @@ import type { TextRun } from "./typeset.ts";
 const left: HorizontalSpan = { x: fullWidth.x, width: 182 };
 const right: HorizontalSpan = { x: fullWidth.x + 182, width: fullWidth.width - 182 };
 
-type LetterheadData = Pick<DecisionDocument, "parent" | "issuer" | "number" | "place" | "date"> & {
+type LetterheadData = Pick<DecisionDocument, "parent" | "issuer" | "number" | "date"> & {
+  /** Absent in minutes, whose form has no line for the place and date. */
+  readonly place?: string;
   readonly code?: string | undefined;
 };
 
@@ -25,7 +27,10 @@ export const layoutLetterhead = (head: LetterheadData): LayoutBlock[] => {
   ];
   const last = { text: head.issuer.at(-1) ?? "", style: "bold", size: fontSizes.head } as const;
   const motto = { text: nationalHeading.motto, style: "bold", size: fontSizes.motto } as const;
-  const date = `${head.place}, ${formatOfficialDate(head.date)}`;
+  const dateLine =
+    head.place === undefined
+      ? []
+      : line(`${head.place}, ${formatOfficialDate(head.date)}`, "italic", fontSizes.motto, right);
 
   return keepWithNext([
     sideBySide(
@@ -41,7 +46,7 @@ export const layoutLetterhead = (head: LetterheadData): LayoutBlock[] => {
         head.code === undefined
           ? []
           : line(formatNumberLine(head.number, head.code), "regular", fontSizes.number, left),
-        line(date, "italic", fontSizes.motto, right),
+        dateLine,
       ),
       gap: 4,
     },

@@ -11,12 +11,15 @@ import { layoutTable, type PdfTableColumn } from "./table.ts";
 const size = 11.5;
 
 const presenceLabels = {
-  remote: "Dự từ xa",
+  link: "Bỏ phiếu qua đường dẫn",
   written: "Ý kiến bằng văn bản",
   deputy: "Người thay bỏ phiếu",
+  silent: "Không bỏ phiếu",
   absent: "Vắng mặt",
   recused: "Không được bỏ phiếu",
 } as const;
+
+const attendanceLabels = { inPerson: "Dự trực tiếp", remote: "Dự trực tuyến" } as const;
 
 const centredColumn = (title: string, share: number): PdfTableColumn => ({
   title,
@@ -31,15 +34,18 @@ export const layoutMemberTable = ({ members }: Pick<MinutesDocument, "members">)
   const columns: PdfTableColumn[] = [
     centredColumn("TT", 1.2),
     { title: "Họ và tên", share: 4 },
-    { title: "Chức danh, đơn vị", share: hasNotes ? 4.6 : 6.4 },
-    { title: "Tham gia", share: hasNotes ? 5 : 3.2 },
+    { title: "Chức danh, đơn vị", share: hasNotes ? 4.6 : 5.4 },
+    { title: "Tham gia", share: hasNotes ? 5 : 4.2 },
     ...(hasRecusals ? [{ title: "Không bỏ phiếu cho", share: 4.2 }] : []),
   ];
   const rows = members.map((member, index) => [
     formatRowNumber(index),
     member.instead === undefined ? member.name : `${member.name} (${member.instead})`,
     member.unit === undefined ? member.role : `${member.role}, ${member.unit}`,
-    formatParticipation(member),
+    [
+      ...(member.attended ? [`${attendanceLabels[member.attended]}.`] : []),
+      formatParticipation(member),
+    ].join(" "),
     (member.recusedFrom ?? []).join("; "),
   ]);
   return layoutTable(columns, rows, fullWidth, size);
@@ -69,7 +75,7 @@ export const layoutNomineeTable = (nominees: readonly MinutesNominee[]): LayoutB
     centredColumn("Không đồng ý", 1.9),
     centredColumn("Trả lại", 1.4),
     centredColumn("Không ý kiến", 1.9),
-    centredColumn("Vắng", 1.7),
+    centredColumn("Không bỏ phiếu", 1.9),
     centredColumn("Cần đạt", 1.8),
     { title: "Kết quả", share: 3.2 },
   ];

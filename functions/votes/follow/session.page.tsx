@@ -10,6 +10,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { summarizeOpinions, type OpinionSummary } from "../opinion/opinion-summary.rules.ts";
 import { opinionMessages } from "../opinion/opinion.messages.ts";
+import { describeMeeting } from "../meeting.rules.ts";
 import { findFinalTie } from "../results.rules.ts";
 import { roundCandidates, type SessionDisplayState } from "../../../schemas/rules/rounds.rules.ts";
 import { sessionActionMessages } from "../run/session-actions.messages.ts";
@@ -103,6 +104,7 @@ export const SessionPage = (props: Props) => {
           { label: show.turnout, value: show.turnoutOf(box?.cast ?? 0, members) },
           { label: show.openedBy, value: openedBy },
           ...(session.note === "" ? [] : [{ label: show.note, value: session.note }]),
+          ...describeMeeting(session, language),
           ...buildSessionHistory(session, names, language),
           ...(opinionSummary.length === 0
             ? []

@@ -39,10 +39,7 @@ const describeAwardThreshold = (session: Session, award: AwardCode): string[] =>
   const numbers = session.results
     .flatMap(({ candidates }) => candidates)
     .filter((item) => item.award === award && item.basis > 0)
-    .map(({ needed, basis }) => {
-      const line = messages.needed(needed, basis);
-      return confirmed ? `${line} (${formatArithmetic(passing, needed, basis)})` : line;
-    });
+    .map(({ needed, basis }) => messages.needed(needed, basis));
   const parts = [
     ...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []),
     ...new Set(numbers),
@@ -55,11 +52,4 @@ const formatShare = (passing: VoteRule["passing"]): string => {
   return messages.atLeast(
     "percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`,
   );
-};
-
-const formatArithmetic = (passing: VoteRule["passing"], needed: number, basis: number): string => {
-  if (passing === "majority") return messages.majorityArithmetic(needed, basis);
-  return "percent" in passing
-    ? messages.shareArithmetic(needed, basis, passing.percent, 100)
-    : messages.shareArithmetic(needed, basis, passing.parts, passing.of);
 };

@@ -1,17 +1,16 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 
-/** Uses non-breaking spaces to keep a calculation on one line. */
-const nonBreaking = (text: string) => text.replaceAll(" ", "\u00a0");
-
 /** The fixed text of a session's minutes. Always Vietnamese, regardless of the page language. */
 export const minutesMessages = {
-  place: "Hà Nội",
   code: { council: "BB-HĐTĐKT", cluster: "BB-CTĐ" },
   issuer: {
     parent: ["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"],
     council: ["HỘI ĐỒNG", "THI ĐUA - KHEN THƯỞNG"],
   },
-  subject: (title: string) => `Phiên bỏ phiếu: ${title}`,
+  subject: {
+    met: (matter: string) => `Họp ${matter}`,
+    other: (matter: string) => `Về việc ${matter}`,
+  },
   clusterRegulationBasis: (day: string) =>
     `Căn cứ Văn bản số 172/LMHTXVN-TCCB ${day} của Liên minh Hợp tác xã Việt Nam về việc phân chia lại các Cụm, Khối thi đua`,
 
@@ -37,7 +36,11 @@ export const minutesMessages = {
     listed: (next: string, before: string, at: string) =>
       `Chuyển vai trò: từ ${at}, ông/bà ${next} là thành viên thay ông/bà ${before}; trong phiên này vị trí vẫn ghi theo ông/bà ${before}.`,
   },
-  form: "Địa điểm, hình thức: họp từ xa; bỏ phiếu kín trên hệ thống Suy Tôn, mỗi thành viên một đường dẫn riêng.",
+  place: (place: string) => `Địa điểm: ${place.replace(/[\s.;,]+$/u, "")}.`,
+  placeUnknown: "Địa điểm: ……………………………………………",
+  form: (form: string) => `Hình thức: ${form}.`,
+  formUnknown: "Hình thức họp: ……………………………………………",
+  ballot: "Cách bỏ phiếu: bỏ phiếu kín trên hệ thống Suy Tôn, mỗi thành viên một đường dẫn riêng.",
 
   chairIs: (name: string, role: string) => `Chủ tọa: ông/bà ${name}, ${role}.`,
   chairUnknown: "Chủ tọa: ……………………………………………",
@@ -54,21 +57,27 @@ export const minutesMessages = {
       ? `Tổng số thành viên: ${members}, tất cả được bỏ phiếu.`
       : `Tổng số thành viên: ${members}; được bỏ phiếu: ${mayVote}; còn lại cùng đơn vị hoặc cùng tỉnh với mọi đối tượng, nên không bỏ phiếu.`,
   participation: {
-    remote: (count: number) => `bỏ phiếu qua đường dẫn riêng: ${count}`,
+    link: (count: number) => `bỏ phiếu qua đường dẫn riêng: ${count}`,
     written: (count: number) => `gửi ý kiến bằng văn bản: ${count}`,
     deputy: (count: number) => `có người thay bỏ phiếu: ${count}`,
     absent: (count: number) => `vắng mặt: ${count}`,
+    silent: (count: number) => `dự họp nhưng không bỏ phiếu: ${count}`,
     recused: (count: number) => `không được bỏ phiếu: ${count}`,
   },
+  attended: {
+    inPerson: (count: number) => `dự trực tiếp: ${count}`,
+    remote: (count: number) => `dự trực tuyến: ${count}`,
+  },
+  attendees: (parts: string) => `Thành viên ${parts}.`,
   turnout: (parts: string) => `Tham gia: ${parts}.`,
   opinions: (summary: string) => `Ý kiến bằng văn bản: ${summary}.`,
   absentees: (names: string) => `Không bỏ phiếu ở vòng này: ${names}.`,
-  quorum: (present: number, mayVote: number, quorum: number, arithmetic: string) =>
+  quorum: (present: number, mayVote: number, quorum: number, share: string) =>
     mayVote === 0
       ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều cùng đơn vị hoặc cùng tỉnh với các đối tượng trong danh sách"
-      : `Có ${present} trên ${mayVote} thành viên được bỏ phiếu đã bỏ phiếu; cần ít nhất ${quorum}${arithmetic}`,
-  quorumArithmetic: (quorum: number, of: number, mayVote: number, parts: number) =>
-    ` (${nonBreaking(`${quorum} × ${of} ≥ ${mayVote} × ${parts}`)})`,
+      : `Có ${present}/${mayVote} thành viên có quyền bỏ phiếu đã bỏ phiếu; yêu cầu ít nhất ${quorum} thành viên${share}`,
+  quorumShare: (parts: number, of: number) =>
+    ` (${of === 100 ? `${parts}%` : `${parts}/${of}`} tổng số)`,
   quorate: ": đủ điều kiện.",
   inquorate: ": không đủ điều kiện, các đề nghị được giữ lại cho phiên sau.",
 
@@ -82,9 +91,6 @@ export const minutesMessages = {
   by: (citation: string) => `, theo ${citation}`,
   needed: (needed: number, basis: number) =>
     `xét trên ${basis} thành viên: cần ${needed} phiếu đồng ý`,
-  shareArithmetic: (needed: number, basis: number, parts: number, of: number) =>
-    nonBreaking(`${needed} × ${of} ≥ ${parts} × ${basis}`),
-  majorityArithmetic: (needed: number, basis: number) => nonBreaking(`${needed} × 2 > ${basis}`),
 
   round: (round: number) => `Vòng ${round}`,
   why: {
@@ -126,10 +132,11 @@ export const minutesMessages = {
 
   chosen: {
     council: (award: string, count: string) =>
-      `Hội đồng thống nhất đề nghị tặng ${award} cho ${count} tập thể, cá nhân`,
+      `Hội đồng thống nhất đề nghị tặng ${award} cho ${count}`,
     cluster: (award: string, count: string) =>
-      `Cụm thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count} tập thể, cá nhân`,
+      `Cụm thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
   },
+  nomineeKinds: { collective: "tập thể", individual: "cá nhân" },
   nobodyChosen: (award: string) => `Không có đối tượng nào được chọn tặng ${award}.`,
   list: {
     returned: "Trả lại hồ sơ để bổ sung",

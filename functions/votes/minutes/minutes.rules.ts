@@ -1,5 +1,5 @@
 import { regulations } from "../../../schemas/catalogue/regulations.ts";
-import type { MinutesMember, MinutesDocument } from "../../../schemas/papers/document.ts";
+import type { MinutesDocument } from "../../../schemas/papers/document.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import {
@@ -17,6 +17,7 @@ import {
   buildMinutesHandovers,
   buildMinutesSigners,
 } from "./minutes-people.rules.ts";
+import { buildMinutesSubject, describeAttendance, describeVenue } from "./minutes-meeting.rules.ts";
 import { buildMinutesConclusion, buildMinutesRound } from "./minutes-results.rules.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 import { describeThresholds } from "./minutes-thresholds.rules.ts";
@@ -25,7 +26,7 @@ import { describeThresholds } from "./minutes-thresholds.rules.ts";
  * Builds the minutes of an announced session from its stored data, ready to be rendered and signed.
  */
 export const buildMinutes = (facts: MinutesFacts): MinutesDocument => {
-  const { session, place, mode, publicUrl } = facts;
+  const { session, mode, publicUrl } = facts;
   const { body, results } = session;
   const endedAt = sessionEndTime(session);
   const members = buildMinutesMembers(facts);
@@ -47,9 +48,8 @@ export const buildMinutes = (facts: MinutesFacts): MinutesDocument => {
         : [session.bodyName.toLocaleUpperCase("vi")],
     number: null,
     code: messages.code[body],
-    place,
     date: toLocalDate(endedAt),
-    subject: messages.subject(session.title),
+    subject: buildMinutesSubject(session),
     bases: buildLegalBases(session, toLocalDate(session.opensAt)),
     opening: buildOpening(facts),
     officers: signers.officers,
@@ -123,6 +123,7 @@ const buildOpening = ({ session, names }: MinutesFacts): string[] => {
       formatOfficialDateTime(opensAt),
       formatOfficialDateTime(actualClosingTime(session)),
     ),
+    ...describeVenue(session),
     ...(results.length > 1 ? [messages.rounds(results.length)] : []),
     ...extensions.map(({ from, to, by, unreached }) =>
       unreached
@@ -158,7 +159,6 @@ const buildOpening = ({ session, names }: MinutesFacts): string[] => {
       ? [messages.keptBack(keptBack.nominees.map(({ name }) => name).join("; "), keptBack.reason)]
       : []),
     ...buildMinutesHandovers(session),
-    messages.form,
   ];
 };
 
@@ -167,19 +167,6 @@ const actualClosingTime = ({ closesAt, closedEarly, round, results }: Session): 
   if (closedEarly?.round === round) return closedEarly.at;
   const countedAt = results.at(-1)?.countedAt ?? closesAt;
   return countedAt < closesAt ? countedAt : closesAt;
-};
-
-const presences = ["remote", "written", "deputy", "absent", "recused"] as const;
-
-const describeAttendance = ({ results }: Session, members: readonly MinutesMember[]): string[] => {
-  const counts = presences.flatMap((presence) => {
-    const count = members.filter((member) => member.presence === presence).length;
-    return count === 0 ? [] : [messages.participation[presence](count)];
-  });
-  return [
-    messages.attendance(members.length, results.at(0)?.mayVote ?? members.length),
-    messages.turnout(counts.join("; ")),
-  ];
 };
 
 /**

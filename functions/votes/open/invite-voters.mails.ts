@@ -80,7 +80,7 @@ export const buildExtensionMail = (
         ? [
             paragraphForRelation(messages.extended.link, relation),
             voteButton(destination.ballot),
-            ...votingNoteBlocks,
+            ...votingNoteBlocks(session),
           ]
         : [
             paragraphForRelation(messages.extended.voted, relation),

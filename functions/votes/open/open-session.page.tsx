@@ -11,6 +11,8 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { meetingMessages } from "../meeting.messages.ts";
+import { MeetingFields } from "./meeting-fields.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
 import type { IneligibilityReason } from "./eligibility.rules.ts";
@@ -41,9 +43,10 @@ export const OpenSessionPage = (props: Props) => {
   const { pageContext, formId, bodyName, seasonName, eligible, ineligible, form } = props;
   const { language } = pageContext;
   const messages = openingMessages[language].form;
+  const errorMessages = { ...messages.errors, ...meetingMessages[language].errors };
   const errors = (props.errors ?? []).map(({ field, problem, names = [] }) => ({
     field,
-    message: messages.errors[problem](names.join("; ")),
+    message: errorMessages[problem](names.join("; ")),
   }));
   const fields = { language, errors };
   return (
@@ -143,6 +146,7 @@ export const OpenSessionPage = (props: Props) => {
             rows={4}
             optional
           />
+          <MeetingFields {...fields} form={form} electorate={props.electorate} />
           <ElectorateTable {...props} />
           <div class="acts">
             <Button name="step" value="preview">

@@ -17,6 +17,7 @@ import {
 import { quorumForList } from "../thresholds.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { checkSessionEligibility } from "./check-session-eligibility.ts";
+import { readMeetingInput } from "./meeting-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import {
@@ -137,6 +138,7 @@ const readFormInput = (form: URLSearchParams): SessionForm => {
     time: text("time"),
     nominations: form.getAll("nominations"),
     keptReason: form.get("keptReason") ?? legacyFormReason,
+    ...readMeetingInput(form),
   };
 };
 
@@ -156,6 +158,7 @@ const defaultForm = ({ clock }: Pick<Deps, "clock">, context: FormContext): Sess
   time: "17:00",
   nominations: context.waiting.nominations.map(({ id }) => id),
   keptReason: "",
+  ...readMeetingInput(new URLSearchParams()),
 });
 
 const showForm = async (

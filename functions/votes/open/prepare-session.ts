@@ -9,6 +9,7 @@ import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { type SessionEligibility, checkSessionEligibility } from "./check-session-eligibility.ts";
+import { toMeeting, validateAttendees } from "./meeting-form.rules.ts";
 import { remainingFlagPlaces } from "./places.rules.ts";
 import { parseSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
 
@@ -50,7 +51,11 @@ export const prepareSession =
     const selectedIds = new Set(parsed.form.nominations);
     const candidates = list.eligible.filter(({ nominationId }) => selectedIds.has(nominationId));
     const selectionError = validateSelection(selectedIds, list);
-    if (selectionError) return { outcome: "refused", errors: [selectionError] };
+    const errors = [
+      ...(selectionError ? [selectionError] : []),
+      ...validateAttendees(parsed.form, list.electorate),
+    ];
+    if (errors.length > 0) return { outcome: "refused", errors };
 
     const deferredIds = new Set(listUnselected(input.form, waiting, now).map(({ id }) => id));
     const keptBack = list.eligible.filter(({ nominationId }) => deferredIds.has(nominationId));
@@ -76,8 +81,7 @@ export const prepareSession =
       bodyName: body.kind === "cluster" ? body.cluster.name : voteMessages.vi.council,
       seasonId: season.id,
       title: form.title,
-      note: form.note,
-      ...(agenda.length > 0 && { agenda: [...agenda] }),
+      ...programmeFields(form, agenda),
       ...findEarlierCancellations(waiting.earlier, selectedIds),
       ...(regulations.length > 0 && { regulations }),
       rules: Object.fromEntries(candidates.map(({ award }) => [award, list.rules[award]])),
@@ -105,6 +109,18 @@ export const prepareSession =
     };
     return { outcome: "prepared", session, list };
   };
+
+const programmeFields = (
+  form: SessionForm,
+  agenda: readonly string[],
+): Pick<Session, "note" | "agenda" | "meeting"> => {
+  const meeting = toMeeting(form);
+  return {
+    note: form.note,
+    ...(agenda.length > 0 && { agenda: [...agenda] }),
+    ...(meeting && { meeting }),
+  };
+};
 
 /**
  * Lists earlier sessions on any of the same nominees that were cancelled after ballots were cast.

@@ -10,6 +10,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { describeVoteRule } from "../describe-rule.rules.ts";
+import { describeMeeting } from "../meeting.rules.ts";
 import { sessionMessages } from "../follow/sessions.messages.ts";
 import { hasLimitedPlaces, roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { quorumForList, computePassRequirement } from "../thresholds.rules.ts";
@@ -76,6 +77,7 @@ const SessionSummary = ({
           ? []
           : [{ label: openingMessages[language].form.agenda, value: agenda.join("\n") }]),
         ...(note === "" ? [] : [{ label: show.note, value: note }]),
+        ...describeMeeting(session, language),
       ]}
     />
   );

@@ -12,10 +12,11 @@ import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { nextWorkingTime } from "../../../schemas/values/working-days.ts";
+import { type MeetingError, type MeetingFormInput, validateMeeting } from "./meeting-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
 
 /** The fields of the form for opening a session. */
-export type SessionForm = {
+export type SessionForm = MeetingFormInput & {
   readonly title: string;
   readonly note: string;
   /** One item per line. */
@@ -31,7 +32,9 @@ export type SessionForm = {
 };
 
 /** A validation error on one field of the session form. */
-export type SessionFormError = {
+export type SessionFormError = ListOrScheduleError | MeetingError;
+
+type ListOrScheduleError = {
   readonly field: "title" | "note" | "agenda" | "opensDate" | "date" | "nominations" | "keptReason";
   readonly problem:
     | "title-missing"
@@ -92,6 +95,7 @@ export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSes
     ...validateClosingTime(closesAt, opensAt ?? now),
     ...(note.length > 2000 ? [{ field: "note", problem: "note-long" } as const] : []),
     ...validateAgenda(agenda),
+    ...validateMeeting(formInput),
   ];
   if (opensAt === undefined || closesAt === undefined || errors.length > 0) {
     return { outcome: "incomplete", errors };

@@ -48,6 +48,6 @@ export const buildBallotReminderMail = (
       sessionFactsBlock(session, [deadlineRow(session)]),
       voteButton(link),
       paragraph(messages.link),
-      ...votingNoteBlocks,
+      ...votingNoteBlocks(session),
     ],
   );

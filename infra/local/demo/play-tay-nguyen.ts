@@ -118,6 +118,11 @@ export const playTayNguyen = async ({
       date: "2022-10-16",
       time: "17:00",
       note: "Mỗi đơn vị chọn không quá ba tập thể để đề nghị tặng Cờ thi đua năm 2022.",
+      meeting: {
+        meetingForm: "mixed",
+        meetingPlace: "Hội trường của đơn vị Cụm trưởng",
+        secretary: "Đỗ Thị Mai",
+      },
     });
   });
   const names = chosen.map(({ name }) => name);
@@ -170,6 +175,7 @@ export const playTayNguyen = async ({
       date: "2022-10-28",
       time: "17:00",
       note: "Kính đề nghị các thành viên Hội đồng cho ý kiến về ba tập thể được Cụm suy tôn.",
+      meeting: { meetingForm: "remote", secretary: "Nguyễn Thị Sổ" },
     });
   });
   await scene("2022-10-26T20:00", "eleven members vote by link", async () => {

@@ -17,6 +17,10 @@ export type SessionPlan = {
   readonly date: string;
   readonly time: string;
   readonly note: string;
+  /** The meeting fields of the form, which the minutes print. */
+  readonly meeting?: Readonly<
+    Partial<Record<"meetingForm" | "meetingPlace" | "secretary", string>>
+  >;
 };
 
 /** Returns the deterministic id of a demo session. */
@@ -43,6 +47,7 @@ export const openSession = async (baseUrl: string, plan: SessionPlan): Promise<s
     date: plan.date,
     time: plan.time,
     note: plan.note,
+    ...plan.meeting,
     ...(plan.choose && { nominations, keptReason: "Xét ở phiên sau" }),
   });
   if (preview.status >= 400) throw new Error(`Previewing session ${id} failed: ${preview.text}`);

@@ -77,7 +77,6 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
     units: new Map(),
     chair: undefined,
     leaderId: undefined,
-    place: "Hà Nội",
     mode: "mock",
     publicUrl: "https://a.example",
   });

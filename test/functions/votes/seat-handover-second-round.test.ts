@@ -74,11 +74,10 @@ it("lets the seat's new holder vote in the second round", async () => {
     units: new Map(),
     chair: undefined,
     leaderId: undefined,
-    place: "Đà Lạt",
     mode: "mock" as const,
     publicUrl: "https://suyton.example",
   });
-  expect(minutes.members[0]).toMatchObject({ name: "An kon-tum", presence: "remote" });
+  expect(minutes.members[0]).toMatchObject({ name: "An kon-tum", presence: "link" });
   expect(minutes.opening).toContainEqual(
     expect.stringContaining("bỏ phiếu của vị trí này từ vòng 2"),
   );

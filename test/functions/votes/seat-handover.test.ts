@@ -203,11 +203,11 @@ describe("a seat handed over during an open session", () => {
     const minutes = buildMinutes({ ...facts, publicUrl: "https://suyton.example" });
     expect(minutes.members.map(({ name, instead, presence }) => [name, instead, presence])).toEqual(
       [
-        ["Bình", "thay ông/bà An kon-tum, từ ngày 10/10/2022", "remote"],
-        ["An gia-lai", undefined, "remote"],
-        ["Dung", "thay ông/bà An dak-lak, từ ngày 10/10/2022", "remote"],
-        ["An dak-nong", undefined, "remote"],
-        ["An lam-dong", undefined, "remote"],
+        ["Bình", "thay ông/bà An kon-tum, từ ngày 10/10/2022", "link"],
+        ["An gia-lai", undefined, "link"],
+        ["Dung", "thay ông/bà An dak-lak, từ ngày 10/10/2022", "link"],
+        ["An dak-nong", undefined, "link"],
+        ["An lam-dong", undefined, "link"],
       ],
     );
     expect(minutes.opening.filter((line) => line.startsWith("Chuyển vai trò"))).toEqual([

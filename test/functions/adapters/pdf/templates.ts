@@ -2,7 +2,7 @@ import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certif
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import { councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
+import { councilMinutes, hallMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
 import { sampleCertificates } from "./sample-certificates.ts";
 import { sampleReturnNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
 import { flagDecision, medalDecision } from "./sample-decisions.ts";
@@ -17,6 +17,7 @@ export const templates: Readonly<Record<string, () => Promise<Uint8Array>>> = {
   "decision-medal": () => drawDecision(medalDecision(20)),
   certificates: () => drawCertificates(sampleCertificates()),
   "minutes-council": () => drawMinutes(councilMinutes(15, 6)),
+  "minutes-hall": () => drawMinutes(hallMinutes()),
   "minutes-cluster": () => drawMinutes(tiedMinutes()),
   submission: () => drawLetter(sampleSubmission()),
   "achievement-report": () => drawLetter(sampleReport()),

@@ -140,7 +140,7 @@ describe("the form that opens a session", () => {
     const blank = String((await send(form({}, [1, 2, 3]))).body);
     expect(blank).toContain("chỉ còn 2 người bỏ phiếu; cần ít nhất 3");
     expect(blank).toContain("19/10/2022");
-    expect(blank.match(/type="checkbox"/g)).toHaveLength(1);
+    expect(blank.match(/name="nominations"/g)).toHaveLength(1);
     expect(blank).toContain(`value="${id(3)}" checked`);
 
     const stale = await send([...form({}, [1, 3]), ["step", "open"]]);

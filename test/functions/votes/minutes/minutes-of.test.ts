@@ -27,13 +27,15 @@ describe("the minutes of a cluster", () => {
     expect(minutes.date).toBe("2022-10-14");
   });
 
-  it("show the required votes and the quorum calculation, and print no unconfirmed threshold", () => {
+  it("show the required votes and the quorum, and print no unconfirmed threshold", () => {
     const text = [...minutes.threshold, ...minutes.rounds.flatMap(({ turnout }) => turnout)]
       .join(" ")
       .replaceAll("\u00a0", " ");
     expect(text).not.toMatch(/80%|Nghị định|đối chiếu/u);
     expect(text).toContain("xét trên 4 thành viên: cần 4 phiếu đồng ý.");
-    expect(text).toContain("cần ít nhất 4 (4 × 3 ≥ 5 × 2): đủ điều kiện");
+    expect(text).toContain(
+      "Có 5/5 thành viên có quyền bỏ phiếu đã bỏ phiếu; yêu cầu ít nhất 4 thành viên (2/3 tổng số): đủ điều kiện",
+    );
   });
 
   it("rank passing nominees by votes, then score, and note unanimous votes", () => {
@@ -46,7 +48,7 @@ describe("the minutes of a cluster", () => {
     expect(minutes.unanimous).not.toContain("Thuận An");
   });
 
-  it("leave the secretary's name blank when the chair opened the session", () => {
+  it("leave the secretary's name blank when none was entered", () => {
     expect(minutes.signatures.map(({ name }) => name)).toEqual([
       "(ký, ghi rõ họ tên)",
       "Lê Thị Thúy Lượng",
@@ -135,7 +137,7 @@ describe("the minutes of a tie", () => {
   });
 
   it("include the chair's choice in the final result", () => {
-    expect(minutes.result[0]).toMatch(/cho 03 tập thể, cá nhân: .*; HTX Công bằng Thuận An/u);
+    expect(minutes.result[0]).toMatch(/cho 03 tập thể: .*; HTX Công bằng Thuận An/u);
     expect(minutes.result[1]).toBe("Không được chọn: HTX đan len Quý Anh (Lâm Đồng).");
   });
 });
@@ -162,6 +164,7 @@ describe("the minutes of a council", () => {
       ],
     );
     expect(minutes.threshold[0]).toMatch(/Việt Nam: xét trên 14 thành viên: cần 8 phiếu đồng ý;/u);
+    expect(JSON.stringify(minutes)).not.toMatch(/[×≥]/u);
     expect(minutes.threshold[1]).toContain("từ 90% tổng số thành viên trở lên, theo khoản");
   });
 

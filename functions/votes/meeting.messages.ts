@@ -1,0 +1,73 @@
+import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
+import { defineMessages } from "../platform/messages/catalogue.ts";
+
+const { maxMeetingPlaceLength, maxSecretaryLength } = sessionRules;
+
+/** Messages for entering and showing the form, place, secretary and attendance of a meeting. */
+export const meetingMessages = defineMessages({
+  vi: {
+    title: "Cuộc họp, để ghi biên bản",
+    lead: "Biên bản chỉ ghi những gì ông/bà điền ở đây; mục bỏ trống được chừa chỗ để viết tay. Ý kiến bằng văn bản được nhập ở trang phiên, sau khi mở.",
+    form: "Hình thức họp",
+    formUnstated: "Chưa ghi",
+    forms: {
+      "in-person": "Họp trực tiếp",
+      remote: "Họp trực tuyến",
+      mixed: "Họp trực tiếp kết hợp trực tuyến",
+      written: "Lấy ý kiến bằng văn bản, không họp",
+    },
+    place: "Địa điểm",
+    placeHint: "Cần khi họp trực tiếp. Ví dụ: Hội trường Liên minh HTX tỉnh Gia Lai",
+    secretary: "Thư ký",
+    secretaryHint: "Họ và tên người sẽ ký biên bản. Ví dụ: Nguyễn Thị Hoa",
+    inPerson: "Thành viên dự trực tiếp",
+    remote: "Thành viên dự trực tuyến",
+    attendanceHint: "Chỉ đánh dấu người đã có mặt. Nếu chưa họp, xin để trống.",
+    errors: {
+      "form-unknown": () => "Chọn một hình thức họp trong danh sách",
+      "form-missing": () => "Đã đánh dấu người dự họp thì cần chọn hình thức họp",
+      "place-missing": () => "Họp trực tiếp cần địa điểm, ví dụ: Hội trường Liên minh HTX tỉnh",
+      "place-long": () => `Địa điểm dài hơn ${maxMeetingPlaceLength} ký tự`,
+      "secretary-long": () => `Họ và tên thư ký dài hơn ${maxSecretaryLength} ký tự`,
+      "not-a-member": () => "Có người được đánh dấu không phải là thành viên vào ngày mở phiên",
+      "attended-twice": (names: string) => `Chỉ chọn dự trực tiếp hoặc dự trực tuyến cho: ${names}`,
+      "not-in-person": () =>
+        "Hình thức đã chọn không có người dự trực tiếp; xin bỏ đánh dấu hoặc đổi hình thức họp",
+      "not-remote": () =>
+        "Hình thức đã chọn không có người dự trực tuyến; xin bỏ đánh dấu hoặc đổi hình thức họp",
+    },
+  },
+  en: {
+    title: "The meeting, for the minutes",
+    lead: "The minutes state only what you enter here, and leave a blank to fill in by hand for the rest. Written opinions are entered on the session's page once it is open.",
+    form: "Form of the meeting",
+    formUnstated: "Not stated",
+    forms: {
+      "in-person": "In person",
+      remote: "Online",
+      mixed: "In person and online",
+      written: "Written opinions, without a meeting",
+    },
+    place: "Place",
+    placeHint: "Needed for a meeting in person. For example: Hall of the Gia Lai alliance",
+    secretary: "Secretary",
+    secretaryHint: "The full name of the person who signs the minutes. For example: Nguyễn Thị Hoa",
+    inPerson: "Members attending in person",
+    remote: "Members attending online",
+    attendanceHint: "Tick only those who are present. Leave this empty before the meeting.",
+    errors: {
+      "form-unknown": () => "Choose a form of meeting from the list",
+      "form-missing": () => "Choose the form of the meeting that the ticked members attend",
+      "place-missing": () => "A meeting in person needs a place, such as the alliance's hall",
+      "place-long": () => `The place is longer than ${maxMeetingPlaceLength} characters`,
+      "secretary-long": () =>
+        `The secretary's name is longer than ${maxSecretaryLength} characters`,
+      "not-a-member": () => "A ticked person is not a member on the day the session opens",
+      "attended-twice": (names: string) => `Choose either in person or online for: ${names}`,
+      "not-in-person": () =>
+        "Nobody attends this form of meeting in person; untick them or change the form",
+      "not-remote": () =>
+        "Nobody attends this form of meeting online; untick them or change the form",
+    },
+  },
+});
