@@ -58,9 +58,9 @@ describe("sessions opened concurrently", () => {
       changed = true;
       return create(...args);
     };
-    Object.assign(deps.sessions, { open: changing });
+    Object.assign(deps.sessions, { create: changing });
     const opened = await deps.open(number, withNominees(number));
-    Object.assign(deps.sessions, { open: create });
+    Object.assign(deps.sessions, { create });
     return opened;
   };
 
