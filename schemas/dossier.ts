@@ -101,6 +101,7 @@ export const DossierVersion = z.object({
   nomineeName: z.string(),
   achievements: z.string(),
   earlierAwards: z.string(),
+  merit: z.string().optional(),
   /**
    * Who wrote it for the cooperative and who confirmed each part. Absent if the cooperative wrote
    * it.

@@ -41,6 +41,11 @@ export const Nominee = z.object({
 });
 export type Nominee = z.infer<typeof Nominee>;
 
+export const maxMeritChars = 200;
+
+/** What a nominee is honoured for, in one line. Voters read it, and the decision prints it. */
+export const Merit = z.string().min(1).max(maxMeritChars);
+
 /** The officer's input on the nomination form. Any field may still be empty. */
 export const NominationDetails = z.object({
   nomineeName: StoredLine.pipe(z.string().max(200)),
@@ -123,6 +128,7 @@ export const Nomination = z.object({
   /** Built from the answers in `report`, if there is one. */
   achievements: z.string(),
   earlierAwards: z.string(),
+  merit: Merit.optional(),
   report: AchievementReportInput.optional(),
   /**
    * The nomination list that created it. Retained after submission only if it was submitted with

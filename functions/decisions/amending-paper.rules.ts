@@ -1,11 +1,7 @@
 import type { Amendment, Decision, AwardeeLineChange } from "../../schemas/decision.ts";
 import type { Article, DecisionDocument, PrintedAwardee } from "../../schemas/papers/document.ts";
 import type { SeasonKind } from "../../schemas/registry.ts";
-import {
-  formatAwardeeCount,
-  formatGrantPhrase,
-  formatAwardeeKinds,
-} from "../nominations/letter/grant.rules.ts";
+import { formatAwardeeCount, formatAwardeeKinds } from "../nominations/letter/grant.rules.ts";
 import { formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
 
 type AmendmentText = Pick<DecisionDocument, "subject" | "bases" | "articles" | "appendix">;
@@ -15,6 +11,7 @@ type AmendmentText = Pick<DecisionDocument, "subject" | "bases" | "articles" | "
  */
 type AmendmentTextContext = {
   readonly season: SeasonKind;
+  readonly grant: string;
   readonly bases: readonly string[];
   readonly decidedBy: string;
   /** Heading of the name column in the appendix. */
@@ -31,7 +28,7 @@ export const buildAmendmentText = (
   amends: Amendment,
   context: AmendmentTextContext,
 ): AmendmentText => {
-  const { season, decidedBy, nameColumn, maxInlineAwardees } = context;
+  const { season, grant, decidedBy, nameColumn, maxInlineAwardees } = context;
   const { act, lines } = amends;
   const usesAppendix = act === "revoke" && lines.length > maxInlineAwardees;
   return {
@@ -39,7 +36,7 @@ export const buildAmendmentText = (
     bases: buildLegalBases(decision, amends, context.bases),
     articles: [
       act === "revoke"
-        ? buildRevocationArticle(decision, amends, season, usesAppendix)
+        ? buildRevocationArticle(decision, amends, grant, usesAppendix)
         : buildChangesArticle(decision, amends),
       { paragraphs: buildEffectParagraphs(decision, amends) },
       {
@@ -53,7 +50,7 @@ export const buildAmendmentText = (
         title: `Danh sách ${formatAwardeeKinds(decision.awardees)} bị hủy bỏ khen thưởng`,
         decidedBy,
         columns: { name: nameColumn },
-        rows: [...lines],
+        rows: lines.map(identityOf),
       },
     }),
   };
@@ -109,19 +106,20 @@ const formatChange = (
 const buildRevocationArticle = (
   decision: Decision,
   { whole, lines, ...amends }: Amendment,
-  season: SeasonKind,
+  grant: string,
   usesAppendix: boolean,
 ): Article => {
   const cited = formatFullCitation(amends, decision);
   const clause = whole
     ? `Hủy bỏ ${cited} ${lowerFirst(amends.subject)}`
-    : `Hủy bỏ việc ${formatGrantPhrase(decision, season)} tại ${cited} đối với ${formatAwardeeCount(decision.awardees)}`;
+    : `Hủy bỏ việc ${grant} tại ${cited} đối với ${formatAwardeeCount(decision.awardees)}`;
   return usesAppendix
     ? { paragraphs: [`${clause} (có danh sách kèm theo).`] }
-    : { paragraphs: [`${clause}, gồm:`], awardees: lines.map(withoutNote) };
+    : { paragraphs: [`${clause}, gồm:`], awardees: lines.map(identityOf) };
 };
 
-const withoutNote = ({ name, kind, place }: PrintedAwardee): PrintedAwardee => ({
+/** A revocation names its awardees without their merits. */
+const identityOf = ({ name, kind, place }: PrintedAwardee): PrintedAwardee => ({
   name,
   ...(kind !== undefined && { kind }),
   ...(place !== undefined && { place }),

@@ -64,7 +64,7 @@ export const formatAwardeeLines = (
   );
 
 const formatAwardeeLine = (
-  { nominee, organisationName, province }: Awardee,
+  { nominee, organisationName, province, merit }: Awardee,
   organisation: Pick<Organisation, "place"> | undefined,
 ): PrintedAwardee => {
   const location = organisation?.place ?? formatProvince(province);
@@ -78,6 +78,7 @@ const formatAwardeeLine = (
     name: nominee.name,
     ...(nominee.kind === "individual" && nominee.position && { kind: nominee.position }),
     ...(parts.length > 0 && { place: parts.join(", ") }),
+    ...(merit !== undefined && { merit }),
   };
 };
 

@@ -9,19 +9,14 @@ import type {
 } from "../../schemas/papers/document.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "../../schemas/registry.ts";
-import {
-  formatAwardeeCount,
-  formatGrantPhrase,
-  formatAwardeeKinds,
-  formatMerits,
-  formatGrantSubject,
-} from "../nominations/letter/grant.rules.ts";
-import { decisionLegalBases, type CouncilResult } from "../nominations/letter/bases.rules.ts";
+import { formatAwardeeCount, formatAwardeeKinds } from "../nominations/letter/grant.rules.ts";
+import { proceduralLegalBases, type CouncilResult } from "../nominations/letter/bases.rules.ts";
 import { decisionCode, verifyPath, yearOf } from "../../schemas/rules/decision-number.rules.ts";
 import { buildAmendmentText } from "./amending-paper.rules.ts";
 import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { buildSignedRecord } from "./signed-record.rules.ts";
 import { signatureBlock, type Signer } from "./signer.rules.ts";
+import { decisionWording } from "./wording.rules.ts";
 
 /** The data from which a decision document is built. */
 export type DecisionFacts = {
@@ -54,9 +49,11 @@ export const buildDecisionDocument = (facts: DecisionFacts): IssuedDocument => {
   const base = { ...text, ...(record && { record }) };
   if (!amends) return { ...base, ...(appendix && { appendix }) };
   const { decidedBy } = signingBodies[getAward(decision.award).signedFor];
+  const { bases, grant } = decisionWording(decision, season.kind, day);
   const context = {
     season: season.kind,
-    bases: decisionLegalBases(day, undefined),
+    grant,
+    bases: [...bases, ...proceduralLegalBases(undefined)],
     decidedBy,
     maxInlineAwardees,
     nameColumn: nameColumnHeading(decision),
@@ -68,8 +65,12 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
   const { decision, season, council, signer, day, mode, publicUrl } = facts;
   const { authority, decidedBy } = signingBodies[getAward(decision.award).signedFor];
   const { number, date, tallyDigest, chainHead } = decision;
-  const rows = formatAwardeeLines(decision.awardees, facts.organisations);
-  const grant = formatGrantPhrase(decision, season.kind);
+  const wording = decisionWording(decision, season.kind, day);
+  const { grant, merits } = wording;
+  const rows = fillMissingMerits(
+    formatAwardeeLines(decision.awardees, facts.organisations),
+    merits,
+  );
 
   return {
     mode,
@@ -87,23 +88,14 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
           },
         }
       : { number: null, date: null }),
-    subject: formatGrantSubject(decision, season.kind),
+    subject: `Về việc ${grant}`,
     authority,
-    bases: decisionLegalBases(day, council),
+    bases: [...wording.bases, ...proceduralLegalBases(council)],
     articles: [
-      buildFirstArticle(facts, grant, rows),
-      {
-        paragraphs: [
-          "Quyết định này có hiệu lực kể từ ngày ký. Tiền thưởng kèm theo được trích từ Quỹ Thi đua, khen thưởng của Liên minh Hợp tác xã Việt Nam.",
-        ],
-      },
-      {
-        paragraphs: [
-          `Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và các ${formatAwardeeKinds(decision.awardees)} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
-        ],
-      },
+      buildFirstArticle(decision, wording, rows),
+      ...wording.closingArticles.map((text) => ({ paragraphs: [text] })),
     ],
-    recipients: ["Như Điều 3", "Thường trực Liên minh HTXVN", "Lưu: VT, TCCB"],
+    recipients: [...wording.recipients],
     signature: signatureBlock(decision.award, signer),
     ...(rows.length > maxInlineAwardees && {
       appendix: {
@@ -118,22 +110,35 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
 
 const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
 
+/** If any awardee has a merit line, the others get the standard citation as theirs. */
+const fillMissingMerits = (rows: PrintedAwardee[], standard: string): PrintedAwardee[] =>
+  rows.some(({ merit }) => merit !== undefined)
+    ? rows.map((row) => ({ ...row, merit: row.merit ?? upperFirst(standard) }))
+    : rows;
+
 /**
  * Builds Article 1. A single awardee is named in the sentence; several are counted and then listed.
+ * The standard citation is part of the sentence unless the awardees have merit lines.
  */
 const buildFirstArticle = (
-  { decision, season }: DecisionFacts,
-  grant: string,
+  { awardees }: Decision,
+  { grant, merits }: { readonly grant: string; readonly merits: string },
   rows: readonly PrintedAwardee[],
 ): Article => {
-  const meritText = formatMerits(decision, season.kind);
-  const [only] = rows;
-  if (only && rows.length === 1) {
-    const { name, kind, place } = only;
+  const [first] = rows;
+  if (first && rows.length === 1) {
+    const { name, kind, place, merit } = first;
     const awardeeText = [name, kind, place].filter((part) => part !== undefined).join(", ");
-    return { paragraphs: [`${upperFirst(grant)} cho ${awardeeText}, ${meritText}.`] };
+    const sentence = `${upperFirst(grant)} cho ${awardeeText}`;
+    return {
+      paragraphs:
+        merit === undefined
+          ? [`${sentence}, ${merits}.`]
+          : [`${sentence}.`, `Thành tích: ${merit}.`],
+    };
   }
-  const act = `${upperFirst(grant)} cho ${formatAwardeeCount(decision.awardees)} ${meritText}`;
+  const citation = first?.merit === undefined ? ` ${merits}` : "";
+  const act = `${upperFirst(grant)} cho ${formatAwardeeCount(awardees)}${citation}`;
   return rows.length <= maxInlineAwardees
     ? { paragraphs: [`${act}, gồm:`], awardees: [...rows] }
     : { paragraphs: [`${act} (có danh sách kèm theo).`] };

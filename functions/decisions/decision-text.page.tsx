@@ -75,9 +75,10 @@ export const DecisionText = ({ paper }: { readonly paper: DecisionDocument }) =>
   </div>
 );
 
-const renderAwardee = ({ name, kind, place, note }: PrintedAwardee) => (
+const renderAwardee = ({ name, kind, place, merit, note }: PrintedAwardee) => (
   <>
     <strong>{name}</strong>
     {[kind, place, note].flatMap((part) => (part === undefined ? [] : [`, ${part}`])).join("")}
+    {merit !== undefined && decisionDocumentText.merit(merit)}
   </>
 );

@@ -9,7 +9,11 @@ export type Regulation = {
   readonly until?: string;
   readonly replacedBy?: string;
   readonly note?: string;
+  /** Set if documents cite it as a legal basis while it is in force. */
+  readonly citedAs?: "charter" | "law" | "decree" | "statute";
 };
+
+const unconfirmed = "Chưa đối chiếu tên gọi và nội dung với Công báo nên chưa ghi vào phần căn cứ.";
 
 /**
  * The register of regulations that nominations and decisions cite. 429/QĐ-LMHTXVN is dated both
@@ -18,6 +22,7 @@ export type Regulation = {
 export const regulations: readonly Regulation[] = [
   {
     id: "luat-tdkt-2003",
+    citedAs: "law",
     title: "Luật Thi đua, khen thưởng",
     issuer: "Quốc hội",
     date: "2003-11-26",
@@ -27,6 +32,7 @@ export const regulations: readonly Regulation[] = [
   },
   {
     id: "nd-91-2017",
+    citedAs: "decree",
     title: "Nghị định quy định chi tiết thi hành một số điều của Luật Thi đua, khen thưởng",
     number: "91/2017/NĐ-CP",
     issuer: "Chính phủ",
@@ -37,6 +43,7 @@ export const regulations: readonly Regulation[] = [
   },
   {
     id: "luat-tdkt-2022",
+    citedAs: "law",
     title: "Luật Thi đua, khen thưởng",
     number: "06/2022/QH15",
     issuer: "Quốc hội",
@@ -45,6 +52,7 @@ export const regulations: readonly Regulation[] = [
   },
   {
     id: "nd-98-2023",
+    citedAs: "decree",
     title: "Nghị định quy định chi tiết thi hành một số điều của Luật Thi đua, khen thưởng",
     number: "98/2023/NĐ-CP",
     issuer: "Chính phủ",
@@ -55,14 +63,57 @@ export const regulations: readonly Regulation[] = [
   },
   {
     id: "nd-152-2025",
-    title: "Nghị định quy định chi tiết thi hành một số điều của Luật Thi đua, khen thưởng",
+    citedAs: "decree",
+    title:
+      "Nghị định quy định về phân cấp, phân quyền trong lĩnh vực thi đua, khen thưởng; quy định chi tiết và hướng dẫn thi hành một số điều của Luật Thi đua, khen thưởng",
     number: "152/2025/NĐ-CP",
     issuer: "Chính phủ",
     date: "2025-06-14",
     from: "2025-07-01",
+    note: "Cần đối chiếu hiệu lực và mức tiền thưởng với Nghị định 368/2026/NĐ-CP.",
+  },
+  {
+    id: "luat-06-2026",
+    title: "Luật sửa đổi, bổ sung Luật Thi đua, khen thưởng",
+    number: "06/2026/QH16",
+    issuer: "Quốc hội",
+    date: "2026-04-23",
+    from: "2026-10-01",
+    note: unconfirmed,
+  },
+  {
+    id: "nd-368-2026",
+    title: "Nghị định về thi đua, khen thưởng",
+    number: "368/2026/NĐ-CP",
+    issuer: "Chính phủ",
+    date: "2026-09-25",
+    from: "2026-10-01",
+    note: unconfirmed,
+  },
+  {
+    id: "dieu-le-2017",
+    citedAs: "charter",
+    title: "Điều lệ Liên minh Hợp tác xã Việt Nam",
+    number: "105/QĐ-TTg",
+    issuer: "Thủ tướng Chính phủ",
+    date: "2017-01-24",
+    from: "2017-01-24",
+    until: "2021-07-22",
+    replacedBy: "dieu-le-2021",
+  },
+  {
+    id: "dieu-le-2021",
+    citedAs: "charter",
+    title: "Điều lệ Liên minh Hợp tác xã Việt Nam",
+    number: "1328/QĐ-TTg",
+    issuer: "Thủ tướng Chính phủ",
+    date: "2021-07-23",
+    from: "2021-07-23",
+    note: "Cần kiểm tra nhiệm kỳ 2025–2030 đã có Điều lệ mới hay chưa.",
   },
   {
     id: "qc-466-2018",
+    citedAs: "statute",
     title: "Quy chế thi đua, khen thưởng của hệ thống Liên minh Hợp tác xã Việt Nam",
     number: "466/QĐ-LMHTXVN",
     issuer: "Liên minh Hợp tác xã Việt Nam",
@@ -74,6 +125,7 @@ export const regulations: readonly Regulation[] = [
   },
   {
     id: "qc-429-2019",
+    citedAs: "statute",
     title: "Quy chế Thi đua, Khen thưởng của hệ thống Liên minh Hợp tác xã Việt Nam",
     number: "429/QĐ-LMHTXVN",
     issuer: "Liên minh Hợp tác xã Việt Nam",

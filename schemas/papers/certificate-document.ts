@@ -9,6 +9,8 @@ export const CertificateHolder = z.object({
   name: StoredLine.pipe(z.string().min(1).max(200)),
   /** Position, unit and place, as the decision names them. */
   about: StoredLine.pipe(z.string().min(1).max(700)).optional(),
+  /** The holder's own merit line, printed instead of the shared citation. */
+  merit: line.optional(),
   /** The entry number in the roll of honour: `05.02/2023`. */
   rollNumber: line,
 });

@@ -30,7 +30,7 @@ const Letterhead = z.object({
   subject: longLine,
   /** The verification URL, printed as a QR code and as text. */
   verifyUrl: z.url().max(300).optional(),
-  /** Digests printed beside the QR code, so that the document can be compared with the records. */
+  /** Digests of the records, embedded in the file and shown on the verification page. */
   audit: z.object({ tally: Digest.optional(), chain: Digest.optional() }).optional(),
 });
 
@@ -52,6 +52,7 @@ export const PrintedAwardee = z.object({
   kind: shortLine.optional(),
   /** Unit, place or province. */
   place: shortLine.optional(),
+  merit: shortLine.optional(),
   note: shortLine.optional(),
 });
 export type PrintedAwardee = z.infer<typeof PrintedAwardee>;
@@ -78,6 +79,7 @@ export const Appendix = z.object({
       name: shortLine.optional(),
       kind: shortLine.optional(),
       place: shortLine.optional(),
+      merit: shortLine.optional(),
       note: shortLine.optional(),
     })
     .optional(),

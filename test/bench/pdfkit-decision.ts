@@ -85,10 +85,8 @@ const drawClosing = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
     );
   }
   document.fontSize(7);
-  const { verifyUrl, audit } = paper;
+  const { verifyUrl } = paper;
   if (verifyUrl !== undefined) document.text(`Kiểm tra văn bản: ${verifyUrl}`, { width: 145 });
-  if (audit?.tally !== undefined) document.text(`Kiểm phiếu: ${audit.tally}`, { width: 145 });
-  if (audit?.chain !== undefined) document.text(`Nhật ký: ${audit.chain}`, { width: 145 });
 
   document.font(face.bold).fontSize(14);
   const column = { width: 232, align: "center" } as const;

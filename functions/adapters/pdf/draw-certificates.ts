@@ -179,7 +179,7 @@ const maxNameLines = 3;
 
 const layoutBodyAtScale = (
   text: Text,
-  { name, about }: CertificateHolder,
+  { name, about, merit = text.merit }: CertificateHolder,
   box: HorizontalSpan,
   scale: number,
 ): LayoutBlock[] => {
@@ -204,7 +204,7 @@ const layoutBodyAtScale = (
         )),
     ...fitText({ text: name, style: "bold", size: 30 }, 12, maxNameLines),
     ...(about === undefined ? [] : fitText({ text: about, style: "regular", size: 16 }, 4, 3)),
-    ...fitText({ text: text.merit, style: "italic", size: 18 }, 10, 3),
+    ...fitText({ text: merit, style: "italic", size: 18 }, 10, 3),
   ];
 };
 

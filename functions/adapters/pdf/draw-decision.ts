@@ -73,10 +73,7 @@ const formatTitle = ({ number, code }: DecisionDocument) =>
 const left = { x: fullWidth.x, width: 74 * mm };
 const right = { x: fullWidth.x + 80 * mm, width: fullWidth.width - 80 * mm };
 
-type Closing = Pick<
-  DecisionDocument,
-  "recipients" | "signature" | "mode" | "issuer" | "verifyUrl" | "audit"
->;
+type Closing = Pick<DecisionDocument, "recipients" | "signature" | "mode" | "issuer" | "verifyUrl">;
 
 /**
  * Lays out recipients and the QR code on the left, and the signature and seal on the right.
@@ -93,7 +90,8 @@ const layoutClosing = (content: Closing, document: PdfBuilder, size: number): La
 
   const items = [
     ...layoutRecipients(content.recipients, left),
-    ...layoutVerificationBlock(content, left),
+    // Without the digests: the decree has no place for them, and the verification page shows them.
+    ...layoutVerificationBlock({ verifyUrl: content.verifyUrl }, left),
   ];
   const fitting = countFitting(items, height);
   return [
@@ -168,13 +166,16 @@ const buildArticleRuns = (
   });
 };
 
-const formatAwardee = ({ name, kind, place, note }: PrintedAwardee) =>
-  [name, kind, place, note].filter((part) => part !== undefined).join(", ");
+const formatAwardee = ({ name, kind, place, merit, note }: PrintedAwardee) => {
+  const awardee = [name, kind, place, note].filter((part) => part !== undefined).join(", ");
+  return merit === undefined ? awardee : `${awardee}. Thành tích: ${merit}`;
+};
 
 const fields = [
   "name",
   "kind",
   "place",
+  "merit",
   "note",
 ] as const satisfies readonly (keyof PrintedAwardee)[];
 
@@ -182,10 +183,11 @@ const defaultColumnTitles = {
   name: "Họ và tên / Tên tập thể",
   kind: "Chức vụ",
   place: "Đơn vị, địa phương",
+  merit: "Thành tích",
   note: "Ghi chú",
 } as const;
 
-const columnShares = { name: 6, kind: 4, place: 6.5, note: 3.5 } as const;
+const columnShares = { name: 6, kind: 4, place: 6.5, merit: 8, note: 3.5 } as const;
 
 /**
  * Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from
@@ -197,7 +199,7 @@ export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" |
   );
   return {
     columns: [
-      { title: "TT", share: 1.2, align: "centre" } as const,
+      { title: "TT", share: shown.includes("merit") ? 1.8 : 1.2, align: "centre" } as const,
       ...shown.map((field) => ({
         title: columns?.[field] ?? defaultColumnTitles[field],
         share: columnShares[field],

@@ -19,7 +19,9 @@ import { composeDecision } from "../compose-decision.ts";
 import { decisionSubject } from "../decision-names.rules.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
 import { unrevokedAwardees, findAmendmentBlocker } from "../legal-status.rules.ts";
+import { withoutAcademicTitles } from "../signer.rules.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
+import { editMerit } from "./edit-merit.ts";
 import { validateAmendForm, readAmendFormInput, appendEmptyRow } from "./read-amend-form.rules.ts";
 import { buildAmendment, startAmendment } from "./start-amendment.ts";
 
@@ -126,7 +128,10 @@ const composeDraft = async (
 ): Promise<DecisionDocument> => {
   const day = toLocalDate(deps.clock.now());
   const [holder] = await deps.registry.listSeatHolders(signingSeat, day);
-  const signer = { name: holder?.person.name ?? "…", signsAs: holder?.role.signsAs };
+  const signer = {
+    name: withoutAcademicTitles(holder?.person.name ?? "…"),
+    signsAs: holder?.role.signsAs,
+  };
   return composeDecision(deps)(decision, { signer, day, mode: "draft" });
 };
 
@@ -138,8 +143,14 @@ const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undef
   amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))
     ?.citation;
 
+/** The route's act `merit` edits a draft; every other act amends an issued decision. */
+const routeByAct =
+  (deps: DepsFrom<typeof dependencies>) =>
+  (request: SignedInRequest): Promise<Reply> =>
+    (request.params["act"] === "merit" ? editMerit : amendDecision)(deps)(request);
+
 export const handler = page({
   name: "amend-decision",
   for: "signed-in",
-  run: inject(dependencies, amendDecision),
+  run: inject(dependencies, routeByAct),
 });

@@ -4,7 +4,6 @@ import type { CertificatesDocument } from "../../../schemas/papers/certificate-d
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
-import { formatMerits } from "../../nominations/letter/grant.rules.ts";
 import {
   decisionCode,
   formatDecisionNumber,
@@ -13,6 +12,7 @@ import {
 } from "../../../schemas/rules/decision-number.rules.ts";
 import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { signatureBlock } from "../signer.rules.ts";
+import { decisionWording } from "../wording.rules.ts";
 
 /** The data from which a decision's certificates are built. */
 type CertificateFacts = {
@@ -42,12 +42,13 @@ export const buildCertificatesDocument = (
     return {
       name: line.name,
       ...(about !== "" && { about }),
+      ...(line.merit !== undefined && { merit: line.merit }),
       rollNumber: formatRollNumber(number, index + 1, yearOf(date)),
     };
   });
   if (holders.length === 0) return undefined;
   const { authority } = signingBodies[getAward(award).signedFor];
-  const meritText = formatMerits(decision, season.kind);
+  const meritText = decisionWording(decision, season.kind, date).merits;
   const headline = certificateHeadline(award);
   return {
     mode,

@@ -165,13 +165,14 @@ const loadAwardees = async (
 ): Promise<Awardee[]> => {
   const ids = nominations.map(({ nominee }) => nominee.organisationId);
   const organisations = await registry.findOrganisations(ids);
-  return nominations.map(({ id, nominee, province }): Awardee => {
+  return nominations.map(({ id, nominee, province, merit }): Awardee => {
     const organisation = organisations.find((candidate) => candidate.id === nominee.organisationId);
     return {
       nominationId: id,
       nominee,
       organisationName: organisation?.name ?? nominee.name,
       province,
+      ...(merit !== undefined && { merit }),
     };
   });
 };

@@ -131,7 +131,14 @@ const groupChosenByAward = (
     if (outcome !== "chosen" || !candidate || !nomination) return [];
     if (nomination.state === "closed" || nomination.sessionId !== session.id) return [];
     const { organisationName, province, award } = candidate;
-    const awardee = { nominationId, nominee: nomination.nominee, organisationName, province };
+    const { nominee, merit } = nomination;
+    const awardee = {
+      nominationId,
+      nominee,
+      organisationName,
+      province,
+      ...(merit !== undefined && { merit }),
+    };
     return [{ award, nomination, awardee }];
   });
   return Map.groupBy(chosen, ({ award }) => award);

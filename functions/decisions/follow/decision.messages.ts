@@ -92,7 +92,11 @@ export const decisionDetailMessages = defineMessages({
     remind: "Nhắc Chủ tịch ký",
     remindNext: "Chủ tịch nhận thư mới; đường dẫn trong thư trước hết tác dụng.",
     cancel: "Hủy dự thảo",
+    merit: "Thành tích",
+    standardMerit: "Ghi câu chung.",
+    editMerit: "Sửa",
     notices: {
+      merit: { title: "Đã lưu câu thành tích", next: "Người ký sẽ đọc dự thảo với câu này." },
       reminded: { title: "Đã gửi thư nhắc", next: "Đường dẫn mới thay cho đường dẫn cũ." },
       before: {
         title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
@@ -207,7 +211,11 @@ export const decisionDetailMessages = defineMessages({
     remindNext:
       "The chairman receives a new email, and the link in the previous one stops working.",
     cancel: "Cancel the draft",
+    merit: "Merit",
+    standardMerit: "Standard citation.",
+    editMerit: "Edit",
     notices: {
+      merit: { title: "The merit line was saved", next: "The signer will see it in the draft." },
       reminded: { title: "Reminder sent", next: "The new link replaces the earlier one." },
       before: {
         title: "A reminder was already sent today, so no new email was sent",

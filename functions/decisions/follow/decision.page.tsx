@@ -25,7 +25,7 @@ import { decisionDetailMessages } from "./decision.messages.ts";
  * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
  * reminder was already sent today.
  */
-export type DecisionNotice = "before" | "reminded" | "drafted" | "cancelled" | "changed";
+export type DecisionNotice = "before" | "reminded" | "drafted" | "cancelled" | "changed" | "merit";
 
 /** The data shown on the desk's page for one decision. */
 type DecisionView = {
@@ -154,6 +154,17 @@ const AwardeeTable = ({ pageContext: { language }, decision, lines }: DecisionVi
   const rows = lines.map(({ nominationId, line, revokedBy }, index) => ({
     name: <a href={`/nominations/${nominationId}`}>{`${index + 1}. ${line.name}`}</a>,
     part: [line.kind, line.place].filter((part) => part !== undefined).join(", "),
+    merit: (
+      <div>
+        {line.merit ?? messages.standardMerit}{" "}
+        {decision.state === "waiting" && (
+          <a href={`/decisions/${decision.id}/amend/merit?nomination=${nominationId}`}>
+            {messages.editMerit}
+            <span class="hidden"> – {line.name}</span>
+          </a>
+        )}
+      </div>
+    ),
     standing:
       revokedBy === undefined
         ? messages.inForce
@@ -162,6 +173,7 @@ const AwardeeTable = ({ pageContext: { language }, decision, lines }: DecisionVi
   const columns = [
     { key: "name", title: messages.name },
     { key: "part", title: messages.part },
+    ...(decision.amends ? [] : [{ key: "merit", title: messages.merit } as const]),
   ] as const;
   return (
     <>

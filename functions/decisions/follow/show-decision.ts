@@ -67,6 +67,7 @@ const notices: readonly DecisionNotice[] = [
   "drafted",
   "cancelled",
   "changed",
+  "merit",
 ];
 
 export const handler = page({

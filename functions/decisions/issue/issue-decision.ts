@@ -121,7 +121,7 @@ const cancelAsFrozen = async (
 };
 
 /**
- * Stores the audit chain digest that the document will print, unless already set, and marks the
+ * Stores the audit chain digest that the document will embed, unless already set, and marks the
  * workflow as resumed.
  */
 const ensureChainDigest = async (

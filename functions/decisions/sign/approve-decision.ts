@@ -1,14 +1,16 @@
 import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/link.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/resolve-link.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { signingSeat } from "../ask-signer.ts";
 import { resumeDecisionWorkflow } from "../end-decision.ts";
+import { legalTermsOn } from "../legal-terms.rules.ts";
 import { findConflictingAwardees } from "../signer-conflicts.ts";
-import type { Signer } from "../signer.rules.ts";
+import { type Signer, withoutAcademicTitles } from "../signer.rules.ts";
 
 /** The current state of a decision that awaits signature. */
 type SignableDecision = {
@@ -87,7 +89,10 @@ export const loadSignerForLink = async (
   const holder = holders.find(({ person }) => person.id === personId);
   if (!holder) throw new NotFound(`Person ${personId} does not hold the signing seat`);
   const { person, role } = holder;
-  return { name: person.name, ...(role.signsAs !== undefined && { signsAs: role.signsAs }) };
+  return {
+    name: withoutAcademicTitles(person.name),
+    ...(role.signsAs !== undefined && { signsAs: role.signsAs }),
+  };
 };
 
 /**
@@ -100,6 +105,13 @@ export const approveDecision =
   async (decision: Decision, approval: DecisionApproval): Promise<void> => {
     if (decision.state !== "waiting")
       throw new StaleWrite(`Decision ${decision.id} is ${decision.state}, not waiting`);
-    const approved = { ...decision, approval, state: "approved", resumed: false } as const;
+    const legalTerms = legalTermsOn(decision.award, toLocalDate(approval.at));
+    const approved = {
+      ...decision,
+      approval,
+      legalTerms,
+      state: "approved",
+      resumed: false,
+    } as const;
     await resumeDecisionWorkflow({ executions })(await decisions.save(approved));
   };

@@ -8,6 +8,7 @@ import { type PageContext, pagePathname } from "../../platform/pure/page-context
 import { amendmentMessages } from "../../nominations/follow/nomination.messages.ts";
 import type { FileComparison } from "./file-comparison.rules.ts";
 import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
+import { RecordDigests } from "./record-digests.page.tsx";
 import { CompareForm, compareScriptProps } from "./verify-form.page.tsx";
 import { verifyMessages } from "./verify.messages.ts";
 
@@ -54,6 +55,7 @@ export const VerifiedDecisionPage = (props: Props) => {
             </p>
             <p class="hint">{messages.digestHint}</p>
           </details>
+          <RecordDigests language={language} digests={facts?.digests} />
         </section>
       )}
       {file && (
@@ -164,13 +166,16 @@ const AwardeeTable = ({ pageContext, facts, count, units }: AwardeesProps) => {
     ...(awardees.some(({ place }) => place)
       ? [{ key: "place", title: messages.place } as const]
       : []),
+    ...(awardees.some(({ merit }) => merit)
+      ? [{ key: "merit", title: messages.merit } as const]
+      : []),
   ] as const;
   return (
     <DataTable
       caption={facts.amends ? messages.concerned(count) : messages.awardees(count)}
       captionHidden
       columns={columns}
-      rows={awardees.map(({ name, kind = "", place = "", revokedBy }, index) => ({
+      rows={awardees.map(({ name, kind = "", place = "", merit = "", revokedBy }, index) => ({
         name:
           revokedBy === undefined ? (
             <>
@@ -186,6 +191,7 @@ const AwardeeTable = ({ pageContext, facts, count, units }: AwardeesProps) => {
           ),
         kind,
         place,
+        merit,
       }))}
     />
   );

@@ -17,6 +17,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { DoubtNotice, ReturnReasonsNotice } from "../dossier-parts.page.tsx";
 import { dossierMessages, detailFieldLabel } from "../dossier.messages.ts";
 import type { DetailField } from "../editing.rules.ts";
+import { MeritField } from "../merit.page.tsx";
 import type { Doubt } from "./doubts.rules.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { maxDetailChars } from "./details.rules.ts";
@@ -28,6 +29,7 @@ type Props = ReportFieldsProps & {
   readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly formInput: NominationDetails;
+  readonly merit: string;
   readonly editable: readonly DetailField[];
   readonly errors: readonly FieldError[];
   readonly doubts: readonly Doubt[];
@@ -82,6 +84,14 @@ export const DescribeNominationPage = (props: Props) => {
         <input type="hidden" name="part" value={part} />
         <input type="hidden" name="seen" value={props.seen} />
         {part === "text" && <ReportTexts {...props} language={language} />}
+        {part === "text" && (
+          <MeritField
+            language={language}
+            kind={nomination.nominee.kind}
+            value={props.merit}
+            errors={errors}
+          />
+        )}
         {part === "figures" && <ReportFigures {...props} language={language} />}
         {part === "awards" && (
           <>

@@ -14,6 +14,8 @@ import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
 import { getNominationDetails, editableFields, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
+import { meritErrors } from "../merit.page.tsx";
+import { isMeritTooLong, normaliseMerit } from "../merit.rules.ts";
 import {
   confirmedDocuments,
   hashReportContent,
@@ -36,6 +38,7 @@ import {
   findUnreadableFigures,
   dropAmbiguousFigures,
 } from "./reported-figures.rules.ts";
+import { serializeStoredPart } from "./stored-part.rules.ts";
 import { loadPrefilledAnswers, loadRegistryAwardLines } from "./prefill-answers.ts";
 
 const dependencies = [
@@ -106,24 +109,23 @@ const savePart = async (
   const { formInput, errors } = parseDetailsForm(composed, getNominationDetails(nomination));
   const parts = listReportParts(outline);
   const part = parseReportPart(form.get("part"), parts);
-  const storedContent = serializeReportPart(
-    part,
-    getReportAnswers(nomination, year),
-    getNominationDetails(nomination),
-  );
+  const storedContent = serializeStoredPart(part, nomination, year);
+  const merit = normaliseMerit(form.get("merit") ?? nomination.merit ?? "");
+  const input = { formInput, answers, merit };
   const seen = form.get("seen");
   if (
     seen !== null &&
     seen !== digester(storedContent) &&
-    storedContent !== serializeReportPart(part, answers, formInput)
+    storedContent !== serializeReportPart(part, answers, formInput, merit)
   )
-    return showForm(deps, request, { nomination, spec, formInput, answers, hasConflict: true });
+    return showForm(deps, request, { nomination, spec, ...input, hasConflict: true });
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
   const tooLong = errors.filter(({ kind }) => kind === "too-long").map(({ field }) => field);
   const toSave = {
     ...formInput,
     ...Object.fromEntries(tooLong.map((field) => [field, getNominationDetails(nomination)[field]])),
     ...(!tooLong.includes("achievements") && { report }),
+    ...(form.has("merit") && !isMeritTooLong(merit) && { merit }),
   };
   const changed = await changeDraft(deps)(nomination.id, async (current) => {
     const change = applyDetailChanges(current, toSave, by);
@@ -140,14 +142,8 @@ const savePart = async (
   const hasFigureProblem = findFigureProblems(spec, answers).some(
     ({ field, ambiguous }) => part === "figures" || (ambiguous !== undefined && form.has(field)),
   );
-  if (errors.length > 0 || hasFigureProblem) {
-    return showForm(deps, request, {
-      nomination: changed.nomination,
-      spec,
-      formInput,
-      errors,
-      answers,
-    });
+  if (errors.length > 0 || hasFigureProblem || isMeritTooLong(merit)) {
+    return showForm(deps, request, { nomination: changed.nomination, spec, ...input, errors });
   }
   if (form.has("later")) return seeOther(`${nominationUrl}?said=saved`);
   const next = hasNewDoubt(deps, nomination, changed.nomination, outline)
@@ -180,6 +176,7 @@ const hasNewDoubt = (
 type FormState = Omit<SaveInput, "seat"> &
   Partial<ReturnType<typeof parseDetailsForm>> & {
     readonly answers?: ReturnType<typeof getReportAnswers>;
+    readonly merit?: string;
     /** Another user or window saved different text after this form was loaded. */
     readonly hasConflict?: boolean;
   };
@@ -191,6 +188,7 @@ const showForm = async (
     nomination,
     spec,
     formInput = getNominationDetails(nomination),
+    merit = nomination.merit ?? "",
     errors = [],
     answers,
     hasConflict,
@@ -209,6 +207,7 @@ const showForm = async (
       pageContext,
       nomination,
       formInput,
+      merit,
       outline,
       part,
       parts,
@@ -217,15 +216,10 @@ const showForm = async (
         answers === undefined &&
         hasPrefilledAnswers(part, getReportAnswers(nomination, year), displayedAnswers),
       hasConflict: hasConflict ?? false,
-      seen: deps.digester(
-        serializeReportPart(
-          part,
-          getReportAnswers(nomination, year),
-          getNominationDetails(nomination),
-        ),
-      ),
+      seen: deps.digester(serializeStoredPart(part, nomination, year)),
       editable: editableFields(nomination),
       errors: [
+        ...meritErrors(merit, pageContext.language),
         ...errors.map((error) => ({
           field: error.field,
           message: formatDetailError(error, pageContext.language),

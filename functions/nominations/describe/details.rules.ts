@@ -7,7 +7,9 @@ import {
   type DetailField,
   getNominationDetails,
   editableFields,
+  isEditable,
 } from "../editing.rules.ts";
+import { withMerit } from "../merit.rules.ts";
 
 /** Maximum length of each nomination field, matching the `NominationDetails` schema. */
 export const maxDetailChars: Readonly<Record<DetailField, number>> = {
@@ -65,7 +67,11 @@ export const parseDetailsForm = (
  */
 export const applyDetailChanges = (
   nomination: Nomination,
-  { report = nomination.report, ...formInput }: NominationDetails & Pick<Nomination, "report">,
+  {
+    report = nomination.report,
+    merit = nomination.merit ?? "",
+    ...formInput
+  }: NominationDetails & Pick<Nomination, "merit" | "report">,
   { actor, at }: { readonly actor: Actor; readonly at: Instant },
 ): NominationUpdate | undefined => {
   const before = getNominationDetails(nomination);
@@ -76,7 +82,8 @@ export const applyDetailChanges = (
         !(field === "nomineeName" && formInput[field] === "")) ||
       (field === "achievements" && reportChanged),
   );
-  if (fields.length === 0) return undefined;
+  const meritChanged = isEditable(nomination) && merit !== (nomination.merit ?? "");
+  if (fields.length === 0 && !meritChanged) return undefined;
   const next = {
     ...before,
     ...Object.fromEntries(fields.map((field) => [field, formInput[field]])),
@@ -84,7 +91,7 @@ export const applyDetailChanges = (
   const { position: _position, ...nominee } = nomination.nominee;
   return {
     after: {
-      ...nomination,
+      ...withMerit(nomination, merit),
       nominee: {
         ...nominee,
         name: next.nomineeName,
@@ -101,7 +108,7 @@ export const applyDetailChanges = (
         at,
         actor,
         facts: {
-          fields: fields.join(" "),
+          fields: [...fields, ...(meritChanged ? ["merit"] : [])].join(" "),
           ...(fields.includes("nomineeName") && {
             formerName: before.nomineeName,
             name: next.nomineeName,

@@ -28,5 +28,12 @@ export const serializeReportPart = (
   part: ReportPart,
   { texts, figures }: AchievementReportInput,
   { nomineeName, position, earlierAwards }: NominationDetails,
+  merit: string,
 ): string =>
-  canonicalJson({ text: texts, figures, awards: { nomineeName, position, earlierAwards } }[part]);
+  canonicalJson(
+    {
+      text: merit === "" ? texts : { texts, merit },
+      figures,
+      awards: { nomineeName, position, earlierAwards },
+    }[part],
+  );

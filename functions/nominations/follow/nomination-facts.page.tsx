@@ -9,6 +9,7 @@ import { dossierMessages } from "../dossier.messages.ts";
 import { nominationMessages } from "./nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import { DossierFileList } from "../dossier-parts.page.tsx";
+import { meritRows } from "../merit.page.tsx";
 
 /** Renders a nomination's current text, pledge, scores and files. */
 export const NominationFacts = ({
@@ -37,6 +38,7 @@ export const NominationFacts = ({
             ...(nominee.position === undefined
               ? []
               : [{ label: labels.fields.position, value: nominee.position }]),
+            ...meritRows(nomination.merit, language),
             { label: labels.fields.achievements, value: text(achievements) },
             { label: labels.fields.earlierAwards, value: text(earlierAwards) },
           ]}

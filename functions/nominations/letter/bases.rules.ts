@@ -13,22 +13,8 @@ export type CouncilResult = {
   readonly regulations?: readonly VoteRegulation[];
 };
 
-const titlePrefixes = {
-  law: "luật thi đua, khen thưởng",
-  decree: "nghị định quy định chi tiết thi hành một số điều của luật thi đua, khen thưởng",
-  statute: "quy chế thi đua, khen thưởng",
-} as const;
-
-/**
- * Builds the legal basis (`Căn cứ`) lines for a decision on a given day, from the register of
- * regulations. Laws are cited by name only, as the decree on clerical work requires. If no decree
- * is in force, none is cited.
- */
-export const decisionLegalBases = (
-  day: LocalDate,
-  council: CouncilResult | undefined,
-): string[] => [
-  ...standardLegalBases(day),
+/** Builds the lines that follow a decision's laws: the vote's rules, its result and the proposer. */
+export const proceduralLegalBases = (council: CouncilResult | undefined): string[] => [
   ...manualLegalBases(council?.regulations),
   ...(council
     ? [`Căn cứ kết quả bỏ phiếu của ${council.bodyName} ${formatOfficialDate(council.day)}`]
@@ -36,16 +22,24 @@ export const decisionLegalBases = (
   "Theo đề nghị của Trưởng Ban Tổ chức cán bộ",
 ];
 
+/** Builds the line that cites the Alliance's Charter (`Điều lệ`) in force on a day, if there is one. */
+export const charterLegalBases = (day: LocalDate): string[] => {
+  const charter = findRegulationInForce(day, "charter");
+  return charter
+    ? [`Căn cứ ${charter.title} được phê duyệt tại Quyết định ${formatNumberAndIssuer(charter)}`]
+    : [];
+};
+
 /**
  * Builds the legal basis lines shared by all award documents: the law, decree and statute in force
  * on a day.
  */
 export const standardLegalBases = (day: LocalDate): string[] => {
-  const law = findRegulationInForce(day, titlePrefixes.law);
-  const decree = findRegulationInForce(day, titlePrefixes.decree);
-  const statute = findRegulationInForce(day, titlePrefixes.statute);
+  const law = findRegulationInForce(day, "law");
+  const decree = findRegulationInForce(day, "decree");
+  const statute = findRegulationInForce(day, "statute");
   return [
-    ...(law ? [`Căn cứ ${law.title}`] : []),
+    ...(law ? [`Căn cứ ${law.title} ${formatOfficialDate(law.date)}`] : []),
     ...(decree
       ? [
           `Căn cứ Nghị định ${formatNumberAndIssuer(decree)} ${withoutKind(decree.title, "Nghị định")}`,
@@ -77,11 +71,11 @@ const documentKinds: Readonly<Record<string, string>> = {
 export const formatDocumentCitation = ({ number }: Pick<VoteRegulation, "number">): string =>
   `${documentKinds[/\/([^/-]+)-[^/]*$/u.exec(number)?.[1] ?? ""] ?? "Văn bản"} số ${number}`;
 
-const findRegulationInForce = (day: LocalDate, title: string): Regulation | undefined =>
-  regulations.find(
-    (regulation) =>
-      regulation.title.toLocaleLowerCase("vi").startsWith(title) && isInForce(regulation, day),
-  );
+const findRegulationInForce = (
+  day: LocalDate,
+  kind: Regulation["citedAs"],
+): Regulation | undefined =>
+  regulations.find((regulation) => regulation.citedAs === kind && isInForce(regulation, day));
 
 /** Formats a regulation as `số 91/2017/NĐ-CP ngày 31 tháng 7 năm 2017 của Chính phủ`. */
 const formatNumberAndIssuer = ({ number, date, issuer }: Regulation): string =>

@@ -56,7 +56,7 @@ export const formatMerits = ({ award, year }: Grant, season: SeasonKind): string
     case "thematic":
       return "đã có thành tích xuất sắc trong phong trào thi đua chuyên đề";
     case "ad-hoc":
-      return "đã lập thành tích xuất sắc đột xuất";
+      return "đã có thành tích xuất sắc đột xuất trong công tác";
   }
 };
 

@@ -30,6 +30,7 @@ import { scoreMessages } from "../scores/scores.messages.ts";
 import { writtenByRows } from "../confirm/writing.messages.ts";
 import { pendingDueDate, pendingReviewsUrl } from "../waiting/waiting.rules.ts";
 import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
+import { meritRows } from "../merit.page.tsx";
 import { reviewMessages } from "./review.messages.ts";
 import { formatReviewError } from "./review-errors.rules.ts";
 
@@ -188,6 +189,7 @@ const Dossier = ({ pageContext, content }: SectionProps) => {
       <DoubtNotice language={language} doubts={doubts} next={messages.doubtsNext} />
       <SummaryList
         rows={[
+          ...meritRows(dossier.merit, language),
           { label: messages.achievements, value: orElse(dossier.achievements, messages.empty) },
           { label: messages.earlier, value: orElse(dossier.earlierAwards, messages.empty) },
           ...writtenByRows(dossier, language),

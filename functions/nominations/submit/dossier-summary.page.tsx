@@ -13,6 +13,7 @@ import {
 import { detailFieldUrl } from "../describe/parts.rules.ts";
 import { dossierMessages, detailFieldLabel } from "../dossier.messages.ts";
 import { type DetailField, getNominationDetails, editableFields } from "../editing.rules.ts";
+import { meritRows } from "../merit.page.tsx";
 import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";
 import { submitMessages } from "./submit.messages.ts";
@@ -39,6 +40,10 @@ export const DossierSummary = (props: Props) => {
           { label: messages.season, value: season.name },
           { label: messages.organisation, value: owner.name },
           ...list.texts.map(({ field, required }) => textRow(props, field, required)),
+          ...meritRows(nomination.merit, language).map((row) => ({
+            ...row,
+            change: { href: `/nominations/${nomination.id}/details#merit`, label: messages.change },
+          })),
         ]}
       />
       <h2>{submitMessages[language].files}</h2>

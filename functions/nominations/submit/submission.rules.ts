@@ -37,13 +37,14 @@ export const buildSubmission = (
 ): NominationUpdate & { readonly dossier: DossierVersion } => {
   const includedFiles = currentFiles(files);
   const number = nomination.dossierVersion + 1;
-  const { scoreSheet } = nomination;
+  const { scoreSheet, merit } = nomination;
   const content = {
     nominationId: nomination.id,
     number,
     nomineeName: nomination.nominee.name,
     achievements: nomination.achievements,
     earlierAwards: nomination.earlierAwards,
+    ...(merit !== undefined && { merit }),
     ...(written && { written }),
     ...(scoreSheet && {
       scores: scoreSheet.lines.map(({ criterion, self }) => ({ criterion, self })),
@@ -87,6 +88,7 @@ type HashedContent = Pick<
   | "nomineeName"
   | "achievements"
   | "earlierAwards"
+  | "merit"
   | "written"
   | "scores"
 > &
@@ -106,6 +108,7 @@ export const hashDossier = (content: HashedContent, sha256: (text: string) => st
       nomineeName: content.nomineeName,
       achievements: content.achievements,
       earlierAwards: content.earlierAwards,
+      ...(content.merit !== undefined && { merit: content.merit }),
       ...(content.written && { written: content.written }),
       ...(content.scores && { scores: content.scores }),
       ...(content.ordered && { order: content.fileIds }),

@@ -6,5 +6,6 @@ export const decisionDocumentText = {
   decides: "QUYẾT ĐỊNH:",
   article: (number: number) => `Điều ${number}. `,
   recipients: (recipients: readonly string[]) => `Nơi nhận: ${recipients.join("; ")}.`,
+  merit: (merit: string) => `. Thành tích: ${merit}`,
   appendix: "Phụ lục",
 } as const;

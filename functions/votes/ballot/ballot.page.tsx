@@ -146,6 +146,7 @@ const NomineeQuestion = ({
           .filter((fact) => fact !== name)
           .join(" · ")}
       </p>
+      {candidate.merit !== undefined && <p lang="vi">{candidate.merit}</p>}
       {scores !== "" && <p>{scores}</p>}
       {candidate.against !== undefined && (
         <p>

@@ -16,6 +16,7 @@ import { scoreMessages } from "../../nominations/scores/scores.messages.ts";
 import { writtenByRows } from "../../nominations/confirm/writing.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 import { DossierFileList } from "../../nominations/dossier-parts.page.tsx";
+import { meritRows } from "../../nominations/merit.page.tsx";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -52,6 +53,7 @@ export const CandidatePage = (props: Props) => {
           ...(appraisedScore === undefined
             ? []
             : [{ label: messages.score, value: `${appraisedScore}/100` }]),
+          ...meritRows(candidate.merit, language),
           { label: messages.history, value: formatAwardHistory(history, language) },
           {
             label: messages.achievements,

@@ -132,6 +132,7 @@ const buildCandidates =
               dossierVersion: nomination.dossierVersion,
               dossierHash: nomination.dossierHash,
               ...(nomination.against !== undefined && { against: nomination.against }),
+              ...(nomination.merit !== undefined && { merit: nomination.merit }),
               ...scoreFields(nomination),
               ...workforceField(nomination, award),
             },

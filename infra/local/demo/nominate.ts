@@ -21,6 +21,7 @@ export type NominationInput = {
   readonly person?: { readonly name: string; readonly position: string };
   readonly achievements: string;
   readonly earlierAwards: string;
+  readonly merit?: string | undefined;
   readonly files: readonly DossierFile[];
   /** The sample nominee whose points are used for self-scoring, if the award needs scores. */
   readonly scoredAs?: string;
@@ -61,8 +62,8 @@ export const draftNomination = async (
   const details = `/nominations/${id}/details`;
   const page = new URL(started.url).pathname === details ? started : await officer.open(details);
   if (!page.forms.some(postsTo(page, details))) return id;
-  const { achievements, earlierAwards, report } = nomination;
-  const texts = { achievements, earlierAwards };
+  const { achievements, earlierAwards, merit, report } = nomination;
+  const texts = { achievements, earlierAwards, ...(merit !== undefined && { merit }) };
   await saveDetails(officer, page, report ? { ...texts, ...reportTexts(report) } : texts);
   if (report) {
     const figures = await officer.open(`/nominations/${id}/details?part=figures`);

@@ -23,6 +23,8 @@ const DemoNominee = z.object({
   sourced: z.array(z.object({ text: z.string(), source: z.string() })),
   /** Sample text. */
   achievements: z.array(z.string()),
+  /** A sample merit line. */
+  merit: z.string().optional(),
   /** Sample decisions, in the form in which real ones are cited. */
   earlierAwards: z.array(
     z.object({ title: z.string(), number: z.string(), date: z.iso.date(), issuer: z.string() }),
@@ -72,6 +74,7 @@ export const buildNominationInput = (
     files: dossier
       .filter(({ slot }) => slots.includes(slot))
       .filter(({ slot }) => !nominee.report || !isGeneratedSlot(slot)),
+    merit: nominee.merit,
     report: nominee.report,
     ...(required.includes("score-sheet") && { scoredAs: nominee.id }),
   };

@@ -8,7 +8,7 @@ import {
   formatAwardeeCount,
   formatAwardeeKinds,
 } from "../../../functions/nominations/letter/grant.rules.ts";
-import { decisionLegalBases } from "../../../functions/nominations/letter/bases.rules.ts";
+import type { CouncilResult } from "../../../functions/nominations/letter/bases.rules.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
@@ -221,6 +221,8 @@ describe("the text of a decision", () => {
 });
 
 describe("the legal bases of a decision", () => {
+  const decisionLegalBases = (day: string, vote: CouncilResult | undefined) =>
+    buildDocument({}, { day, council: vote }).bases;
   const council = { bodyName: "Hội đồng Thi đua - Khen thưởng", day: "2023-01-05" };
 
   it.each([
@@ -230,19 +232,20 @@ describe("the legal bases of a decision", () => {
     ["2025-07-01", "152/2025/NĐ-CP ngày 14 tháng 6 năm 2025"],
   ])("on %s cites Decree %s", (day, decree) => {
     const bases = decisionLegalBases(day, undefined);
-    expect(bases[0]).toBe("Căn cứ Luật Thi đua, khen thưởng");
-    expect(bases[1]).toContain(`Căn cứ Nghị định số ${decree}`);
-    expect(bases[1]).toContain("của Chính phủ quy định chi tiết thi hành");
+    expect(bases[0]).toContain("Căn cứ Điều lệ Liên minh Hợp tác xã Việt Nam");
+    expect(bases[1]).toContain("Căn cứ Luật Thi đua, khen thưởng ngày");
+    expect(bases[2]).toContain(`Căn cứ Nghị định số ${decree}`);
+    expect(bases[2]).toContain("của Chính phủ quy định");
     expect(bases.filter((basis) => basis.includes("Nghị định"))).toHaveLength(1);
   });
 
   it("cites the Alliance's own statute in force, the council's vote and the proposal, in order", () => {
-    expect(decisionLegalBases("2019-11-17", council).slice(2)).toEqual([
+    expect(decisionLegalBases("2019-11-17", council).slice(3)).toEqual([
       "Căn cứ Quyết định số 466/QĐ-LMHTXVN ngày 11 tháng 5 năm 2018 của Liên minh Hợp tác xã Việt Nam về việc ban hành Quy chế thi đua, khen thưởng của hệ thống Liên minh Hợp tác xã Việt Nam",
       "Căn cứ kết quả bỏ phiếu của Hội đồng Thi đua - Khen thưởng ngày 05 tháng 01 năm 2023",
       "Theo đề nghị của Trưởng Ban Tổ chức cán bộ",
     ]);
-    expect(decisionLegalBases("2019-11-18", council)[2]).toContain(
+    expect(decisionLegalBases("2019-11-18", council)[3]).toContain(
       "số 429/QĐ-LMHTXVN ngày 18 tháng 11",
     );
   });

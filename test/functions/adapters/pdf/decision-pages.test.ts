@@ -205,7 +205,7 @@ describe("the QR code", () => {
       }
     }
     expect(code.right - code.left).toBeGreaterThan(20);
-    expect(textOf([page]).replace(/\n/gu, "")).toContain(decision.audit?.tally);
+    expect(textOf([page]).replace(/\n/gu, "")).not.toMatch(/[0-9a-f]{32}/u);
     expect(textOf([page])).toContain(address);
   });
 });

@@ -27,7 +27,7 @@ describe("the submission letter of a cooperative", () => {
       "Kon Tum, ngày ….. tháng ….. năm 20…..",
       "TỜ TRÌNH Về việc đề nghị tặng Cờ thi đua của Ban Chấp hành",
       "Kính gửi: Liên minh HTX tỉnh Kon Tum",
-      "Căn cứ Luật Thi đua, khen thưởng",
+      "Căn cứ Luật Thi đua, khen thưởng ngày 26 tháng 11 năm 2003",
       "Doanh thu tăng 20 %. Liên kết 120 hộ đồng bào.",
       "3. Các hình thức khen thưởng đã được nhận Chưa có.",
       "Báo cáo thành tích; Biên bản bình xét của đơn vị",

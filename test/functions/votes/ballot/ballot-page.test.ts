@@ -73,6 +73,13 @@ describe("the ballot page with sixty nominees", () => {
     expect(captures(page, /<strong>(\d cơ quan)/g)).toEqual(["1 cơ quan"]);
   });
 
+  it("shows a nominee's merit line", () => {
+    const merit = "Tạo việc làm cho 120 lao động";
+    const withMerit = aSession({}, { candidates: [{ ...aCandidate(1), merit }, aCandidate(2)] });
+    const paper = buildBallotPaper(withMerit, voter, 1);
+    expect(renderBallot("vi", { session: withMerit, paper })).toContain(merit);
+  });
+
   it("escapes the voter's input", () => {
     const reason = "</textarea><script>alert(1)</script>=HYPERLINK()";
     const page = renderBallot("vi", {

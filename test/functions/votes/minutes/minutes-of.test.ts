@@ -13,7 +13,7 @@ describe("the minutes of a cluster", () => {
 
   it("cite the regulations in force on the day of the session", () => {
     expect(minutes.bases.map((basis) => /\d+\/[^ ]+/u.exec(basis)?.[0] ?? basis)).toEqual([
-      "Căn cứ Luật Thi đua, khen thưởng",
+      "Căn cứ Luật Thi đua, khen thưởng ngày 26 tháng 11 năm 2003",
       "91/2017/NĐ-CP",
       "429/QĐ-LMHTXVN",
       "172/LMHTXVN-TCCB",

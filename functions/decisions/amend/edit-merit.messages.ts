@@ -1,0 +1,29 @@
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+
+/** Messages for the desk's form that edits a merit line. */
+export const editMeritMessages = defineMessages({
+  vi: {
+    title: "Sửa câu thành tích",
+    lead: "Chỉ sửa được khi quyết định chưa ký. Hồ sơ vẫn giữ nguyên câu do đơn vị viết.",
+    save: "Lưu vào dự thảo",
+    back: "Quay lại quyết định",
+    stored: (merit: string) => `Câu đang ghi: “${merit}”.`,
+    storedNone: "Quyết định đang ghi câu chung.",
+    problems: {
+      closed: "Quyết định đã ký hoặc đã hủy nên không sửa được nữa",
+      changed: "Người khác vừa sửa câu này. Lưu lần nữa nếu muốn thay bằng câu của ông/bà",
+    },
+  },
+  en: {
+    title: "Edit the merit line",
+    lead: "It can be edited until the decision is signed. The dossier retains the nominator's text.",
+    save: "Save to the draft",
+    back: "Back to the decision",
+    stored: (merit: string) => `The current line is “${merit}”.`,
+    storedNone: "The decision has the standard citation.",
+    problems: {
+      closed: "The decision was signed or cancelled and can no longer be edited",
+      changed: "Another user has just edited this line. Save again to replace it with yours",
+    },
+  },
+});

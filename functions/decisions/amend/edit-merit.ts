@@ -1,0 +1,49 @@
+import type { Decision } from "../../../schemas/decision.ts";
+import type { SignedInRequest } from "../../platform/page.ts";
+import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { isMeritTooLong, normaliseMerit, withMerit } from "../../nominations/merit.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadDecisionForDesk } from "../find-decision.ts";
+import { EditMeritPage } from "./edit-merit.page.tsx";
+
+/**
+ * Shows (GET) and saves (POST) one awardee's merit line in an unsigned decision. The nomination
+ * retains the nominator's text. A signer who read the earlier draft is shown the new one first.
+ */
+export const editMerit =
+  (deps: Pick<Deps, "clock" | "decisions">) =>
+  (request: SignedInRequest): Promise<Reply> =>
+    retryOnConflict(async () => {
+      const { pageContext, viewer, params, method, form, query } = request;
+      const { decision, seat } = await loadDecisionForDesk(deps)(viewer, params["id"]);
+      const awardee = findAwardee(decision, query.get("nomination"));
+      const stored = awardee.merit ?? "";
+      const showForm = (merit: string, status: number, problem?: "closed" | "changed") =>
+        htmlReply(EditMeritPage({ pageContext, decision, awardee, merit, problem }), status);
+      const isOpen = decision.state === "waiting";
+      if (method === "GET") return isOpen ? showForm(stored, 200) : showForm(stored, 409, "closed");
+
+      const input = form.get("merit");
+      if (input === null) throw new InvalidInput('Form field "merit" is missing');
+      const merit = normaliseMerit(input);
+      const saved = seeOther(`/decisions/${decision.id}?said=merit`);
+      if (merit === stored) return saved;
+      if (!isOpen) return showForm(merit, 409, "closed");
+      if (isMeritTooLong(merit)) return showForm(merit, 422);
+      if ((form.get("seen") ?? stored) !== stored) return showForm(merit, 409, "changed");
+      const meritEdit = { at: deps.clock.now(), by: actorFromSeat(seat) };
+      const awardees = decision.awardees.map((listed) =>
+        listed === awardee ? { ...withMerit(listed, merit), meritEdit } : listed,
+      );
+      await deps.decisions.save({ ...decision, awardees });
+      return saved;
+    });
+
+const findAwardee = ({ id, amends, awardees }: Decision, nomination: string | null) => {
+  const awardee = awardees.find(({ nominationId }) => nominationId === nomination);
+  if (!awardee || amends) throw new NotFound(`Decision ${id} grants no award to that nomination`);
+  return awardee;
+};

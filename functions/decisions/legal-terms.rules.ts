@@ -1,0 +1,36 @@
+import type { AwardCode, NomineeKind } from "../../schemas/catalogue/awards.ts";
+import { baseSalaries, prizeMultiples, prizeRoundingDong } from "../../schemas/catalogue/prizes.ts";
+import type { LegalTerms } from "../../schemas/decision.ts";
+import type { LocalDate } from "../../schemas/primitives.ts";
+import { isInForce } from "../../schemas/values/dates.ts";
+import { charterLegalBases, standardLegalBases } from "../nominations/letter/bases.rules.ts";
+
+/**
+ * Returns the legal bases and prize money for a decision signed on `day`. The Charter comes first,
+ * because Nghị định 30/2020/NĐ-CP puts the source of the issuer's authority before the subject's law.
+ */
+export const legalTermsOn = (award: AwardCode, day: LocalDate): LegalTerms => {
+  const collective = calculatePrize(award, "collective", day);
+  const individual = calculatePrize(award, "individual", day);
+  return {
+    bases: [...charterLegalBases(day), ...standardLegalBases(day)],
+    prizeDong: {
+      ...(collective !== undefined && { collective }),
+      ...(individual !== undefined && { individual }),
+    },
+  };
+};
+
+/** Returns the prize in đồng, or undefined unless both the multiple and the salary are confirmed. */
+const calculatePrize = (
+  award: AwardCode,
+  kind: NomineeKind,
+  day: LocalDate,
+): number | undefined => {
+  const salary = baseSalaries.find((row) => !row.unconfirmed && isInForce(row, day));
+  const tenths = prizeMultiples.find(
+    (row) => !row.unconfirmed && row.awards.includes(award) && isInForce(row, day),
+  )?.tenths[kind];
+  if (!salary || tenths === undefined) return undefined;
+  return Math.ceil((salary.dong * tenths) / (10 * prizeRoundingDong)) * prizeRoundingDong;
+};

@@ -1,0 +1,27 @@
+import { defineMessages } from "../platform/messages/catalogue.ts";
+
+/** Examples of a merit line. Always Vietnamese, because the line is printed on official documents. */
+const examples = {
+  collective:
+    "“Dẫn đầu phong trào thi đua Khối hợp tác xã, tạo việc làm cho 120 lao động” hoặc “Đã có thành tích xuất sắc trong liên kết tiêu thụ cà phê cho 300 hộ”",
+  individual:
+    "“Có sáng kiến tưới tiết kiệm, giảm 20% chi phí cho thành viên” hoặc “Đã có 15 năm đóng góp xây dựng hợp tác xã ở vùng cao”",
+} as const;
+
+/** Messages for the merit line, wherever it is written or shown. */
+export const meritMessages = defineMessages({
+  vi: {
+    label: "Thành tích ghi trên quyết định",
+    hint: (kind: keyof typeof examples, max: number) =>
+      `Một câu, không quá ${max} ký tự, để người bỏ phiếu đọc và in trên quyết định, bằng khen. Ví dụ: ${examples[kind]}. Nếu để trống, quyết định ghi câu chung.`,
+    tooLong: (max: number, length: number) =>
+      `Câu thành tích dài ${length} ký tự. Xin rút gọn còn không quá ${max} ký tự.`,
+  },
+  en: {
+    label: "Merit to print on the decision",
+    hint: (kind: keyof typeof examples, max: number) =>
+      `One sentence in Vietnamese, of up to ${max} characters. Voters read it, and it is printed on the decision and the certificate. Examples: ${examples[kind]}. If it is empty, the standard citation is printed.`,
+    tooLong: (max: number, length: number) =>
+      `The merit line has ${length} characters. Shorten it to ${max} or fewer.`,
+  },
+});

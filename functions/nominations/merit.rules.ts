@@ -1,0 +1,23 @@
+import { maxMeritChars } from "../../schemas/nomination.ts";
+import { Line } from "../../schemas/primitives.ts";
+
+/**
+ * Normalises a merit line for printing: one line with a capital first letter and no closing
+ * punctuation. The result may be empty or too long.
+ */
+export const normaliseMerit = (input: string): string => {
+  const text = Line.parse(input);
+  const end = text.split("").findLastIndex((character) => !" .;,".includes(character)) + 1;
+  return text.slice(0, end).replace(/^./u, (first) => first.toLocaleUpperCase("vi"));
+};
+
+export const isMeritTooLong = (merit: string): boolean => merit.length > maxMeritChars;
+
+/** Sets a record's merit line, or removes it if `merit` is empty. */
+export const withMerit = <Holder extends { readonly merit?: string | undefined }>(
+  { merit: _replaced, ...rest }: Holder,
+  merit: string,
+): Omit<Holder, "merit"> & { readonly merit?: string } => ({
+  ...rest,
+  ...(merit !== "" && { merit }),
+});
