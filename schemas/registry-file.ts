@@ -10,18 +10,17 @@ import {
   Season,
 } from "./registry.ts";
 
+const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
+  error: ({ input }) => `there is no award "${String(input)}"`,
+});
+
 /**
  * A season in a data file. Unknown award codes are rejected, because the season could never offer
  * them.
  */
 const NewSeason = Season.extend({
-  awards: z
-    .array(
-      z.string().refine((code): boolean => isAwardCode(code), {
-        error: ({ input }) => `there is no award "${String(input)}"`,
-      }),
-    )
-    .min(1),
+  awards: z.array(KnownAward).min(1),
+  openToCooperatives: z.array(KnownAward).optional(),
 });
 
 /** The version of the registry's storage layout. Raising it makes a data file load again. */

@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { awardCodes } from "./catalogue/awards.ts";
 import { signingCapacities, type SigningCapacity } from "./catalogue/signing-capacities.ts";
 import { JoinRecord } from "./joining.ts";
 import { LocalDate, Slug } from "./primitives.ts";
@@ -126,7 +125,7 @@ export const Season = z.object({
    * Titles that a cooperative's own director grants, but for which this season also accepts its
    * nominations. If absent, there are none.
    */
-  openToCooperatives: z.array(z.enum(awardCodes)).optional(),
+  openToCooperatives: z.array(z.string()).optional(),
   /** The quota of emulation flags per cluster. */
   flagsPerCluster: z.int().positive().default(3),
   /**

@@ -7,6 +7,7 @@ import {
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/submission-blockers.ts";
 import { awardCodes } from "../../../../schemas/catalogue/awards.ts";
+import { RegistryFile } from "../../../../schemas/registry-file.ts";
 import { OrganisationKind, type Season } from "../../../../schemas/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
@@ -59,6 +60,13 @@ describe("who grants an award", () => {
     const owners = [cooperative, { kind: "unit" } as const];
     expect(findSharedCompetenceObstacle(proposal, owners, "2026-01-05")).toBeUndefined();
   });
+});
+
+it("refuses a registry file that opens an unknown award to cooperatives", () => {
+  const seasons = [{ ...sampleRegistry.seasons[0], openToCooperatives: ["WORKER"] }];
+  expect(RegistryFile.safeParse({ seasons }).error?.issues).toMatchObject([
+    { path: ["seasons", 0, "openToCooperatives", 0], message: 'there is no award "WORKER"' },
+  ]);
 });
 
 const fixture = async (overrides: Partial<Season> = {}) => {
