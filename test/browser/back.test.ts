@@ -44,9 +44,9 @@ it("returns to a clean form on Back after a validation error", async () => {
   const form = `/desk/nominations/${stage.nominations.inStage}/freeze`;
   await page.goto(form);
   await page.locator("main form button").last().click();
-  expect(await page.locator("main [aria-invalid=true]").count()).toBeGreaterThan(0);
+  await page.locator("main [aria-invalid=true]").first().waitFor();
   await page.locator(`main a[href^='/nominations/']`).first().click();
-  await page.waitForURL(/\/nominations\//);
+  await page.waitForURL(({ pathname }) => pathname.startsWith("/nominations/"));
   await page.goBack();
   expect(new URL(page.url()).pathname).toBe(form);
   expect(await page.locator("main [aria-invalid=true]").count()).toBe(0);

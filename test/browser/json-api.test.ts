@@ -136,7 +136,9 @@ describe("API responses", () => {
     for (const [, address, as] of calls()) {
       const { text } = await call(address, as);
       const told = address === "/openapi.json" ? "" : text;
-      expect(told, address).not.toMatch(/token|e-?mail|@|versionId|personId|receipt|"entries"/iu);
+      expect(told, address).not.toMatch(/token|@|versionId|personId|receipt|"entries"/iu);
+      // Sentences may speak of emails; no field may hold one.
+      expect(told, address).not.toMatch(/e-?mail\w*":/iu);
     }
   });
 

@@ -7,26 +7,7 @@ export type Ports = Readonly<Record<string, unknown>>;
 export type Fault = { readonly call: number; readonly side: "before" | "after" };
 
 /** Read-only calls, for which a lost response is the same as a failed request. */
-const readOnlyCalls = new Set([
-  "all",
-  "deputy",
-  "events",
-  "find",
-  "findMany",
-  "has",
-  "holdersOf",
-  "inStage",
-  "opinions",
-  "organisation",
-  "organisations",
-  "person",
-  "sealed",
-  "season",
-  "seatsAt",
-  "seatsOf",
-  "stage",
-  "tookPart",
-]);
+const readOnlyCall = /^(find|list|has)/u;
 
 /** Local dependencies that cannot fail or be interleaved. */
 const localPorts = new Set(["clock", "digester", "publicUrl", "mode", "random", "ballotEncryptor"]);
@@ -106,7 +87,7 @@ export const withEveryFault = async <TestDeps extends Ports, Subject>(
     callNames.push(name);
   }
   const writeCalls = callNames.flatMap((name, index) =>
-    readOnlyCalls.has(name) ? [] : [index + 1],
+    readOnlyCall.test(name) ? [] : [index + 1],
   );
   for (const call of writeCalls) await runWithFault({ call, side: "after" });
   return callNames.length + writeCalls.length;

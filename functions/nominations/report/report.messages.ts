@@ -76,7 +76,7 @@ export const reportMessages = defineMessages({
   en: {
     title: "Report and letter",
     ready:
-      "They are generated from your answers. One step is left: the head of the unit confirms them, in place of a signature and seal.",
+      "They are generated from your answers. One step is left: the head of the unit confirms them.",
     reopenedTitle: "To be confirmed again",
     reopened:
       "The text was changed after it had been confirmed, so both documents were removed from the dossier.",
@@ -127,7 +127,7 @@ export const reportMessages = defineMessages({
     link: {
       title: "Please read and confirm",
       lead: (by: string, unit: string) =>
-        `${by} has prepared the achievement report and the submission letter of ${unit}. As its head, please confirm them at the end of the page if they are correct. This takes the place of your signature.`,
+        `${by} has prepared the achievement report and the submission letter of ${unit}. As its head, please confirm them at the end of the page if they are correct. Your confirmation is recorded through this link.`,
       wrong: (by: string) =>
         `If something is wrong, do not confirm; tell ${by} instead. This link always shows the latest text.`,
       choice: "I have read both documents and confirm that they are correct",

@@ -283,7 +283,7 @@ describe("the chairman's signing link", () => {
     for (const other of [changed, review]) {
       await expect(openLink({ action: "sign" }, `/sign/${other}`, other)).rejects.toMatchObject({
         name: "NotFound",
-        message: "link",
+        message: expect.stringContaining("No link with purpose sign"),
       });
     }
   });
