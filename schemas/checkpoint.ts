@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Digest, Instant } from "./primitives.ts";
+import { Digest, Instant, PositiveInt } from "./primitives.ts";
 
 /** The head of a hash chain: its length and the digest of its last entry. */
 export const ChainHead = z.object({
@@ -12,7 +12,7 @@ export const ChainHead = z.object({
   id: z.string(),
   /** A display name, for reporting a record that has been deleted. */
   name: z.string().optional(),
-  count: z.int().positive(),
+  count: PositiveInt,
   head: Digest,
 });
 export type ChainHead = z.infer<typeof ChainHead>;
@@ -22,7 +22,7 @@ export type ChainHead = z.infer<typeof ChainHead>;
  * checkpoint's digest.
  */
 export const Checkpoint = z.object({
-  number: z.int().positive(),
+  number: PositiveInt,
   at: Instant,
   previous: Digest,
   heads: z.array(ChainHead).min(1),

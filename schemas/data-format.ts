@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { PositiveInt, NonEmptyString } from "./primitives.ts";
 
 /** The format of stored data that this release writes. */
 export const currentDataFormat = 3;
@@ -31,7 +32,7 @@ export type TableMigrationName = Extract<Migration, { scope: "table" }>["name"];
  * to read `format` and `writtenBy` of every later one.
  */
 export const FormatMarker = z.object({
-  format: z.int().positive(),
+  format: PositiveInt,
   /** Package version of the release that wrote the marker. */
   writtenBy: z.string(),
   /** Migrations that have finished while `format` still names the old format. */
@@ -43,12 +44,6 @@ export type FormatMarker = z.infer<typeof FormatMarker>;
 export const formatMarkerKey = {
   PK: "DATA-FORMAT",
   SK: "DATA-FORMAT",
-} as const;
-
-/** Key of a row that every table of format 2 has, and no table of format 1. */
-export const registryLayoutKey = {
-  PK: "REGISTRY-LAYOUT",
-  SK: "REGISTRY-LAYOUT",
 } as const;
 
 /** The migrations that data with this marker still needs, in order. */
@@ -70,7 +65,7 @@ export const newerFormatMessage = (
 
 export const MigrateDataInput = z.object({
   /** Package version to record in the marker. */
-  version: z.string().min(1),
+  version: NonEmptyString,
   /**
    * Whether something outside the table confirms that this is the first upgrade. Only then are unsigned links
    * signed. Otherwise, write access to the table would be enough to forge a link and have it signed.
@@ -80,8 +75,8 @@ export const MigrateDataInput = z.object({
 export type MigrateDataInput = z.infer<typeof MigrateDataInput>;
 
 export const MigrateDataOutput = z.object({
-  from: z.int().positive(),
-  to: z.int().positive(),
+  from: PositiveInt,
+  to: PositiveInt,
   applied: z.array(z.string()),
 });
 export type MigrateDataOutput = z.infer<typeof MigrateDataOutput>;

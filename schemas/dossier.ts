@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { Digest, Id, Instant } from "./primitives.ts";
-import { SlotSchema } from "./nomination.ts";
+import { Digest, Id, Instant, NonNegativeInt, PositiveInt } from "./primitives.ts";
+import { SlotSchema } from "./catalogue-codes.ts";
 import { SubmittedScores } from "./scores.ts";
 
 /** The file types that a dossier accepts. */
@@ -28,15 +28,15 @@ export const maxFilesPerDossier = 40;
 /** A small upright JPEG as a `data:` URL, so that a page shows it without a further request. */
 export const Thumbnail = z.object({
   url: z.string().startsWith("data:image/jpeg;base64,"),
-  width: z.int().positive(),
-  height: z.int().positive(),
+  width: PositiveInt,
+  height: PositiveInt,
 });
 export type Thumbnail = z.infer<typeof Thumbnail>;
 
 /** Which upload form sent a file, and its index among the files that were chosen together. */
 const UploadBatch = z.object({
   formId: Id,
-  index: z.int().nonnegative(),
+  index: NonNegativeInt,
 });
 
 const commonFileFields = {
@@ -45,7 +45,7 @@ const commonFileFields = {
   slot: SlotSchema,
   /** The uploader's file name, sanitised. For display only, never a path. */
   name: z.string().min(1).max(120),
-  size: z.int().nonnegative(),
+  size: NonNegativeInt,
   receivedAt: Instant,
   batch: UploadBatch.optional(),
 };
@@ -65,11 +65,11 @@ export const DossierFile = z.discriminatedUnion("state", [
     type: FileType,
     mediaType: z.string(),
     sha256: Digest,
-    pages: z.int().positive().nullable(),
+    pages: PositiveInt.nullable(),
     key: z.string(),
     versionId: z.string(),
     /** Sort key within the slot. Files stored without one come first, oldest first. */
-    position: z.int().positive().optional(),
+    position: PositiveInt.optional(),
     thumbnail: Thumbnail.optional(),
     /**
      * Set on a document generated from the nomination's text. It is removed from the dossier when
@@ -96,7 +96,7 @@ export type AcceptedFile = Extract<DossierFile, { state: "accepted" }>;
  */
 export const DossierVersion = z.object({
   nominationId: Id,
-  number: z.int().positive(),
+  number: PositiveInt,
   hash: Digest,
   nomineeName: z.string(),
   achievements: z.string(),

@@ -1,6 +1,5 @@
 import * as z from "zod";
-
-const nonEmpty = z.string().min(1);
+import { NonEmptyString } from "./primitives.ts";
 
 /**
  * A phone number with an optional note: `024 1234 5678 (giờ hành chính)`. It must start with the
@@ -19,18 +18,18 @@ export const HelpLine = z
  */
 export const Env = z.object({
   /** The work table: registry, nominations, sessions, decisions, links and email. */
-  TABLE_NAME: nonEmpty,
+  TABLE_NAME: NonEmptyString,
   /** The ballot table, which holds only ballot boxes, voter markers and encrypted ballots. */
-  BALLOT_TABLE_NAME: nonEmpty,
+  BALLOT_TABLE_NAME: NonEmptyString,
   /** The upload bucket: `incoming/` before the file check, `dossiers/` after it. */
-  DOSSIER_BUCKET: nonEmpty,
+  DOSSIER_BUCKET: NonEmptyString,
   /** The bucket of issued documents, with Object Lock where available. */
-  DECISION_BUCKET: nonEmpty,
-  NOMINATION_MACHINE_ARN: nonEmpty,
-  SESSION_MACHINE_ARN: nonEmpty,
-  DECISION_MACHINE_ARN: nonEmpty,
+  DECISION_BUCKET: NonEmptyString,
+  NOMINATION_MACHINE_ARN: NonEmptyString,
+  SESSION_MACHINE_ARN: NonEmptyString,
+  DECISION_MACHINE_ARN: NonEmptyString,
   /** The fixed sender, `Name <address>`. */
-  MAIL_FROM: nonEmpty,
+  MAIL_FROM: NonEmptyString,
   /** The help phone number, shown on every email and page. */
   HELP_LINE: HelpLine,
   /** The site's base URL, without a trailing slash. `https` makes cookies secure. */
@@ -38,15 +37,15 @@ export const Env = z.object({
   /** Origin that the browser uploads to and downloads from, for the content security policy. */
   STORE_ORIGIN: z.url(),
   /** Symmetric key that wraps the private half of each session's ballot key. */
-  BALLOT_KEY_ID: nonEmpty,
+  BALLOT_KEY_ID: NonEmptyString,
   /** Asymmetric key (ECC P-256) that signs ballots as they are cast. */
-  STAMP_KEY_ID: nonEmpty,
+  STAMP_KEY_ID: NonEmptyString,
   /** Asymmetric key (ECC P-256) that signs emailed links and web sessions. */
-  ACCESS_KEY_ID: nonEmpty,
+  ACCESS_KEY_ID: NonEmptyString,
   /** Asymmetric key (ECC P-256) that signs checkpoints. */
-  CHECKPOINT_KEY_ID: nonEmpty,
+  CHECKPOINT_KEY_ID: NonEmptyString,
   /** Asymmetric RSA key of the organisation's signature. */
-  SIGNING_KEY_ID: nonEmpty,
+  SIGNING_KEY_ID: NonEmptyString,
   /** `mock` prints MẪU (sample) on the seal and signature, and pages that show them say so. */
   SEAL_MODE: z.enum(["mock", "configured"]),
   /** The RFC 3161 timestamp authority for signatures. Empty if there is none. */

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Digest, Id, Instant, Slug } from "./primitives.ts";
+import { Digest, Id, Instant, Slug, PositiveInt } from "./primitives.ts";
 
 /**
  * Who caused an audit event: a person in a seat, the system, or a voting body whose members are not
@@ -71,7 +71,7 @@ export type EventKind = z.infer<typeof EventKind>;
  */
 export const NominationEvent = z.object({
   nominationId: Id,
-  number: z.int().positive(),
+  number: PositiveInt,
   kind: EventKind,
   at: Instant,
   actor: Actor,

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant, LocalDate, Slug } from "./primitives.ts";
+import { Instant, LocalDate, Slug, NonEmptyString } from "./primitives.ts";
 
 /** The kind of proceeding for which a nomination is frozen. */
 export const FreezeKind = z.enum(["complaint", "inspection", "investigation"]);
@@ -16,11 +16,11 @@ export type FreezeOutcome = z.infer<typeof FreezeOutcome>;
 export const Freeze = z.object({
   kind: FreezeKind,
   /** The document that justifies the freeze, as entered. */
-  paper: z.string().min(1),
+  paper: NonEmptyString,
   /** The number and date of that document, if `paper` cites them. */
   number: z.string().optional(),
   date: LocalDate.optional(),
-  note: z.string().min(1),
+  note: NonEmptyString,
   at: Instant,
   by: Slug,
 });

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { FileType, Thumbnail } from "./dossier.ts";
-import { Digest } from "./primitives.ts";
+import { Digest, PositiveInt } from "./primitives.ts";
 
 /** The media type with which each file type is stored and served. */
 export const mediaTypes = {
@@ -51,9 +51,9 @@ export const FileInspection = z.discriminatedUnion("outcome", [
     type: FileType,
     mediaType: z.enum(mediaTypes),
     sha256: Digest,
-    size: z.int().positive(),
+    size: PositiveInt,
     /** Known for PDF only: a Word file has pages only once it is laid out. */
-    pages: z.int().positive().nullable(),
+    pages: PositiveInt.nullable(),
     /** Set for photos if one is cheap to generate. */
     thumbnail: Thumbnail.optional(),
   }),

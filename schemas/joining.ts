@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant, Slug } from "./primitives.ts";
+import { Instant, Slug, PositiveInt } from "./primitives.ts";
 
 /**
  * The form input of a request to add a cooperative to the registry. Omitted fields are empty
@@ -51,6 +51,6 @@ export const JoinRecord = z.object({
     })
     .optional(),
   /** The optimistic lock for the request and its answer. */
-  version: z.int().positive(),
+  version: PositiveInt,
 });
 export type JoinRecord = z.infer<typeof JoinRecord>;

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Digest, Instant, Slug } from "./primitives.ts";
+import { Digest, Instant, Slug, PositiveInt } from "./primitives.ts";
 import { RoleName } from "./registry.ts";
 
 /** The action that an emailed link authorises. */
@@ -50,7 +50,7 @@ export const Link = z.object({
    * The stage sequence number, the session's round, or the version of a request or draft. Always 1
    * for a decision.
    */
-  occasion: z.int().positive(),
+  occasion: PositiveInt,
   personId: Slug,
   /** The member for whom a deputy votes. `role` and `organisationId` are that member's. */
   deputyFor: Slug.optional(),

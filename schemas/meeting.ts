@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Slug } from "./primitives.ts";
+import { Slug, NonEmptyString } from "./primitives.ts";
 
 /** How a body met. `written`: it did not meet, and its members were asked in writing. */
 export const MeetingForm = z.enum(["in-person", "remote", "mixed", "written"]);
@@ -11,9 +11,9 @@ export type MeetingForm = z.infer<typeof MeetingForm>;
  */
 export const Meeting = z.object({
   form: MeetingForm.optional(),
-  place: z.string().min(1).optional(),
+  place: NonEmptyString.optional(),
   /** The secretary's name. The secretary need not be a member or have an account. */
-  secretary: z.string().min(1).optional(),
+  secretary: NonEmptyString.optional(),
   /** The members who were at the place of the meeting, by person id. */
   inPerson: z.array(Slug).optional(),
   /** The members who joined by video or telephone, by person id. */

@@ -1,7 +1,4 @@
 import * as z from "zod";
-import { awards, type AwardCode, type NomineeKind } from "./catalogue/awards.ts";
-import { slots, type Slot } from "./catalogue/slots.ts";
-import { stages, type StageName } from "./catalogue/stages.ts";
 import { Freeze } from "./freeze.ts";
 import {
   Digest,
@@ -12,25 +9,21 @@ import {
   LocalDate,
   StoredProse,
   Slug,
+  NonNegativeInt,
+  PositiveInt,
+  NonEmptyString,
 } from "./primitives.ts";
 import { Seat } from "./registry.ts";
 import { ScoreSheet } from "./scores.ts";
 import { AchievementReportInput } from "./achievement-report.ts";
 import { AssistedWriting } from "./assisted-writing.ts";
-
-const keyOfSchema = <Key extends string>(record: Readonly<Record<Key, unknown>>) =>
-  z
-    .custom<Key>((value) => typeof value === "string" && Object.hasOwn(record, value))
-    // JSON Schema cannot be derived from a custom check, so it is given here.
-    .meta({ type: "string", enum: Object.keys(record) });
-
-export const AwardCodeSchema = keyOfSchema<AwardCode>(awards);
-export const SlotSchema = keyOfSchema<Slot>(slots);
-export const StageNameSchema = keyOfSchema<StageName>(stages);
-export const NomineeKindSchema = z.enum([
-  "collective",
-  "individual",
-]) satisfies z.ZodType<NomineeKind>;
+import {
+  AwardCodeSchema,
+  SlotSchema,
+  StageNameSchema,
+  NomineeKindSchema,
+} from "./catalogue-codes.ts";
+import { Merit } from "./merit.ts";
 
 /** The unit or individual proposed for an award. `position` is an individual's job title. */
 export const Nominee = z.object({
@@ -40,11 +33,6 @@ export const Nominee = z.object({
   position: z.string().max(200).optional(),
 });
 export type Nominee = z.infer<typeof Nominee>;
-
-export const maxMeritChars = 200;
-
-/** What a nominee is honoured for, in one line. Voters read it, and the decision prints it. */
-export const Merit = z.string().min(1).max(maxMeritChars);
 
 /** The officer's input on the nomination form. Any field may still be empty. */
 export const NominationDetails = z.object({
@@ -71,7 +59,7 @@ export type UnitHead = z.infer<typeof UnitHead>;
 /** One stage of a planned route. */
 export const PlannedStage = z.object({
   name: StageNameSchema,
-  secondsToAnswer: z.int().positive(),
+  secondsToAnswer: PositiveInt,
 });
 export type PlannedStage = z.infer<typeof PlannedStage>;
 
@@ -86,8 +74,8 @@ export type ReturnReason = z.infer<typeof ReturnReason>;
 export const StageOutcome = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("advanced") }),
   z.object({ outcome: z.literal("returned"), reasons: z.array(ReturnReason).min(1) }),
-  z.object({ outcome: z.literal("rejected"), reason: z.string().min(1) }),
-  z.object({ outcome: z.literal("not-chosen"), reason: z.string().min(1) }),
+  z.object({ outcome: z.literal("rejected"), reason: NonEmptyString }),
+  z.object({ outcome: z.literal("not-chosen"), reason: NonEmptyString }),
   z.object({ outcome: z.literal("withdrawn") }),
   z.object({ outcome: z.literal("lapsed") }),
 ]);
@@ -123,7 +111,7 @@ export const Nomination = z.object({
   ownerId: Slug,
   /** The provincial alliance that appraises, and whose cluster votes. */
   allianceId: Slug,
-  province: z.string().min(1),
+  province: NonEmptyString,
   clusterId: Slug.optional(),
   /** Built from the answers in `report`, if there is one. */
   achievements: z.string(),
@@ -144,18 +132,18 @@ export const Nomination = z.object({
   endingReason: z.string().optional(),
   route: z.array(PlannedStage),
   /** The index in `route` of the current stage, or of the stage that returned it. */
-  current: z.int().nonnegative(),
+  current: NonNegativeInt,
   /**
    * The stage sequence number: how many stages and revisions have been opened. It identifies the
    * stage record.
    */
-  visit: z.int().nonnegative(),
+  visit: NonNegativeInt,
   holder: Seat.optional(),
   since: Instant,
   due: Instant.optional(),
   returnReasons: z.array(ReturnReason),
   /** Number of the submitted dossier version; 0 while a first draft. */
-  dossierVersion: z.int().nonnegative(),
+  dossierVersion: NonNegativeInt,
   dossierHash: Digest.optional(),
   /** The nominee's classification at first submission, for reports. */
   standing: z.object({ firstTime: z.boolean(), cooperative: z.boolean() }).optional(),
@@ -166,7 +154,7 @@ export const Nomination = z.object({
   /** The score given at appraisal, 0–100; breaks a tie in the flag quota. */
   appraisedScore: z.int().min(0).max(100).optional(),
   /** The number of consulted offices that raised a concern. */
-  against: z.int().positive().optional(),
+  against: PositiveInt.optional(),
   /**
    * Set while a complaint or inspection is open. It remains if the nomination ends in the meantime.
    */
@@ -181,11 +169,11 @@ export const Nomination = z.object({
   /** The latest amendment of its award. */
   amended: z.object({ act: AmendingAct, number: z.string(), date: LocalDate }).optional(),
   /** How many times its workflow was started. Set if an execution failed. */
-  runs: z.int().positive().optional(),
+  runs: PositiveInt.optional(),
   createdAt: Instant,
   updatedAt: Instant,
-  version: z.int().nonnegative(),
-  eventCount: z.int().nonnegative(),
+  version: NonNegativeInt,
+  eventCount: NonNegativeInt,
   chainHead: Digest,
 });
 export type Nomination = z.infer<typeof Nomination>;

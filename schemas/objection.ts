@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Email, Id, Instant } from "./primitives.ts";
+import { Email, Id, Instant, PositiveInt } from "./primitives.ts";
 
 /** An objection to a nomination, before the objector's email address is verified. */
 export const ObjectionInput = z.object({
@@ -14,7 +14,7 @@ export type ObjectionInput = z.infer<typeof ObjectionInput>;
  * and append-only. Only the desk sees who objected; the text enters the trail with the answer.
  */
 export const Objection = ObjectionInput.extend({
-  number: z.int().positive(),
+  number: PositiveInt,
   email: Email,
   /** The nominee's name at the time. */
   nominee: z.string(),

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant, Slug } from "./primitives.ts";
+import { Instant, Slug, NonNegativeInt, NonEmptyString } from "./primitives.ts";
 
 /** A registered WebAuthn credential. Only the public key is stored. */
 export const Passkey = z.object({
@@ -7,9 +7,9 @@ export const Passkey = z.object({
   id: z.string().regex(/^[\w-]{16,1400}$/),
   personId: Slug,
   /** The name that its owner gave it. */
-  name: z.string().min(1),
+  name: NonEmptyString,
   publicKey: z.string(),
-  counter: z.int().nonnegative(),
+  counter: NonNegativeInt,
   addedAt: Instant,
   removedAt: Instant.optional(),
 });

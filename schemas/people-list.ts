@@ -1,9 +1,10 @@
 import * as z from "zod";
-import { AwardCodeSchema, NominationDetails } from "./nomination.ts";
-import { Id, Instant, Slug } from "./primitives.ts";
+import { NominationDetails } from "./nomination.ts";
+import { AwardCodeSchema } from "./catalogue-codes.ts";
+import { Id, Instant, Slug, NonNegativeInt, PositiveInt } from "./primitives.ts";
 
 /** One nominee of an uploaded list, with the number of their spreadsheet row. */
-export const ListedPerson = NominationDetails.extend({ row: z.int().positive() });
+export const ListedPerson = NominationDetails.extend({ row: PositiveInt });
 export type ListedPerson = z.infer<typeof ListedPerson>;
 
 /** A bulk nomination: people uploaded in one spreadsheet for the same award and season. */
@@ -14,13 +15,13 @@ export const PeopleList = z.object({
   seasonId: Slug,
   award: AwardCodeSchema,
   at: Instant,
-  people: z.int().positive(),
+  people: PositiveInt,
   /** Names that occur more than once and may be duplicates. */
   namesakes: z.array(z.string()),
   /** The target state for every row: only validated, a draft each, or a submitted dossier each. */
   state: z.enum(["checked", "drafted", "submitted"]),
   /** How many rows, in order, have reached that state. */
-  done: z.int().nonnegative(),
-  version: z.int().nonnegative(),
+  done: NonNegativeInt,
+  version: NonNegativeInt,
 });
 export type PeopleList = z.infer<typeof PeopleList>;

@@ -1,23 +1,23 @@
 import * as z from "zod";
-import { Id, Instant, LocalDate, Slug } from "./primitives.ts";
+import { Id, Instant, LocalDate, Slug, NonNegativeInt, NonEmptyString } from "./primitives.ts";
 
 /** One year of an emulation campaign: its registration deadline and the text that units pledge. */
 export const CampaignYear = z.object({
   id: Id,
   campaignId: Slug,
   /** The campaign's name. */
-  name: z.string().min(1),
+  name: NonEmptyString,
   year: z.int().min(2000).max(2100),
   /** The last day on which units may register or change their pledge. */
   until: LocalDate,
-  pledge: z.string().min(1),
+  pledge: NonEmptyString,
   openedAt: Instant,
 });
 export type CampaignYear = z.infer<typeof CampaignYear>;
 
 /** A goal that a unit pledges to reach in the year: `Doanh thu`, `triệu đồng`, 2500. */
 export const PledgeTarget = z.object({
-  name: z.string().min(1),
+  name: NonEmptyString,
   unit: z.string(),
   figure: z.number().nonnegative(),
 });
@@ -33,7 +33,7 @@ export type CampaignYearKey = Pick<CampaignYear, "campaignId" | "year">;
 export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend({
   organisationId: Slug,
   /** The unit's name, by which lists are sorted. */
-  name: z.string().min(1),
+  name: NonEmptyString,
   /** The provincial alliance responsible for the unit. */
   allianceId: Slug,
   /** The codes of the awards that the unit aims for. */
@@ -47,10 +47,10 @@ export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend
    * the pledge.
    */
   late: z.object({ reason: z.string(), by: z.string(), at: Instant }).optional(),
-  version: z.int().nonnegative(),
+  version: NonNegativeInt,
 });
 export type Pledge = z.infer<typeof Pledge>;
 
 /** The number of an alliance's units, including the alliance itself, that pledged in a year. */
-export const PledgeSum = z.object({ allianceId: Slug, pledged: z.int().nonnegative() });
+export const PledgeSum = z.object({ allianceId: Slug, pledged: NonNegativeInt });
 export type PledgeSum = z.infer<typeof PledgeSum>;

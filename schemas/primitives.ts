@@ -1,6 +1,17 @@
 import * as z from "zod";
 import { normalizeSeparators, replaceWordSymbols } from "./pasted-text.ts";
 
+// Every zod call builds a schema when a function loads, so common ones are built once, here.
+
+/** A whole number from 0 up. */
+export const NonNegativeInt = z.int().nonnegative();
+
+/** A whole number from 1 up. */
+export const PositiveInt = z.int().positive();
+
+/** A string of at least one character, taken as it is. */
+export const NonEmptyString = z.string().min(1);
+
 /** An ISO 8601 timestamp in UTC with milliseconds. */
 export const Instant = z.iso.datetime({ precision: 3 });
 export type Instant = z.infer<typeof Instant>;
@@ -79,7 +90,7 @@ export const Prose = z.string().transform((text) => toProse(cleanPasted(text)));
 export type Prose = z.infer<typeof Prose>;
 
 /** A text in both Vietnamese and English. */
-export const Bilingual = z.object({ vi: z.string().min(1), en: z.string().min(1) });
+export const Bilingual = z.object({ vi: NonEmptyString, en: NonEmptyString });
 export type Bilingual = z.infer<typeof Bilingual>;
 
 /** The language of a page. Vietnamese is the default. */

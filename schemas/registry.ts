@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { signingCapacities, type SigningCapacity } from "./catalogue/signing-capacities.ts";
 import { JoinRecord } from "./joining.ts";
-import { LocalDate, Slug } from "./primitives.ts";
+import { LocalDate, Slug, PositiveInt, NonEmptyString } from "./primitives.ts";
 
 /** A validity period, inclusive at both ends. Without `until` it is open-ended. */
 const Validity = z.object({ from: LocalDate, until: LocalDate.optional() });
@@ -24,10 +24,10 @@ export type OrganisationKind = z.infer<typeof OrganisationKind>;
 export const Organisation = Validity.extend({
   id: Slug,
   kind: OrganisationKind,
-  name: z.string().min(1),
+  name: NonEmptyString,
   /** Its former names, under which its earlier awards are still recorded. */
   calledBefore: z.array(z.string()).optional(),
-  province: z.string().min(1),
+  province: NonEmptyString,
   place: z.string().optional(),
   /** As on its registration certificate. */
   registrationNumber: z.string().optional(),
@@ -55,7 +55,7 @@ export const UnitName = Validity.extend({
 export type UnitName = z.infer<typeof UnitName>;
 
 /** A natural person. The email address alone identifies them at sign-in. */
-export const Person = z.object({ id: Slug, name: z.string().min(1), email: z.email() });
+export const Person = z.object({ id: Slug, name: NonEmptyString, email: z.email() });
 export type Person = z.infer<typeof Person>;
 
 export const RoleName = z.enum([
@@ -96,7 +96,7 @@ export type PersonRole = z.infer<typeof PersonRole>;
 /** The provincial alliances that compete and vote together in one year. */
 export const Cluster = z.object({
   id: Slug,
-  name: z.string().min(1),
+  name: NonEmptyString,
   year: z.int().min(2000).max(2100),
   members: z.array(Slug).min(1),
   leader: Slug,
@@ -105,7 +105,7 @@ export const Cluster = z.object({
 export type Cluster = z.infer<typeof Cluster>;
 
 /** An emulation campaign. Nominations under an expired one are rejected. */
-export const Campaign = Validity.extend({ id: Slug, name: z.string().min(1) });
+export const Campaign = Validity.extend({ id: Slug, name: NonEmptyString });
 export type Campaign = z.infer<typeof Campaign>;
 
 export const SeasonKind = z.enum(["annual", "thematic", "ad-hoc"]);
@@ -114,7 +114,7 @@ export type SeasonKind = z.infer<typeof SeasonKind>;
 /** One round of nominations with its opening and closing dates, both inclusive. */
 export const Season = z.object({
   id: Slug,
-  name: z.string().min(1),
+  name: NonEmptyString,
   kind: SeasonKind,
   year: z.int().min(2000).max(2100),
   campaignId: Slug,
@@ -127,7 +127,7 @@ export const Season = z.object({
    */
   openToCooperatives: z.array(z.string()).optional(),
   /** The quota of emulation flags per cluster. */
-  flagsPerCluster: z.int().positive().default(3),
+  flagsPerCluster: PositiveInt.default(3),
   /**
    * The working days for which nominees are published before the council votes. If absent, they are
    * not published.
@@ -140,7 +140,7 @@ export type Season = z.infer<typeof Season>;
 export const PastAward = z.object({
   organisationId: Slug,
   award: z.string(),
-  nominee: z.string().min(1),
+  nominee: NonEmptyString,
   year: z.int(),
   citation: z.string().optional(),
   /** The nominee's name as a later decision corrected it. */

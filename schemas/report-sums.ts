@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { AwardCodeSchema, StageNameSchema } from "./nomination.ts";
+import { AwardCodeSchema, StageNameSchema } from "./catalogue-codes.ts";
 import { Id, Instant, Slug } from "./primitives.ts";
 
 /*

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { scoreRules } from "./catalogue/score-rules.ts";
-import { Slug } from "./primitives.ts";
+import { Slug, NonNegativeInt } from "./primitives.ts";
 
 const shortText = z.string().min(1).max(300);
 
@@ -32,6 +32,6 @@ export const ScoringScale = z.object({
   criteria: z.array(Criterion).min(1).max(scoreRules.maxCriteria),
   /** The scale has been used for scoring and can no longer change. */
   used: z.boolean().default(false),
-  version: z.int().nonnegative(),
+  version: NonNegativeInt,
 });
 export type ScoringScale = z.infer<typeof ScoringScale>;

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant, Slug } from "./primitives.ts";
+import { Instant, Slug, NonNegativeInt } from "./primitives.ts";
 import { Criterion } from "./scale.ts";
 
 /**
@@ -7,14 +7,14 @@ import { Criterion } from "./scale.ts";
  * from earlier ones.
  */
 export const AwardedPoints = z.object({
-  points: z.int().nonnegative(),
+  points: NonNegativeInt,
   reason: z.string().max(1000).optional(),
 });
 export type AwardedPoints = z.infer<typeof AwardedPoints>;
 
 /** A unit's self-assessment for one criterion. `points` is absent while it is incomplete. */
 export const SelfAssessment = z.object({
-  points: z.int().nonnegative().optional(),
+  points: NonNegativeInt.optional(),
   reached: z.string().max(300),
   evidence: z.string().max(1000),
 });

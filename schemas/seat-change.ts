@@ -1,6 +1,15 @@
 import * as z from "zod";
 import { Actor } from "./event.ts";
-import { Digest, Id, Instant, LocalDate, Slug } from "./primitives.ts";
+import {
+  Digest,
+  Id,
+  Instant,
+  LocalDate,
+  Slug,
+  NonNegativeInt,
+  PositiveInt,
+  NonEmptyString,
+} from "./primitives.ts";
 import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
 import { VoteRegulation } from "./vote-regulation.ts";
 
@@ -14,7 +23,7 @@ export const SeatProposal = z.object({
   /** The outgoing holder. Absent if a holder is being added. */
   from: Slug.optional(),
   /** The incoming holder, who may not be in the registry yet. */
-  to: z.object({ personId: Slug, name: z.string().min(1), email: z.email() }),
+  to: z.object({ personId: Slug, name: NonEmptyString, email: z.email() }),
   signsAs: SigningCapacitySchema.optional(),
   /** Instead of a handover: removes all passkeys of a holder who has lost them. */
   removes: z.literal("passkeys").optional(),
@@ -33,7 +42,7 @@ export const SeatProposal = z.object({
     .optional(),
   /** Instead of a handover: a regulation that changes the vote rules. */
   regulates: VoteRegulation.optional(),
-  reason: z.string().min(1),
+  reason: NonEmptyString,
   by: z.object({ personId: Slug, name: z.string(), email: z.email() }),
   at: Instant,
   expires: Instant,
@@ -44,7 +53,7 @@ export const SeatProposal = z.object({
       at: Instant,
     })
     .optional(),
-  version: z.int().nonnegative(),
+  version: NonNegativeInt,
 });
 export type SeatProposal = z.infer<typeof SeatProposal>;
 
@@ -82,7 +91,7 @@ type SeatEventKind = z.infer<typeof SeatEventKind>;
  * and all other fields.
  */
 export const SeatEvent = z.object({
-  number: z.int().positive(),
+  number: PositiveInt,
   kind: SeatEventKind,
   at: Instant,
   actor: Actor,
@@ -97,7 +106,7 @@ export type NewSeatEvent = Pick<SeatEvent, "kind" | "at" | "actor" | "facts">;
 
 /** The head of the seat log: its number of events (`version`) and the hash of the last one. */
 export const SeatLogHead = z.object({
-  version: z.int().nonnegative(),
+  version: NonNegativeInt,
   chainHead: Digest,
   /**
    * The spreadsheet import of the last event. It must be fully written before anything else is

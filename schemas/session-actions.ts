@@ -1,11 +1,11 @@
 import * as z from "zod";
-import { Id, Instant, Slug } from "./primitives.ts";
+import { Id, Instant, Slug, PositiveInt, NonEmptyString } from "./primitives.ts";
 
 const actorAndTime = { by: Slug, at: Instant };
 
 /** Eligible nominees who were deferred to a later session, and the reason. */
 export const DeferredNominees = z.object({
-  reason: z.string().min(1),
+  reason: NonEmptyString,
   nominees: z.array(z.object({ nominationId: Id, name: z.string() })).min(1),
 });
 export type DeferredNominees = z.infer<typeof DeferredNominees>;
@@ -13,19 +13,19 @@ export type DeferredNominees = z.infer<typeof DeferredNominees>;
 /** An extension of a round's closing time. Voters are notified once per extension. */
 export const RoundExtension = z.object({
   ...actorAndTime,
-  round: z.int().positive(),
+  round: PositiveInt,
   from: Instant,
   to: Instant,
   /**
    * For an automatic extension, where `by` is `system`: the voters whose invitation had not
    * arrived.
    */
-  unreached: z.array(z.string().min(1)).min(1).optional(),
+  unreached: z.array(NonEmptyString).min(1).optional(),
 });
 export type RoundExtension = z.infer<typeof RoundExtension>;
 
 /** Records that a round's outstanding voters were reminded, without naming them. */
-export const RoundReminder = z.object({ ...actorAndTime, round: z.int().positive() });
+export const RoundReminder = z.object({ ...actorAndTime, round: PositiveInt });
 export type RoundReminder = z.infer<typeof RoundReminder>;
 
 /**
@@ -46,17 +46,17 @@ export type SeatHandover = z.infer<typeof SeatHandover>;
 /** Why a session was cancelled before its count. */
 export const SessionCancellation = z.object({
   ...actorAndTime,
-  reason: z.string().min(1),
+  reason: NonEmptyString,
   /** The number of ballots in the box, if there were any. */
-  cast: z.int().positive().optional(),
+  cast: PositiveInt.optional(),
 });
 export type SessionCancellation = z.infer<typeof SessionCancellation>;
 
 /** An earlier session on some of the same nominees that was cancelled after ballots were cast. */
-export const EarlierCancellation = SessionCancellation.extend({ title: z.string().min(1) });
+export const EarlierCancellation = SessionCancellation.extend({ title: NonEmptyString });
 
 /** Records that a round closed early because no outstanding ballot could matter. */
-export const EarlyClosing = z.object({ ...actorAndTime, round: z.int().positive(), from: Instant });
+export const EarlyClosing = z.object({ ...actorAndTime, round: PositiveInt, from: Instant });
 export type EarlyClosing = z.infer<typeof EarlyClosing>;
 
 /**
@@ -64,7 +64,7 @@ export type EarlyClosing = z.infer<typeof EarlyClosing>;
  * lapsed.
  */
 export const ChairWait = z.object({
-  asked: z.int().positive(),
+  asked: PositiveInt,
   due: Instant,
   lapsed: Instant.optional(),
 });
@@ -77,8 +77,8 @@ export type WithheldNominees = z.infer<typeof WithheldNominees>;
 /** The chair's ruling on a tie that remained after the last round. */
 export const ChairDecision = z.object({
   ...actorAndTime,
-  name: z.string().min(1),
-  reason: z.string().min(1),
+  name: NonEmptyString,
+  reason: NonEmptyString,
   /** Exactly as many of the tied nominees as there were places left. */
   chosen: z.array(Id),
 });

@@ -1,8 +1,9 @@
 import * as z from "zod";
 import { Actor } from "./event.ts";
-import { Id, Instant, LocalDate, Slug } from "./primitives.ts";
+import { Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt } from "./primitives.ts";
 import { Seat } from "./registry.ts";
-import { StageNameSchema, StageOutcome } from "./nomination.ts";
+import { StageOutcome } from "./nomination.ts";
+import { StageNameSchema } from "./catalogue-codes.ts";
 
 /**
  * One wait for a person in a nomination's workflow: a stage, or the cooperative's `revision` after
@@ -11,7 +12,7 @@ import { StageNameSchema, StageOutcome } from "./nomination.ts";
  */
 export const StageRecord = z.object({
   nominationId: Id,
-  visit: z.int().positive(),
+  visit: PositiveInt,
   kind: z.enum(["review", "vote", "signature", "revision"]),
   stage: StageNameSchema,
   holder: Seat,
@@ -19,13 +20,13 @@ export const StageRecord = z.object({
   recused: z.array(Slug).optional(),
   openedAt: Instant,
   due: Instant,
-  escalations: z.int().nonnegative(),
+  escalations: NonNegativeInt,
   /** The task token of the waiting workflow. Never sent to clients. */
   taskToken: z.string().optional(),
   answer: StageOutcome.optional(),
   answeredAt: Instant.optional(),
   answeredBy: Actor.optional(),
-  version: z.int().nonnegative(),
+  version: NonNegativeInt,
 });
 export type StageRecord = z.infer<typeof StageRecord>;
 
@@ -95,6 +96,6 @@ export const WaitingCount = z.object({
   since: LocalDate,
   /** Absent for frozen nominations, which cannot be overdue. */
   due: LocalDate.optional(),
-  count: z.int().positive(),
+  count: PositiveInt,
 });
 export type WaitingCount = z.infer<typeof WaitingCount>;

@@ -1,14 +1,14 @@
 import * as z from "zod";
 import { StageOutcome, NominationEnding } from "./nomination.ts";
-import { Id } from "./primitives.ts";
+import { Id, NonNegativeInt, PositiveInt, NonEmptyString } from "./primitives.ts";
 
 const nominationId = Id;
-const taskToken = z.string().min(1);
+const taskToken = NonEmptyString;
 
 export const OpenStageInput = z.object({
   nominationId,
-  current: z.int().nonnegative(),
-  visit: z.int().positive(),
+  current: NonNegativeInt,
+  visit: PositiveInt,
   taskToken,
 });
 export type OpenStageInput = z.infer<typeof OpenStageInput>;
@@ -22,14 +22,14 @@ export type AwaitRevisionInput = z.infer<typeof AwaitRevisionInput>;
 export const TaskTokenStepOutput = z.object({ parked: z.boolean() });
 export type TaskTokenStepOutput = z.infer<typeof TaskTokenStepOutput>;
 
-export const EscalateStageInput = z.object({ nominationId, visit: z.int().positive() });
+export const EscalateStageInput = z.object({ nominationId, visit: PositiveInt });
 export type EscalateStageInput = z.infer<typeof EscalateStageInput>;
 /**
  * `waiting`: the holder was reminded, so wait `seconds` more. Any other outcome arrived just before
  * the timeout.
  */
 export const EscalateStageOutput = z.discriminatedUnion("outcome", [
-  z.object({ outcome: z.literal("waiting"), seconds: z.int().positive() }),
+  z.object({ outcome: z.literal("waiting"), seconds: PositiveInt }),
   StageOutcome,
 ]);
 export type EscalateStageOutput = z.infer<typeof EscalateStageOutput>;
@@ -41,19 +41,19 @@ export type CloseNominationOutput = z.infer<typeof CloseNominationOutput>;
 
 export const InviteVotersInput = z.object({
   sessionId: Id,
-  round: z.int().positive(),
+  round: PositiveInt,
   taskToken,
 });
 export type InviteVotersInput = z.infer<typeof InviteVotersInput>;
-export const TallySessionInput = z.object({ sessionId: Id, round: z.int().positive() });
+export const TallySessionInput = z.object({ sessionId: Id, round: PositiveInt });
 export type TallySessionInput = z.infer<typeof TallySessionInput>;
-const nextWaitFields = { round: z.int().positive(), secondsToAnswer: z.int().positive() };
+const nextWaitFields = { round: PositiveInt, secondsToAnswer: PositiveInt };
 /** The result of the tally step. `extended`: the closing time was moved, so the round continues. */
 export const TallySessionOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("final") }),
   z.object({ outcome: z.literal("second-round"), ...nextWaitFields }),
   z.object({ outcome: z.literal("extended"), ...nextWaitFields }),
-  z.object({ outcome: z.literal("tied"), secondsToAnswer: z.int().positive() }),
+  z.object({ outcome: z.literal("tied"), secondsToAnswer: PositiveInt }),
 ]);
 export type TallySessionOutput = z.infer<typeof TallySessionOutput>;
 /** Input of the step that waits for the session's chair to break a tie. */
@@ -64,14 +64,14 @@ export const EscalateChairInput = z.object({ sessionId: Id });
 export type EscalateChairInput = z.infer<typeof EscalateChairInput>;
 /** The result of reminding the chair. `settled`: the tie was broken or the wait lapsed. */
 export const EscalateChairOutput = z.discriminatedUnion("outcome", [
-  z.object({ outcome: z.literal("waiting"), secondsToAnswer: z.int().positive() }),
+  z.object({ outcome: z.literal("waiting"), secondsToAnswer: PositiveInt }),
   z.object({ outcome: z.literal("settled") }),
 ]);
 export type EscalateChairOutput = z.infer<typeof EscalateChairOutput>;
 export const AnnounceResultInput = z.object({ sessionId: Id });
 export type AnnounceResultInput = z.infer<typeof AnnounceResultInput>;
 /** The number of nominees that the session chose. */
-export const AnnounceResultOutput = z.object({ chosen: z.int().nonnegative() });
+export const AnnounceResultOutput = z.object({ chosen: NonNegativeInt });
 export type AnnounceResultOutput = z.infer<typeof AnnounceResultOutput>;
 export const DraftDecisionsInput = z.object({ sessionId: Id });
 export type DraftDecisionsInput = z.infer<typeof DraftDecisionsInput>;
@@ -84,7 +84,7 @@ export const EscalateSignatureInput = z.object({ decisionId: Id });
 export type EscalateSignatureInput = z.infer<typeof EscalateSignatureInput>;
 export const EscalateSignatureOutput = z.object({
   outcome: z.enum(["waiting", "approved", "cancelled"]),
-  seconds: z.int().positive(),
+  seconds: PositiveInt,
 });
 export type EscalateSignatureOutput = z.infer<typeof EscalateSignatureOutput>;
 export const IssueDecisionInput = z.object({ decisionId: Id });
@@ -95,7 +95,7 @@ export type IssueDecisionOutput = z.infer<typeof IssueDecisionOutput>;
 export const PublishDecisionInput = z.object({ decisionId: Id });
 export type PublishDecisionInput = z.infer<typeof PublishDecisionInput>;
 /** The number of awardees in the published decision. */
-export const PublishDecisionOutput = z.object({ published: z.int().nonnegative() });
+export const PublishDecisionOutput = z.object({ published: NonNegativeInt });
 export type PublishDecisionOutput = z.infer<typeof PublishDecisionOutput>;
 
 /** The number of records loaded from a registry file. */
@@ -110,7 +110,7 @@ export type LoadedRegistryCounts = z.infer<typeof LoadedRegistryCounts>;
 export const RecordBounceInput = z.object({ mailId: z.string().min(1).max(200) });
 export type RecordBounceInput = z.infer<typeof RecordBounceInput>;
 /** The number of nominations on which the bounce was recorded. */
-export const RecordBounceOutput = z.object({ noted: z.int().nonnegative() });
+export const RecordBounceOutput = z.object({ noted: NonNegativeInt });
 export type RecordBounceOutput = z.infer<typeof RecordBounceOutput>;
 
 /** The scheduled event of the audit checkpoint step. Its content is ignored. */
@@ -121,8 +121,8 @@ export const SealRecordsOutput = z.void();
 export const CallHooksInput = z.unknown();
 /** The number of deliveries that were accepted (`taken`) and of webhooks that are failing. */
 export const CallHooksOutput = z.object({
-  taken: z.int().nonnegative(),
-  failing: z.int().nonnegative(),
+  taken: NonNegativeInt,
+  failing: NonNegativeInt,
 });
 export type CallHooksOutput = z.infer<typeof CallHooksOutput>;
 
@@ -131,14 +131,14 @@ export const SweepDeadlinesInput = z.unknown();
 export type SweepDeadlinesInput = z.infer<typeof SweepDeadlinesInput>;
 /** Counts of what one deadline sweep checked and did. */
 export const SweepDeadlinesOutput = z.object({
-  looked: z.int().nonnegative(),
-  reminded: z.int().nonnegative(),
-  resumed: z.int().nonnegative(),
-  started: z.int().nonnegative(),
-  restarted: z.int().nonnegative(),
-  sessions: z.int().nonnegative(),
-  decisions: z.int().nonnegative(),
-  mails: z.int().nonnegative(),
-  failed: z.int().nonnegative(),
+  looked: NonNegativeInt,
+  reminded: NonNegativeInt,
+  resumed: NonNegativeInt,
+  started: NonNegativeInt,
+  restarted: NonNegativeInt,
+  sessions: NonNegativeInt,
+  decisions: NonNegativeInt,
+  mails: NonNegativeInt,
+  failed: NonNegativeInt,
 });
 export type SweepDeadlinesOutput = z.infer<typeof SweepDeadlinesOutput>;

@@ -28,3 +28,9 @@ export const ballotTable = {
 
 /** The name of an index of the work table. */
 export type IndexName = (typeof workTable.indexes)[number]["name"];
+
+/** Key of a row that every table of format 2 has, and no table of format 1. */
+export const registryLayoutKey = {
+  PK: "REGISTRY-LAYOUT",
+  SK: "REGISTRY-LAYOUT",
+} as const;

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { AwardCodeSchema } from "./nomination.ts";
-import { Id, LocalDate, Slug } from "./primitives.ts";
+import { AwardCodeSchema } from "./catalogue-codes.ts";
+import { Id, LocalDate, Slug, NonEmptyString } from "./primitives.ts";
 import { PlacesByKind, Share, VoteRule } from "./vote-rule.ts";
 
 /** The vote rule settings that a regulation overrides. Omitted ones are unchanged. */
@@ -28,15 +28,15 @@ export type RuleChange = z.infer<typeof RuleChange>;
 export const VoteRegulation = z.object({
   /** Derived from the number, so that a regulation cannot be entered twice. */
   id: Slug,
-  number: z.string().min(1),
-  issuer: z.string().min(1),
+  number: NonEmptyString,
+  issuer: NonEmptyString,
   from: LocalDate,
   /** Where to find the text, or other remarks. */
-  note: z.string().min(1),
+  note: NonEmptyString,
   bodies: z.array(z.enum(["cluster", "council"])).min(1),
   /** The clusters that it applies to. If absent, all of them. */
   clusters: z
-    .array(z.object({ id: Slug, name: z.string().min(1) }))
+    .array(z.object({ id: Slug, name: NonEmptyString }))
     .min(1)
     .optional(),
   awards: z.array(AwardCodeSchema).min(1),

@@ -1,17 +1,17 @@
 import * as z from "zod";
-import { LocalDate } from "./primitives.ts";
+import { LocalDate, NonNegativeInt, PositiveInt } from "./primitives.ts";
 
 /** A fraction as two integers, to avoid rounding. */
 export const Share = z.object({
-  parts: z.int().positive(),
-  of: z.int().positive(),
+  parts: PositiveInt,
+  of: PositiveInt,
 });
 export type Share = z.infer<typeof Share>;
 
 /** The split of a cluster's quota between provincial alliances and all other collectives. */
 export const PlacesByKind = z.object({
-  alliance: z.int().nonnegative(),
-  cooperative: z.int().nonnegative(),
+  alliance: NonNegativeInt,
+  cooperative: NonNegativeInt,
 });
 export type PlacesByKind = z.infer<typeof PlacesByKind>;
 
@@ -24,7 +24,7 @@ export const VoteRule = z.object({
    * The votes in favour needed: at least a percentage or a share of the basis, or strictly more
    * than half.
    */
-  passing: z.union([z.literal("majority"), z.object({ percent: z.int().positive() }), Share]),
+  passing: z.union([z.literal("majority"), z.object({ percent: PositiveInt }), Share]),
   /** The required turnout: `present * of >= members * parts`. */
   quorum: Share,
   /** The return votes that send a nominee back: `returns * of >= basis * parts`. */
@@ -34,14 +34,14 @@ export const VoteRule = z.object({
   /** Whether a member who casts no ballot stays in the basis, and so counts against the nominee. */
   absent: z.enum(["counted", "left-out"]),
   /** With fewer ballots on a nominee nothing is decided, because the outcome would reveal them. */
-  minBallots: z.int().nonnegative(),
+  minBallots: NonNegativeInt,
   /** The number of rounds held before the chair breaks a tie for the last place. */
-  rounds: z.int().positive(),
+  rounds: PositiveInt,
   /** Whether the appraised score separates nominees with equal votes. */
   ties: z.enum(["by-score", "votes-only"]),
   placesByKind: PlacesByKind.optional(),
   /** In a tie for the last place, collectives with at least this percentage of women go first. */
-  womenFirst: z.object({ percent: z.int().positive(), citation: z.string() }).optional(),
+  womenFirst: z.object({ percent: PositiveInt, citation: z.string() }).optional(),
   from: LocalDate,
   until: LocalDate.optional(),
   source: z.string(),

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { JoinRequest } from "./joining.ts";
 import { ObjectionInput } from "./objection.ts";
-import { Digest, Instant, Slug } from "./primitives.ts";
+import { Digest, Instant, Slug, PositiveInt } from "./primitives.ts";
 
 /** A sign-in session. Its key is the SHA-256 of the cookie's value, and signing out ends it. */
 export const WebSession = z.object({
@@ -40,6 +40,6 @@ export const oneTimeCredentialKey = (hash: Digest) => ({ PK: `COOKIE#${hash}`, S
 export const AttemptCounter = z.object({
   count: z.int(),
   expires: Instant,
-  version: z.int().positive(),
+  version: PositiveInt,
 });
 export type AttemptCounter = z.infer<typeof AttemptCounter>;

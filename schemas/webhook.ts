@@ -1,7 +1,8 @@
 import * as z from "zod";
 import { EventKind, NominationEvent } from "./event.ts";
-import { NominationEnding, StageNameSchema } from "./nomination.ts";
-import { Id, Instant, Slug } from "./primitives.ts";
+import { NominationEnding } from "./nomination.ts";
+import { StageNameSchema } from "./catalogue-codes.ts";
+import { Id, Instant, Slug, NonNegativeInt } from "./primitives.ts";
 
 /** A webhook subscription that notifies an external system when a nomination progresses. */
 export const Webhook = z.object({
@@ -17,7 +18,7 @@ export const Webhook = z.object({
   /** Set while the next delivery fails. It is retried until it succeeds. */
   failing: z.object({ since: Instant, why: z.string() }).optional(),
   ended: z.literal(true).optional(),
-  version: z.int().nonnegative(),
+  version: NonNegativeInt,
 });
 export type Webhook = z.infer<typeof Webhook>;
 

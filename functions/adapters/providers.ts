@@ -18,6 +18,7 @@ import { dynamoPeopleLists } from "./dynamodb/dynamo-people-lists.ts";
 import { dynamoRegistry } from "./dynamodb/registry/dynamo-registry.ts";
 import { dynamoRegistrySheets } from "./dynamodb/registry/dynamo-registry-sheets.ts";
 import { dynamoSeatChanges } from "./dynamodb/registry/dynamo-seat-changes.ts";
+import { createRegistryImporter } from "./dynamodb/registry/load-registry-file.ts";
 import { dynamoSeating } from "./dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "./dynamodb/dynamo-sessions.ts";
 import { dynamoWebSessions } from "./dynamodb/dynamo-web-sessions.ts";
@@ -78,6 +79,13 @@ export const publicUrl = /* @__PURE__ */ provide("publicUrl", () => readSetting(
 /** Provides the store of organisations, people, seats, clusters and seasons. */
 export const registry = /* @__PURE__ */ provide("registry", () =>
   dynamoRegistry(workTable(), systemClock),
+);
+/**
+ * Provides the import of a registry data file. It is separate from `registry` because it recounts
+ * the reports' sums, and so needs the schemas of nearly every record.
+ */
+export const importRegistryFile = /* @__PURE__ */ provide("importRegistryFile", () =>
+  createRegistryImporter(workTable(), systemClock),
 );
 /** Provides the store for spreadsheet imports and exports of the registry. */
 export const registrySheets = /* @__PURE__ */ provide("registrySheets", () =>

@@ -7,7 +7,7 @@ import {
   NomineeKindSchema,
   SlotSchema,
   StageNameSchema,
-} from "../../schemas/nomination.ts";
+} from "../../schemas/catalogue-codes.ts";
 import { Bilingual, LocalDate } from "../../schemas/primitives.ts";
 import { VoteRegulation } from "../../schemas/vote-regulation.ts";
 import { VoteRule } from "../../schemas/vote-rule.ts";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { StageNameSchema } from "../../schemas/nomination.ts";
+import { StageNameSchema } from "../../schemas/catalogue-codes.ts";
 import { Slug } from "../../schemas/primitives.ts";
 import { matchesDeskFilter, type DeskFilter } from "../desk/board/desk-filter.rules.ts";
 import { listDesk } from "../desk/board/list-desk.ts";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { isAwardCode } from "../../schemas/catalogue/awards.ts";
-import { AwardCodeSchema } from "../../schemas/nomination.ts";
+import { AwardCodeSchema } from "../../schemas/catalogue-codes.ts";
 import { Season } from "../../schemas/registry.ts";
 import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";

@@ -6,9 +6,8 @@ import {
   Nomination,
   Nominee,
   ReturnReason,
-  SlotSchema,
-  StageNameSchema,
 } from "../../schemas/nomination.ts";
+import { SlotSchema, StageNameSchema } from "../../schemas/catalogue-codes.ts";
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "../../schemas/registry.ts";
 import { isOverdue } from "../desk/board/desk-filter.rules.ts";

@@ -1,5 +1,5 @@
 import type { NomineeKind } from "../../schemas/catalogue/awards.ts";
-import { maxMeritChars } from "../../schemas/nomination.ts";
+import { maxMeritChars } from "../../schemas/merit.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { type FieldError, TextArea } from "../platform/components/field.tsx";
 import { meritMessages } from "./merit.messages.ts";

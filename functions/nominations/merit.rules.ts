@@ -1,4 +1,4 @@
-import { maxMeritChars } from "../../schemas/nomination.ts";
+import { maxMeritChars } from "../../schemas/merit.ts";
 import { Line } from "../../schemas/primitives.ts";
 
 /**

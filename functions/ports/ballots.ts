@@ -9,7 +9,8 @@ import type {
 } from "../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../schemas/mail.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
-import type { Ballot, RoundKey } from "../../schemas/session.ts";
+import type { Ballot } from "../../schemas/session.ts";
+import type { RoundKey } from "../../schemas/ballots/round-key.ts";
 import type {
   AgreedBallot,
   OpinionTranscription,

@@ -1,11 +1,7 @@
 import type { CertificatesDocument } from "../../schemas/papers/certificate-document.ts";
 import type { LetterDocument } from "../../schemas/papers/letter-document.ts";
-import type {
-  DecisionDocument,
-  MinutesDocument,
-  DocumentMode,
-  QrCodeShape,
-} from "../../schemas/papers/document.ts";
+import type { DecisionDocument, DocumentMode, QrCodeShape } from "../../schemas/papers/document.ts";
+import type { MinutesDocument } from "../../schemas/papers/minutes-document.ts";
 import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
 import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
 import type {
@@ -37,7 +33,7 @@ import type { DossierFileStore, FileInspector, OpinionScanStore } from "./files.
 import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations.ts";
-import type { Registry } from "./registry.ts";
+import type { Registry, RegistryImporter } from "./registry.ts";
 import type { ReportSumStore } from "./reports.ts";
 import type { RegistrySheetStore, SeatChangeStore } from "./seat-changes.ts";
 import type { SessionStore } from "./sessions.ts";
@@ -94,6 +90,7 @@ export type Deps = {
   readonly readSignature: SignatureReader;
   readonly readTable: SpreadsheetReader;
   readonly registry: Registry;
+  readonly importRegistryFile: RegistryImporter;
   readonly registrySheets: RegistrySheetStore;
   /** Undefined with the sample seal, which needs no validation. */
   readonly sealCheck: SealCheck | undefined;

@@ -205,6 +205,7 @@ export type Registry = PledgeStore & {
    * `followed` fields.
    */
   readonly saveMergerEffects: (organisations: readonly Organisation[]) => Promise<void>;
-  /** Imports a registry data file and records the deciding seats that it fills in the seat log. */
-  readonly importFile: (file: RegistryFile) => Promise<void>;
 };
+
+/** Imports a registry data file and records the deciding seats that it fills in the seat log. */
+export type RegistryImporter = (file: RegistryFile) => Promise<void>;

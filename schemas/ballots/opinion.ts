@@ -1,16 +1,16 @@
 import * as z from "zod";
 import { FileType } from "../dossier.ts";
-import { Digest, Id, Instant, Slug } from "../primitives.ts";
+import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 
 /** A scanned file of a written opinion, pinned to the S3 object version that was checked. */
 const ScanFile = z.object({
   id: Id,
   name: z.string().min(1).max(120),
-  size: z.int().nonnegative(),
+  size: NonNegativeInt,
   type: FileType,
   mediaType: z.string(),
   sha256: Digest,
-  pages: z.int().positive().nullable(),
+  pages: PositiveInt.nullable(),
   key: z.string(),
   versionId: z.string(),
 });

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { SignedBallot } from "./ballot-box.ts";
 import { PinnedScan } from "./opinion.ts";
-import { Id, Instant, Slug } from "../primitives.ts";
+import { Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { BallotAnswer, Receipt } from "../session.ts";
 
 /**
@@ -37,7 +37,7 @@ export type AgreedBallot = z.infer<typeof AgreedBallot>;
  */
 export const WrittenOpinion = z.object({
   sessionId: Id,
-  round: z.int().positive(),
+  round: PositiveInt,
   personId: Slug,
   scan: PinnedScan,
   /** The first transcription, by the person who runs the session. */
@@ -47,7 +47,7 @@ export const WrittenOpinion = z.object({
   /** Nominees on which the two transcriptions differ. */
   differing: z.array(Id).optional(),
   /** The encrypted `AgreedBallot`, which is cast when the round closes. */
-  ready: z.string().min(1).optional(),
-  version: z.int().nonnegative(),
+  ready: NonEmptyString.optional(),
+  version: NonNegativeInt,
 });
 export type WrittenOpinion = z.infer<typeof WrittenOpinion>;

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { SignatureBlock } from "./document.ts";
-import { StoredLine, LocalDate } from "../primitives.ts";
+import { StoredLine, LocalDate, PositiveInt } from "../primitives.ts";
 
 const line = StoredLine.pipe(z.string().min(1).max(400));
 
@@ -32,7 +32,7 @@ export const CertificatesDocument = z.object({
   inscription: line.optional(),
   /** The citation: `Đã có thành tích xuất sắc trong phong trào thi đua năm 2022`. */
   merit: line,
-  number: z.int().positive(),
+  number: PositiveInt,
   code: line,
   date: LocalDate,
   place: line,

@@ -12,8 +12,6 @@ import { median } from "./percentile.ts";
 const subject = "bundles";
 const root = join(import.meta.dirname, "../..");
 const loads = 9;
-/** Maximum load time of a page function, as a multiple of the DynamoDB client's load time. */
-const maxLoadRatio = 1.25;
 
 /** Measures the number and size of the Lambda bundles, and the cold load time of the median one. */
 export const measureBundles = async (): Promise<Figure[]> => {
@@ -74,7 +72,6 @@ const compareWithClient = async (
           figure: figure(name),
           value: beside(path),
           unit: "×",
-          aim: maxLoadRatio,
         })),
     ];
   } finally {

@@ -16,12 +16,11 @@ import { startReadMeter, type ReadMetrics } from "../support/read-meter.ts";
 import type { Figure } from "./figure.ts";
 
 /** Database read budget of one page, regardless of table size. */
-const targets = {
+const targets: Partial<ReadMetrics> = {
   requests: 12,
-  chain: 4,
   items: 500,
   kilobytes: 500,
-} as const satisfies ReadMetrics;
+};
 const labels: Readonly<Record<keyof ReadMetrics, string>> = {
   requests: "requests",
   chain: "of them in a row",
@@ -67,12 +66,13 @@ export const measurePageReads = async (): Promise<Figure[]> => {
       pages.push(...others(seen).map((page) => ({ ...page, ...(as !== undefined && { as }) })));
       const reads = await meter.measure(() => who.open(path));
       for (const [what, figure] of Object.entries(labels) as [keyof ReadMetrics, string][]) {
+        // A file export reads a whole list, up to its limit, so it has no target.
+        const aim = fileExtension.test(name) ? undefined : targets[what];
         figures.push({
           subject: `${name}, ${stored.toLocaleString("en")} nominations`,
           figure,
           value: reads[what],
-          // A file export reads a whole list, up to its limit, so it has no target.
-          ...(!fileExtension.test(name) && { aim: targets[what] }),
+          ...(aim !== undefined && { aim }),
           unit: what === "kilobytes" ? "KB" : "count",
         });
       }

@@ -101,6 +101,5 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     listRegulations: () => Promise.resolve([]),
     saveRegulation: unsupported,
     saveMergerEffects: unsupported,
-    importFile: unsupported,
   };
 };

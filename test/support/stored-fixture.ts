@@ -13,6 +13,7 @@ import { dynamoPeopleLists } from "../../functions/adapters/dynamodb/dynamo-peop
 import { dynamoRegistry } from "../../functions/adapters/dynamodb/registry/dynamo-registry.ts";
 import { dynamoRegistrySheets } from "../../functions/adapters/dynamodb/registry/dynamo-registry-sheets.ts";
 import { dynamoSeatChanges } from "../../functions/adapters/dynamodb/registry/dynamo-seat-changes.ts";
+import { createRegistryImporter } from "../../functions/adapters/dynamodb/registry/load-registry-file.ts";
 import { dynamoSeating } from "../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWaitingCounts } from "../../functions/adapters/dynamodb/desk/dynamo-waiting-counts.ts";
@@ -85,7 +86,7 @@ export const storedFixture = async (
     pause: () => Promise.resolve(),
     ...pdfAdapters,
   });
-  await stores.fill(JSON.stringify(registry), () => deps.registry.importFile(registry));
+  await stores.fill(JSON.stringify(registry), () => deps.importRegistryFile(registry));
   return Object.assign(deps, outboxState, {
     kept,
     databaseFile: stores.databaseFile,
@@ -150,6 +151,7 @@ export const realStores = (clock: Clock) => {
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table),
     registry: dynamoRegistry(table, clock),
+    importRegistryFile: createRegistryImporter(table, clock),
     registrySheets: dynamoRegistrySheets(table, clock),
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),

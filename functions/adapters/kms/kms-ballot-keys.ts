@@ -11,7 +11,8 @@ import {
   type KeyObject,
 } from "node:crypto";
 import type { Id } from "../../../schemas/primitives.ts";
-import { Ballot, type RoundKey } from "../../../schemas/session.ts";
+import { Ballot } from "../../../schemas/session.ts";
+import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
 import type { BallotKeys } from "../../ports/ballots.ts";

@@ -1,5 +1,6 @@
 import type { Webhook, WebhookPayload, ChangeFeedEntry } from "../../../schemas/webhook.ts";
-import { NominationEnding, type Nomination, StageNameSchema } from "../../../schemas/nomination.ts";
+import { NominationEnding, type Nomination } from "../../../schemas/nomination.ts";
+import { StageNameSchema } from "../../../schemas/catalogue-codes.ts";
 
 /** Maximum number of registered webhooks. */
 export const maxHooks = 20;

@@ -2,11 +2,8 @@ import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Awardee } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/event.ts";
-import {
-  AwardCodeSchema,
-  type ListedNomination,
-  type Nomination,
-} from "../../../schemas/nomination.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nomination.ts";
+import { AwardCodeSchema } from "../../../schemas/catalogue-codes.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

@@ -23,6 +23,7 @@ const LoadRegistryInput = RegistryFile.extend({
 const dependencies = [
   providers.clock,
   providers.digester,
+  providers.importRegistryFile,
   providers.mailer,
   providers.publicUrl,
   providers.random,
@@ -39,7 +40,7 @@ export const loadRegistry =
     firstAdministrator: email,
     ...file
   }: z.output<typeof LoadRegistryInput>): Promise<LoadedRegistryCounts> => {
-    await deps.registry.importFile(file);
+    await deps.importRegistryFile(file);
     if (email !== undefined) await appointFirstAdministrator(deps, email);
     return {
       organisations: file.organisations.length,
@@ -72,7 +73,7 @@ const appointFirstAdministrator = async (deps: LoadRegistryDeps, email: string):
   // Send the email first: if this fails halfway, the next run repeats both steps, so the
   // administrator is never left without a link.
   await sendSignInLink(deps, person);
-  await registry.importFile(
+  await deps.importRegistryFile(
     RegistryFile.parse({ people: [person], roles: [{ ...seat, personId: person.id }] }),
   );
 };

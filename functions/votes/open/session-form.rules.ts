@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { AwardCodeSchema } from "../../../schemas/nomination.ts";
+import { AwardCodeSchema } from "../../../schemas/catalogue-codes.ts";
 import {
   type Instant,
   type Language,

@@ -144,7 +144,7 @@ export const startDecidedSeason = async () => {
     readSignature: createSignatureReader(() => Promise.resolve(undefined)),
     signingKey: kmsKeyFingerprintLoader(localConfig.keys.decisions),
   });
-  await deps.registry.importFile(registryFile);
+  await deps.importRegistryFile(registryFile);
 
   const nominees = [];
   for (const number of [1, 2, 3]) {

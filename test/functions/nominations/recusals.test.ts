@@ -17,7 +17,7 @@ let deps: Awaited<ReturnType<typeof deskFixture>>;
 
 const desk = signedInAs("desk");
 const grantRole = (personId: string, role: RoleName, organisationId: string) =>
-  deps.registry.importFile(
+  deps.importRegistryFile(
     RegistryFile.parse({ roles: [{ personId, role, organisationId, from: "2020-01-01" }] }),
   );
 /** Hands Lan's seat over to `personId`. */
@@ -70,7 +70,7 @@ describe("a review with a conflict of interest", () => {
 
   it("is not sent to the officer's second account either", async () => {
     const secondAccount = { id: "lan-2", name: "Y  lan", email: "y.lan@elsewhere.example" };
-    await deps.registry.importFile(RegistryFile.parse({ people: [secondAccount] }));
+    await deps.importRegistryFile(RegistryFile.parse({ people: [secondAccount] }));
     await grantRole("lan-2", "officer", "htx-po-ko");
     await deps.nominate(1);
     expect([recipientsOf("daily"), recipientsOf("review-recused")]).toEqual([[], ["desk"]]);
@@ -78,7 +78,7 @@ describe("a review with a conflict of interest", () => {
 
   it("goes to the desk while the seat is vacant", async () => {
     const [lanSeat] = await deps.registry.listSeatsByPerson("lan", "2022-10-10");
-    await deps.registry.importFile(
+    await deps.importRegistryFile(
       RegistryFile.parse({ roles: [{ ...lanSeat!, until: "2022-10-09" }] }),
     );
     await deps.nominate(1);

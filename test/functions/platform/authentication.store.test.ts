@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { registry, webSessions } from "../../../functions/adapters/providers.ts";
+import { importRegistryFile, webSessions } from "../../../functions/adapters/providers.ts";
 import { loadViewer } from "../../../functions/platform/authentication.ts";
 import { RegistryFile } from "../../../schemas/registry-file.ts";
 import { localConfig } from "../../../infra/local/local-config.ts";
@@ -8,9 +8,7 @@ import { startEmbeddedStores } from "../../support/embedded-stores.ts";
 const lan = { id: "lan", name: "Y Lan", email: "lan@kon-tum.example" };
 const seat = { role: "reviewer", organisationId: "lm-kon-tum", personId: lan.id };
 const register = (person: typeof lan, role: object) =>
-  registry
-    .get()
-    .importFile(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
+  importRegistryFile.get()(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
 
 let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 beforeAll(async () => {

@@ -147,9 +147,9 @@ const longerChains = {
 
 describe("the registry's pages with many cooperatives", () => {
   it("make as few database requests for thousands of units as for ten", async () => {
-    await deps.registry.importFile(buildCooperatives(0, 10));
+    await deps.importRegistryFile(buildCooperatives(0, 10));
     const few = await measurePages();
-    await deps.registry.importFile(buildCooperatives(10, total - 10));
+    await deps.importRegistryFile(buildCooperatives(10, total - 10));
     for (const [name, { requests, chain, items }] of Object.entries(await measurePages())) {
       expect([name, requests, chain]).toEqual([name, few[name]?.requests, few[name]?.chain]);
       expect(requests, name).toBeLessThanOrEqual(budget.requests);
@@ -232,7 +232,7 @@ describe("the registry's pages with many cooperatives", () => {
     // An officer whose whole name is a suffix of thousands of other names.
     const short = { id: "lua", name: "Lụa", email: "lua@mang-den.example" };
     const role = { role: "officer", organisationId: "htx-po-ko", personId: "lua", from };
-    await deps.registry.importFile(RegistryFile.parse({ people: [short], roles: [role] }));
+    await deps.importRegistryFile(RegistryFile.parse({ people: [short], roles: [role] }));
     expect((await pages.registry("role=officer&q=lua")).textContent).toContain(short.email);
   });
 

@@ -46,7 +46,7 @@ export const registryFormDriver = (deps: StoredFixture) => {
       ),
     /** Grants a seat at the national alliance through a registry file. */
     loadSeat: (role: RoleName, person: Person, term: Pick<PersonRole, "from" | "until">) =>
-      deps.registry.importFile(
+      deps.importRegistryFile(
         RegistryFile.parse({
           people: [person],
           roles: [{ role, organisationId: nationalAllianceId, personId: person.id, ...term }],

@@ -51,9 +51,9 @@ describe("the seat log", () => {
   });
 
   it("logs a registry file once, and again when it changes an address", async () => {
-    await deps.registry.importFile(sampleRegistry);
+    await deps.importRegistryFile(sampleRegistry);
     expect(await loggedKinds()).toEqual(["begun", "loaded"]);
-    await deps.registry.importFile(
+    await deps.importRegistryFile(
       RegistryFile.parse({
         people: [{ id: "chu-tich", name: "Nguyễn Văn Ký", email: "ky@elsewhere.example" }],
       }),
@@ -68,7 +68,7 @@ describe("the seat log", () => {
   it("keeps a handover when a file naming the former holder is reloaded", async () => {
     await seats.propose(admin, "chairman", successorForm);
     await seats.answer("chu-tich", "agreed");
-    await deps.registry.importFile(
+    await deps.importRegistryFile(
       RegistryFile.parse({ ...sampleRegistry, people: [], seasons: [] }),
     );
     expect(await seats.holders("chairman")).toHaveLength(1);

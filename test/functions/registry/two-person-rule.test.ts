@@ -90,7 +90,7 @@ describe("one person acting alone", () => {
     await appoint("htx-kon-tum", "officer", before);
     const { id, name } = (await deps.registry.findPersonByEmail(before.email))!;
     const moved = { id, name, email: "mai@vca.example" };
-    await deps.registry.importFile(RegistryFile.parse({ people: [moved] }));
+    await deps.importRegistryFile(RegistryFile.parse({ people: [moved] }));
     await appoint("htx-gia-lai", "officer", { ...before, name: "Thư Ký" });
     expect(await deps.registry.findPerson(id)).toEqual(moved);
     expect(await deps.registry.findPersonByEmail(before.email)).toMatchObject({ name: "Thư Ký" });

@@ -247,7 +247,7 @@ describe("a seat whose successor is not eligible to vote", () => {
     "does not transfer the vote, and explains why, when the successor %s",
     async (_when, email, province, why) => {
       const seats = ["lm-kon-tum", "lm-gia-lai"];
-      await deps.registry.importFile({
+      await deps.importRegistryFile({
         organisations: [],
         clusters: [],
         campaigns: [],
@@ -275,7 +275,7 @@ describe("a seat whose successor is not eligible to vote", () => {
       ["dak-lak", "mot@kon-tum.example", undefined],
       ["lam-dong", "hai@kon-tum.example", "phiếu không còn kín"],
     ] as const) {
-      await deps.registry.importFile({
+      await deps.importRegistryFile({
         organisations: [],
         clusters: [],
         campaigns: [],

@@ -2,9 +2,9 @@ import * as z from "zod";
 import {
   FormatMarker,
   formatMarkerKey,
-  registryLayoutKey,
   type TableMigrationName,
 } from "../../../../schemas/data-format.ts";
+import { registryLayoutKey } from "../../../../schemas/tables.ts";
 import type { DataFormatStore } from "../../../ports/migrations.ts";
 import {
   beginSeatLog,

@@ -10,7 +10,7 @@ import { buildOutboxWrites } from "../mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildProposalWrite } from "./dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "./dynamo-seat-log.ts";
-import { buildEditedRowWrites } from "./load-registry-file.ts";
+import { buildEditedRowWrites } from "./edited-rows.ts";
 import { SeatListRow } from "./registry-writes.ts";
 
 /**

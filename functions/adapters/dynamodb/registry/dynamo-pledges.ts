@@ -6,7 +6,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { keys, indexPartitions } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { writeWithSeatLog } from "./dynamo-seat-log.ts";
-import { buildEditedRowWrites } from "./load-registry-file.ts";
+import { buildEditedRowWrites } from "./edited-rows.ts";
 
 const pageSize = 100;
 

@@ -15,11 +15,7 @@ import type { Clock } from "../../../ports/system.ts";
 import { createJoinRequestMethods } from "./join-requests.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "./dynamo-seat-log.ts";
 import { buildOutboxWrites } from "../mail-outbox.ts";
-import {
-  registryBatchSize,
-  buildEditedRowWrites,
-  createRegistryImporter,
-} from "./load-registry-file.ts";
+import { registryBatchSize, buildEditedRowWrites } from "./edited-rows.ts";
 import { createSeatTermMethods } from "./dynamo-holdings.ts";
 import { createMergerMethods } from "./dynamo-mergers.ts";
 import { createPastAwardMethods } from "./dynamo-past-awards.ts";
@@ -243,7 +239,6 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     ...createPledgeMethods(table, clock),
     ...createRegulationMethods(table, clock),
     ...createScaleMethods(table, clock),
-    importFile: createRegistryImporter(table, clock),
     ...createSeatTermMethods(table, clock),
     ...createMergerMethods(table, clock),
   };

@@ -22,7 +22,7 @@ import { isDecidingRole } from "../../../../schemas/rules/seat-log.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
-import type { Registry } from "../../../ports/registry.ts";
+import type { RegistryImporter } from "../../../ports/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {
@@ -45,27 +45,16 @@ import {
 } from "./registry-writes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-
-/** Rows per transaction when writing the registry in bulk. DynamoDB allows 100. */
-export const registryBatchSize = 90;
+import { emptyRegistryFile, registryBatchSize } from "./edited-rows.ts";
 
 /** `keptHere` flags a row that was edited in the web UI, which a data file must not overwrite. */
 const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boolean().optional() });
 
 /**
- * Builds the writes for registry rows edited in the web UI, flagged so that a data file does not
- * overwrite them.
- */
-export const buildEditedRowWrites = (rows: Partial<RegistryFile>): TableWrite[] =>
-  buildRegistryWrites({ ...emptyFile, ...rows }).map((write) =>
-    "put" in write ? { ...write, put: { ...write.put, keptHere: true } } : write,
-  );
-
-/**
  * Creates the function that imports a registry data file, preserving edits made since the file was
  * written.
  */
-export const createRegistryImporter = (table: WorkTable, clock: Clock): Registry["importFile"] => {
+export const createRegistryImporter = (table: WorkTable, clock: Clock): RegistryImporter => {
   const load = async (loaded: RegistryFile): Promise<void> => {
     const before = await loadSeatLogHead(table);
     const file = await applyLaterChanges(table, loaded, toLocalDate(clock.now()));
@@ -103,23 +92,15 @@ const toBatches = (writes: readonly TableWrite[]): TableWrite[][] =>
     writes.slice(index * registryBatchSize, (index + 1) * registryBatchSize),
   );
 
-const emptyFile: RegistryFile = {
-  organisations: [],
-  people: [],
-  roles: [],
-  clusters: [],
-  campaigns: [],
-  seasons: [],
-  pastAwards: [],
-};
-
 /**
  * Builds the writes for a data file, skipping organisations, clusters and seasons that were edited
  * in the web UI.
  */
 const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promise<TableWrite[]> => {
   const { people, roles, pastAwards, ...others } = file;
-  const writes = buildRegistryWrites({ ...emptyFile, ...others }).filter((write) => "put" in write);
+  const writes = buildRegistryWrites({ ...emptyRegistryFile, ...others }).filter(
+    (write) => "put" in write,
+  );
   const keyOf = ({ PK, SK }: ItemKey) => ({ PK, SK });
   const stored = await table.getMany(
     EditFlagRow,
@@ -130,7 +111,7 @@ const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promis
   );
   return [
     ...writes.filter(({ put }) => !editedKeys.has(canonicalJson(keyOf(put)))),
-    ...buildRegistryWrites({ ...emptyFile, people, roles, pastAwards }),
+    ...buildRegistryWrites({ ...emptyRegistryFile, people, roles, pastAwards }),
   ];
 };
 

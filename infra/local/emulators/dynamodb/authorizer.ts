@@ -17,7 +17,6 @@ export type SendDynamodbRequest = (operation: string, input: unknown) => Promise
 
 /**
  * Creates per-caller DynamoDB clients that enforce the manifest's grants and deny as AWS would.
- * Supported reads are served straight from the SQLite file.
  */
 export const createAuthorizer =
   (names: TableNames, forward: ForwardRequest) =>

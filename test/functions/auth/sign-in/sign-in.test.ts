@@ -126,7 +126,7 @@ describe("an emailed sign-in code", () => {
     await browser.requestCode("binh@gialai.example");
     const binh = sampleRegistry.people.find(({ id }) => id === "binh")!;
     const moved = { ...binh, email: "binh@moi.example" };
-    await deps.registry.importFile(RegistryFile.parse({ people: [moved] }));
+    await deps.importRegistryFile(RegistryFile.parse({ people: [moved] }));
     expect((await browser.enter(mailedCodes().at(-1)!)).status).toBe(422);
   });
 

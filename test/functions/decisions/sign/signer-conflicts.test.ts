@@ -18,7 +18,7 @@ const draftAndRequestSignature = async (overrides: Partial<Nomination> = {}) => 
   return id;
 };
 const makeChairmanOfficerOf = (organisationId: string) =>
-  deps.registry.importFile(
+  deps.importRegistryFile(
     RegistryFile.parse({
       roles: [{ role: "officer", organisationId, personId: "chu-tich", from: "2020-01-01" }],
     }),
@@ -73,7 +73,7 @@ describe("a decision in which the chairman has a conflict of interest", () => {
     await requestSignature(deps)({ decisionId: id, taskToken: "parked" });
     expect(sentMails()).not.toContainEqual(["sign-recused", "desk"]);
 
-    await deps.registry.importFile(
+    await deps.importRegistryFile(
       RegistryFile.parse({ roles: [{ ...desk, personId: "chu-tich", from: "2020-01-01" }] }),
     );
     await requestSignature(deps)({ decisionId: id, taskToken: "parked" });

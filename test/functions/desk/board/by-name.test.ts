@@ -69,7 +69,7 @@ it("finds a nomination that predates the name index after the next registry load
     { at: row, set: { queuePK: "BEFORE", queueSK: "BEFORE" } },
   ]);
   expect((await searchBoard("name=nam+yang")).names).toEqual([]);
-  await deps.registry.importFile(RegistryFile.parse({}));
+  await deps.importRegistryFile(RegistryFile.parse({}));
   expect((await searchBoard("name=nam+yang")).names).toHaveLength(1);
   const before = await deps.nomination(2);
   const { holder: _nobody, ...open } = before;

@@ -43,7 +43,7 @@ describe("a delayed email", () => {
   it("goes to the recipient's current address", async () => {
     const people = sampleRegistry.people.filter(({ id }) => id === "lan");
     const email = "lan.moi@kon-tum.example";
-    await deps.registry.importFile({
+    await deps.importRegistryFile({
       ...sampleRegistry,
       people: people.map((one) => ({ ...one, email })),
     });

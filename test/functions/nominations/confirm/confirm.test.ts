@@ -117,7 +117,7 @@ describe("a dossier that a provincial reviewer writes for a cooperative", () => 
     expect(deps.tokens("lan")).toEqual([]);
     expect(deps.mails.at(-1)).toMatchObject({ kind: "review-recused", to: { personId: "desk" } });
     const role = { role: "reviewer", organisationId: "lm-kon-tum", from: "2022-01-01" };
-    await deps.registry.importFile(RegistryFile.parse({ roles: [{ ...role, personId: "khac" }] }));
+    await deps.importRegistryFile(RegistryFile.parse({ roles: [{ ...role, personId: "khac" }] }));
     await openStage(deps)(stageInput);
     expect([deps.tokens("lan").length, deps.tokens("khac").length]).toEqual([0, 1]);
   });
@@ -133,7 +133,7 @@ describe("a dossier that a provincial reviewer writes for a cooperative", () => 
     const namesake = { id: "lan-hai", name: "Y Lan", email: "lan2@kontum.example" };
     const seat = { role: "officer", organisationId: "htx-po-ko", from: "2022-01-01" };
     const roles = [{ ...seat, personId: namesake.id }];
-    await deps.registry.importFile(RegistryFile.parse({ people: [namesake], roles }));
+    await deps.importRegistryFile(RegistryFile.parse({ people: [namesake], roles }));
     await writeAchievements("Doanh thu 4 tỷ.");
     await requestConfirmation();
     expect(deps.mailedTokens("facts", namesake.id)).toEqual([]);

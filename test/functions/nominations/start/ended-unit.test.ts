@@ -34,7 +34,7 @@ it("a dissolved cooperative cannot start or submit a nomination, and is told why
   expect((await start(1)).status).toBe(303);
   const unit = sampleRegistry.organisations.find((one) => one.id === "htx-po-ko")!;
   const ended = RegistryFile.parse({ organisations: [{ ...unit, until: "2022-10-09" }] });
-  await deps.registry.importFile(ended);
+  await deps.importRegistryFile(ended);
 
   const reason = "chỉ hoạt động đến 09/10/2022";
   const choice = parsePage(await startNomination(deps)(aSignedInRequest(signedInAs("hoa"))));

@@ -27,7 +27,7 @@ const takeoverForm = {
 const recipientsOf = (kind: string) =>
   deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.email);
 const addSecondAdministrator = () =>
-  deps.registry.importFile(
+  deps.importRegistryFile(
     RegistryFile.parse({
       people: [{ id: "admin-2", name: "Lê Quản", email: "admin2@vca.example" }],
       roles: [
@@ -143,7 +143,7 @@ describe("handing over a decision-making seat", () => {
       { id: "admin-2", name: "TRAN QUAN", email: "tq@elsewhere.example" },
       { id: "admin-2", name: "Ai khác", email: "admin+2@vca.example" },
     ]) {
-      await deps.registry.importFile(RegistryFile.parse({ people: [duplicate] }));
+      await deps.importRegistryFile(RegistryFile.parse({ people: [duplicate] }));
       await seats.propose(admin, "chairman", { ...takeoverForm, email: `to-${duplicate.email}` });
     }
     expect(seats.approversAsked()).toEqual(["chu-tich", "chu-tich"]);

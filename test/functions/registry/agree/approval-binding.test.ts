@@ -38,9 +38,9 @@ describe("a proposal for the chairman's seat lapses when", () => {
       await forms.correct("admin", "hoa", hoa);
     },
     "a registry file changes the address": () =>
-      deps.registry.importFile(RegistryFile.parse({ people: [{ ...hoa, ...proposersAddress }] })),
+      deps.importRegistryFile(RegistryFile.parse({ people: [{ ...hoa, ...proposersAddress }] })),
     "a registry file renames the leaver": () =>
-      deps.registry.importFile(
+      deps.importRegistryFile(
         RegistryFile.parse({ people: [{ ...signedInAs("chu-tich").person, name: "Tên Khác" }] }),
       ),
   };

@@ -60,12 +60,12 @@ describe("correcting a person's email address", () => {
   it("survives reloading a registry file whose entry is unchanged", async () => {
     await correct("lan", { name: "Y Lan Anh", email: "lan.anh@kontum.example" });
     const file = { ...sampleRegistry, seasons: sampleRegistry.seasons.slice(1) };
-    await deps.registry.importFile({ ...file, roles: file.roles.slice(1) });
+    await deps.importRegistryFile({ ...file, roles: file.roles.slice(1) });
     expect(await deps.registry.findPerson("lan")).toMatchObject({ name: "Y Lan Anh" });
     const editedPeople = file.people.map((one) =>
       one.id === "lan" ? { ...one, name: "Lan Hai" } : one,
     );
-    await deps.registry.importFile({ ...file, people: editedPeople });
+    await deps.importRegistryFile({ ...file, people: editedPeople });
     expect(await deps.registry.findPerson("lan")).toMatchObject({ name: "Lan Hai" });
   });
 

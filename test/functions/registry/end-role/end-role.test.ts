@@ -59,7 +59,7 @@ describe("ending a role without a successor", () => {
     expect(deps.mails.map(({ to, subject }) => [to.personId, subject])).toEqual([
       ["hoa", expect.stringContaining("Ông/bà thôi giữ vai trò")],
     ]);
-    await deps.registry.importFile({ ...sampleRegistry, organisations: [] });
+    await deps.importRegistryFile({ ...sampleRegistry, organisations: [] });
     expect(await deps.registry.listSeatsByPerson("hoa", "2022-10-10")).toEqual([]);
     const log = await showSeatLog(deps)(aSignedInRequest(signedInAs("admin"), {}));
     expect(String(log.body)).toContain("HTX Pô Kô: Y Hoa, đến hết ngày 09/10/2022.");

@@ -112,7 +112,7 @@ describe("handing a role over", () => {
     };
 
     beforeEach(() =>
-      deps.registry.importFile(
+      deps.importRegistryFile(
         RegistryFile.parse({
           people: [{ id: "chu-tich", name: "Nguyễn Văn Ký", email: "chutich@vca.example" }],
           roles: [

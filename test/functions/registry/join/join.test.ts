@@ -313,7 +313,7 @@ it("asks an administrator when neither a reviewer nor the desk can answer", asyn
   const ended = sampleRegistry.roles
     .filter(({ role }) => role === "reviewer" || role === "desk")
     .map((role) => ({ ...role, until }));
-  await deps.registry.importFile(RegistryFile.parse({ roles: ended }));
+  await deps.importRegistryFile(RegistryFile.parse({ roles: ended }));
   await join();
   expect(reviewersAsked()).toEqual(["admin"]);
 });

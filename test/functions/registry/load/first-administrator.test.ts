@@ -61,7 +61,7 @@ it("grants nothing when a first administrator is named again, even after the fir
   await appoint("second@vca.example");
   expect(await deps.seatChanges.listEvents()).toEqual(log);
   const [seat] = await deps.registry.listSeatsByOrganisation("lien-minh-htx-viet-nam");
-  await deps.registry.importFile(
+  await deps.importRegistryFile(
     RegistryFile.parse({ ...registryWithoutPeople, roles: [{ ...seat, until: "2022-10-10" }] }),
   );
   deps.setNow("2022-10-12T03:00:00.000Z");

@@ -28,7 +28,7 @@ const holderNames = async (day = "2022-10-10") =>
   (await deps.registry.listSeatHolders(seat, day)).map(({ person }) => person.name);
 /** Loads the sample registry file with some sections replaced. */
 const loadWith = (change: Partial<RegistryFile>) =>
-  deps.registry.importFile(RegistryFile.parse({ ...sampleRegistry, ...change }));
+  deps.importRegistryFile(RegistryFile.parse({ ...sampleRegistry, ...change }));
 const loadWithLanRole = (change: object) =>
   loadWith({
     roles: sampleRegistry.roles.map((role) => (role === lanRole ? { ...role, ...change } : role)),

@@ -36,6 +36,6 @@ it("entries stored in an older table layout are found again after the next regis
   ]);
   expect(await lookupResults()).toEqual([false, false, false, false]);
   expect(await deps.registry.wasRoleEverHeld("administrator")).toBe(true);
-  await deps.registry.importFile(RegistryFile.parse({}));
+  await deps.importRegistryFile(RegistryFile.parse({}));
   expect(await lookupResults()).toEqual([true, true, true, true]);
 });

@@ -82,7 +82,7 @@ describe("a merger of alliances", () => {
       "Liên minh HTX tỉnh Gia Lai; Liên minh HTX tỉnh Kon Tum → Liên minh HTX tỉnh Gia Lai",
     );
     // A registry file that predates the merger does not restore the old alliances.
-    await deps.registry.importFile(
+    await deps.importRegistryFile(
       RegistryFile.parse({ organisations: sampleRegistry.organisations }),
     );
     expect(await deps.registry.findOrganisation("lm-kon-tum")).toMatchObject({

@@ -93,6 +93,6 @@ it("finds requests that predate the per-province index after the next registry l
     { at: keys.organisation("o-5"), set: oldIndexKeys },
   ]);
   expect(await applicantsSeenBy("lan")).not.toContain("HTX 5");
-  await deps.registry.importFile(RegistryFile.parse({}));
+  await deps.importRegistryFile(RegistryFile.parse({}));
   expect(await applicantsSeenBy("lan")).toEqual(namesIn("Kon Tum"));
 });

@@ -108,7 +108,7 @@ it("rebuilds identical totals for data that predates them", async () => {
   expect(await loadTotals()).toEqual({ nominations: [], awards: [], compared: [] });
   const elsewhere = { year: 2021, award: "FLAG_VCA", province: "Hà Nội", awarded: 5 };
   await table.write([{ put: { ...keys.awardSum(awardSumKey(elsewhere)), ...elsewhere } }]);
-  await deps.registry.importFile(RegistryFile.parse({}));
+  await deps.importRegistryFile(RegistryFile.parse({}));
   const { nominations, awards, compared } = await loadTotals();
   expect(awards.filter(({ awarded }) => awarded > 0)).toEqual(before.awards);
   expect(compared).toEqual(before.compared);

@@ -84,6 +84,6 @@ it("rebuilds identical totals for decisions that predate them", async () => {
     { remove: keys.grantSum(grantSumKey(lost!)) },
     { put: { ...keys.grantSum(grantSumKey(kept!)), ...kept, collective: 7 } },
   ]);
-  await deps.registry.importFile(RegistryFile.parse({}));
+  await deps.importRegistryFile(RegistryFile.parse({}));
   expect(await deps.reportSums.listGrantSums("2022")).toEqual(before);
 });

@@ -13,7 +13,7 @@ beforeAll(async () => {
   await deps.nominate(1, "kon-tum");
   await deps.nominate(2, "gia-lai");
   await deps.nominate(3, "dak-lak");
-  await deps.registry.importFile({
+  await deps.importRegistryFile({
     organisations: [],
     clusters: [],
     campaigns: [],

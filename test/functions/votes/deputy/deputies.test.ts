@@ -142,7 +142,7 @@ describe("revoking a mandate", () => {
 describe("the deputy's ballot", () => {
   it("counts as the member's and applies the recusals of both", async () => {
     // A reviewer of Đắk Lắk deputises for Đắk Nông. A registered deputy's own seats add recusals.
-    await deps.registry.importFile({
+    await deps.importRegistryFile({
       organisations: [],
       clusters: [],
       campaigns: [],

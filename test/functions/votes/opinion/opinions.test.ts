@@ -121,7 +121,7 @@ describe("a written opinion after its first reading", () => {
       pastAwards: [],
     };
     const deskSeatsFor = (personId: string) => deskSeat.map((seat) => ({ ...seat, personId }));
-    await deps.registry.importFile({
+    await deps.importRegistryFile({
       ...emptyRegistry,
       people: [],
       roles: [...deskSeatsFor(leader), ...deskSeatsFor("lan")],
@@ -139,7 +139,7 @@ describe("a written opinion after its first reading", () => {
     const twice = recordReading({ ...deps, files: opinions.files })(listed, reading);
     expect(await twice).toEqual({ outcome: "yourself" });
     const namesake = { id: "an-2", name: "AN LAM-DONG", email: "an@elsewhere.example" };
-    await deps.registry.importFile({ ...emptyRegistry, people: [namesake], roles: [] });
+    await deps.importRegistryFile({ ...emptyRegistry, people: [namesake], roles: [] });
     const byNamesake = recordReading({ ...deps, files: opinions.files })(listed, {
       ...reading,
       by: namesake.id,

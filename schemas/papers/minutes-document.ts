@@ -1,0 +1,116 @@
+import * as z from "zod";
+import { NonNegativeInt, PositiveInt } from "../primitives.ts";
+import { Letterhead, longLine, shortLine, SignatureBlock } from "./document.ts";
+
+/** A voter as listed in the minutes, with how they took part in the first round. */
+export const MinutesMember = z.object({
+  name: shortLine,
+  role: shortLine,
+  /** The member's organisation. */
+  unit: shortLine.optional(),
+  /** How the member attended the meeting, if that was entered. */
+  attended: z.enum(["inPerson", "remote"]).optional(),
+  /**
+   * How the ballot was cast. `silent`: attended but did not vote. `recused`: may not vote on any
+   * nominee, and does not count as absent.
+   */
+  presence: z.enum(["link", "written", "deputy", "silent", "absent", "recused"]),
+  /** Whose seat the member took over while the session was open, and when. */
+  instead: longLine.optional(),
+  /** The member's deputy, whether or not the deputy voted. */
+  deputy: longLine.optional(),
+  /** Who transcribed the written opinion. */
+  enteredBy: shortLine.optional(),
+  /** Who made the second, matching transcription. */
+  comparedBy: shortLine.optional(),
+  /** Names of the nominees from whom the member is recused. */
+  recusedFrom: z.array(shortLine).optional(),
+});
+export type MinutesMember = z.infer<typeof MinutesMember>;
+
+/** One nominee's vote counts in the minutes, with the threshold that was applied. */
+export const MinutesNominee = z.object({
+  name: shortLine,
+  place: shortLine.optional(),
+  /** The four counts are absent where they would reveal a ballot. */
+  agree: NonNegativeInt.optional(),
+  disagree: NonNegativeInt.optional(),
+  return: NonNegativeInt.optional(),
+  abstain: NonNegativeInt.optional(),
+  /** Eligible members who did not vote on the nominee. */
+  absent: NonNegativeInt,
+  /** The number of members from which the threshold was calculated. */
+  basis: NonNegativeInt,
+  /** The number of votes in favour needed to pass. */
+  needed: NonNegativeInt,
+  /** The printed result: `Được chọn`, `Trả lại để bổ sung` or `Không đạt`. */
+  outcome: shortLine,
+});
+export type MinutesNominee = z.infer<typeof MinutesNominee>;
+
+/** The minutes' ranking of the nominees who passed, for an award with a quota. */
+export const MinutesRanking = z.object({
+  /** Introduces the ranking criteria and the quota. */
+  lead: longLine,
+  rows: z
+    .array(
+      z.object({
+        rank: PositiveInt,
+        name: shortLine,
+        agree: NonNegativeInt,
+        score: z.int().optional(),
+        standing: shortLine,
+      }),
+    )
+    .min(1),
+});
+export type MinutesRanking = z.infer<typeof MinutesRanking>;
+
+/** One voting round in the minutes. */
+export const MinutesRound = z.object({
+  /** `Vòng 1`. Absent if there was only one round. */
+  title: shortLine.optional(),
+  /** The quorum and the actual turnout, as sentences. */
+  turnout: z.array(longLine).min(1),
+  /** The nominees, grouped by award. */
+  lists: z.array(z.object({ award: longLine, nominees: z.array(MinutesNominee).min(1) })),
+  ranking: MinutesRanking.optional(),
+});
+export type MinutesRound = z.infer<typeof MinutesRound>;
+
+/** The complete input for rendering the minutes of a ballot session. */
+export const MinutesDocument = Letterhead.omit({ place: true }).extend({
+  /** The legal bases (`Căn cứ …`), without final punctuation. */
+  bases: z.array(longLine),
+  /** The time, the venue and any schedule changes, as sentences. */
+  opening: z.array(longLine).min(1),
+  /** The chair and the secretary, as sentences. */
+  officers: z.array(longLine).min(1),
+  /** The number of members and how they took part. */
+  attendance: z.array(longLine).min(1),
+  members: z.array(MinutesMember).min(1),
+  agenda: z.array(longLine).min(1).optional(),
+  /** The note shown to members before they voted. */
+  note: z.array(longLine).min(1).optional(),
+  /** The threshold in words and numbers, with its source. */
+  threshold: z.array(longLine).min(1),
+  rounds: z.array(MinutesRound).min(1),
+  /** How the chair broke a tie that remained after the last round. */
+  chairDecision: z.array(longLine).min(1).optional(),
+  /** The statement required when a unanimous result reveals the votes. */
+  unanimous: longLine.optional(),
+  /** The reasons for returning nominees, anonymous and unordered. */
+  returned: z.array(z.object({ name: shortLine, reasons: z.array(longLine).min(1) })).optional(),
+  /** Which nominees were chosen, returned or not chosen. */
+  result: z.array(longLine).min(1),
+  closing: z.array(longLine),
+  /** The secretary on the left and the chair on the right. Signed later. */
+  signatures: z.array(SignatureBlock).length(2),
+  /** Members who co-sign the minutes. */
+  coSigners: z
+    .array(z.object({ name: shortLine, unit: shortLine.optional() }))
+    .min(1)
+    .optional(),
+  recipients: z.array(longLine).min(1),
+});
+export type MinutesDocument = z.infer<typeof MinutesDocument>;
