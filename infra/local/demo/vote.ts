@@ -83,7 +83,8 @@ export const castByLink = async (
   const voter = createBrowser(baseUrl);
   const ballot = await voter.open(link);
   const form = ballot.forms.find(({ action }) => action === baseUrl + link);
-  if (!form) return false; // Already cast.
+  // The page of a cast ballot also has a form, which resends the receipt.
+  if (!form || !ballot.html.includes('value="review"')) return false;
   const choices: Record<string, string> = { step: "review" };
   for (const [, id = "", title] of ballot.html.matchAll(
     /<h2 id="name-([^"]+)">\d+\. ([^<]+)<\/h2>/g,

@@ -206,6 +206,8 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
       const unused = linksOf("ballot").filter((path) => links[path]?.title.startsWith("Phiếu bầu"));
       expect(unused).toHaveLength(3);
       for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
+      for (const link of unused)
+        expect(await castByLink(host.url, link, () => "agree")).toBe(false);
       for (const link of linksOf("sign")) await signByLink(host.url, link);
 
       const get = await createApiClient(host, demoUsers.desk);
