@@ -141,7 +141,7 @@ describe("the installed package", () => {
     expect(runningProcesses().length).toBeGreaterThan(2);
     demo.kill("SIGKILL");
     await expect.poll(runningProcesses).toEqual([]);
-    expect(readdirSync(join(installed.folder, "out/demo"))).toEqual([]);
+    expect(existsSync(join(installed.folder, "out"))).toBe(false);
   });
 
   it("stops when the intermediate shell of npx is terminated", async () => {

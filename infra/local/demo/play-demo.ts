@@ -4,6 +4,7 @@ import { workFolder } from "../../installation.ts";
 import { exitOnSignal } from "../../signals.ts";
 import { startHost } from "../host.ts";
 import { describeError } from "../errors.ts";
+import { assertWritable } from "../writable-folder.ts";
 import { demoUsers } from "./demo-users.ts";
 import { collectDemoOutput } from "./collect-output.ts";
 import { readDemoNominees } from "./nominees.ts";
@@ -19,7 +20,7 @@ import { loadBaseRegistry, loadDemoRegistry } from "./start-demo.ts";
 const playDemo = async (): Promise<number> => {
   const out = join(workFolder, "out/demo");
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/demo");
-  mkdirSync(out, { recursive: true });
+  assertWritable(out, "run the command in another folder");
   const host = await startHost({
     dataDir,
     port: Number(process.env["PORT"] ?? 0),
@@ -45,6 +46,7 @@ const playDemo = async (): Promise<number> => {
       sessions,
       nominations,
     });
+    mkdirSync(out, { recursive: true });
     for (const { name, bytes } of output.files) writeFileSync(join(out, name), bytes);
     writeFileSync(
       join(out, "timeline.json"),

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { publishedAwardCounts } from "../../../schemas/catalogue/published-award-counts.ts";
 import { workFolder } from "../../installation.ts";
 import { describeError } from "../errors.ts";
+import { assertDataFolderWritable, assertWritable } from "../writable-folder.ts";
 import { formatAwardTable, scaleFigures, findTotalMismatches } from "./award-table.ts";
 import { emptySeasonFolder, parseSeasonOptions, type SeasonName } from "./season-options.ts";
 import { type CountName, countNames, runSeason, type SeasonResult } from "./run-season.ts";
@@ -29,11 +30,13 @@ const playSeason = async (): Promise<number> => {
     });
   }
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/season");
+  const out = join(workFolder, "out/season");
+  assertWritable(out, "run the command in another folder");
+  assertDataFolderWritable(dataDir);
   emptySeasonFolder(dataDir, season);
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
   print(`Season ${season}, ${scale} times, in ${dataDir}`);
-  const out = join(workFolder, "out/season");
   const result = await runSeason({
     figures: scaleFigures(source.granted, scale),
     dataDir,
