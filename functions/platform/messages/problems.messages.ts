@@ -76,7 +76,7 @@ export const problemMessages = defineMessages({
       stale: {
         title: "Someone else has just done this",
         kept: "Their change was recorded. Yours was not.",
-        next: "Reload the page to see the current status, and continue if you still need to.",
+        next: "Reload the page to see the current state, and continue if you still need to.",
       },
       altered: {
         title: "This file has changed since it was submitted",
