@@ -6,8 +6,8 @@ const stores = new URL("../support/embedded-stores.ts", import.meta.url).href;
 
 it("lets a program that used the embedded stores exit by itself, as the bench must", async () => {
   const program = `
-    const { embeddedStores, stopIdleStores } = await import(${JSON.stringify(stores)});
-    await (await embeddedStores()).close();
+    const { startEmbeddedStores, stopIdleStores } = await import(${JSON.stringify(stores)});
+    await (await startEmbeddedStores()).close();
     await stopIdleStores();
     process.once("beforeExit", () => console.log("nothing is left running"));`;
   const { stdout } = await promisify(execFile)(
