@@ -48,7 +48,7 @@ type Run<Request> = (request: Request) => Promise<Reply>;
  * export const handler = page({
  *   name: "show-desk",
  *   for: "signed-in",
- *   run: given({ nominations }, showDesk),
+ *   run: inject([providers.nominations], showDesk),
  * });
  */
 export const page = (spec: PageSpec): HttpHandler =>
