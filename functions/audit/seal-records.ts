@@ -1,5 +1,5 @@
 import type { ChainHead } from "../../schemas/checkpoint.ts";
-import { SealRecordsInput, SealRecordsOutput } from "../../schemas/steps.ts";
+import { SealRecordsInput, SealRecordsOutput } from "../../schemas/runtime/steps.ts";
 import * as providers from "../adapters/providers.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";

@@ -1,5 +1,9 @@
 import type { Amendment, Decision, AwardeeLineChange } from "../../schemas/decision.ts";
-import type { Article, DecisionDocument, PrintedAwardee } from "../../schemas/papers/document.ts";
+import type {
+  Article,
+  DecisionDocument,
+  PrintedAwardee,
+} from "../../schemas/documents/document.ts";
 import type { SeasonKind } from "../../schemas/registry.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../nominations/letter/grant.rules.ts";
 import { formatFullCitation, decisionSubject } from "./decision-names.rules.ts";

@@ -1,5 +1,5 @@
 import type { AmendmentSummary, Awardee, Decision } from "../../schemas/decision.ts";
-import type { PrintedAwardee } from "../../schemas/papers/document.ts";
+import type { PrintedAwardee } from "../../schemas/documents/document.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Organisation } from "../../schemas/registry.ts";
 

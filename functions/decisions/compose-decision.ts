@@ -1,5 +1,5 @@
 import type { Decision, IssuedDocument } from "../../schemas/decision.ts";
-import type { DocumentMode } from "../../schemas/papers/document.ts";
+import type { DocumentMode } from "../../schemas/documents/document.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";

@@ -6,7 +6,7 @@ import type {
   DecisionDocument,
   PrintedAwardee,
   DocumentMode,
-} from "../../schemas/papers/document.ts";
+} from "../../schemas/documents/document.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "../../schemas/registry.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../nominations/letter/grant.rules.ts";

@@ -1,4 +1,4 @@
-import type { DecisionDocument, PrintedAwardee } from "../../schemas/papers/document.ts";
+import type { DecisionDocument, PrintedAwardee } from "../../schemas/documents/document.ts";
 import { decisionDocumentText } from "../platform/messages/decision-document.messages.ts";
 
 /** Renders the full text of a decision document as HTML, always in Vietnamese. */

@@ -4,7 +4,7 @@ import type {
   IssuedDocument,
   SignedRecord,
 } from "../../schemas/decision.ts";
-import type { PrintedAwardee } from "../../schemas/papers/document.ts";
+import type { PrintedAwardee } from "../../schemas/documents/document.ts";
 import { canonicalJson } from "../../schemas/values/audit-chain.ts";
 import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 

@@ -7,7 +7,7 @@ import {
 } from "../../schemas/catalogue/signing-capacities.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import type { Actor } from "../../schemas/event.ts";
-import type { SignatureBlock } from "../../schemas/papers/document.ts";
+import type { SignatureBlock } from "../../schemas/documents/document.ts";
 
 /** A signer's name and signing capacity. Without `signsAs`, the person signs in their own name. */
 export type Signer = { readonly name: string; readonly signsAs?: SigningCapacity | undefined };

@@ -5,7 +5,7 @@ import {
   MigrateDataOutput,
   newerFormatMessage,
   pendingMigrations,
-} from "../../schemas/data-format.ts";
+} from "../../schemas/runtime/data-format.ts";
 import * as providers from "../adapters/providers.ts";
 import { deploymentStep } from "../platform/deployment-step.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";

@@ -1,6 +1,6 @@
 import middy from "@middy/core";
 import type { APIGatewayProxyEventV2, Context } from "aws-lambda";
-import { prefersJson } from "../../schemas/prefers-json.ts";
+import { prefersJson } from "../../schemas/runtime/prefers-json.ts";
 import { Id } from "../../schemas/primitives.ts";
 import { toHttpResponse, type HttpResponse } from "./http-response.ts";
 import { withLogContext } from "./logger.ts";

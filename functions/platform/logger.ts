@@ -1,6 +1,6 @@
 import { Logger } from "@aws-lambda-powertools/logger";
 import { AsyncLocalStorage } from "node:async_hooks";
-import { serviceName } from "../../schemas/metrics.ts";
+import { serviceName } from "../../schemas/runtime/metrics.ts";
 import { describeError } from "./describe-error.ts";
 import { once } from "./request-cache.ts";
 

@@ -1,5 +1,5 @@
 import { Metrics, MetricUnit } from "@aws-lambda-powertools/metrics";
-import { metricNamespace, serviceName, type FailureMetric } from "../../schemas/metrics.ts";
+import { metricNamespace, serviceName, type FailureMetric } from "../../schemas/runtime/metrics.ts";
 import { log } from "./logger.ts";
 import { once } from "./request-cache.ts";
 

@@ -1,5 +1,5 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
-import { prefersJson } from "../../schemas/prefers-json.ts";
+import { prefersJson } from "../../schemas/runtime/prefers-json.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix } from "./setting.ts";

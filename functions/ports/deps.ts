@@ -1,7 +1,11 @@
-import type { CertificatesDocument } from "../../schemas/papers/certificate-document.ts";
-import type { LetterDocument } from "../../schemas/papers/letter-document.ts";
-import type { DecisionDocument, DocumentMode, QrCodeShape } from "../../schemas/papers/document.ts";
-import type { MinutesDocument } from "../../schemas/papers/minutes-document.ts";
+import type { CertificatesDocument } from "../../schemas/documents/certificate-document.ts";
+import type { LetterDocument } from "../../schemas/documents/letter-document.ts";
+import type {
+  DecisionDocument,
+  DocumentMode,
+  QrCodeShape,
+} from "../../schemas/documents/document.ts";
+import type { MinutesDocument } from "../../schemas/documents/minutes-document.ts";
 import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
 import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
 import type {

@@ -1,5 +1,5 @@
-import type { WordDocument } from "../../schemas/papers/word-document.ts";
-import type { TableRow, Workbook } from "../../schemas/papers/workbook.ts";
+import type { WordDocument } from "../../schemas/documents/word-document.ts";
+import type { TableRow, Workbook } from "../../schemas/documents/workbook.ts";
 
 /** Renders a document as a PDF. Deterministic: the same data gives the same bytes. */
 export type PdfRenderer<Content> = (content: Content) => Promise<Uint8Array>;

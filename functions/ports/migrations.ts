@@ -1,4 +1,4 @@
-import type { FormatMarker, TableMigrationName } from "../../schemas/data-format.ts";
+import type { FormatMarker, TableMigrationName } from "../../schemas/runtime/data-format.ts";
 
 /** The format marker of the work table, and the table's migrations. */
 export type DataFormatStore = {

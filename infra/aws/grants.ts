@@ -1,6 +1,6 @@
 import { PolicyStatement } from "aws-cdk-lib/aws-iam";
 import type { Grants, TableAction } from "../../functions/manifest.ts";
-import { workTable } from "../../schemas/tables.ts";
+import { workTable } from "../../schemas/runtime/tables.ts";
 import type { ResourceArns } from "./resource-arns.ts";
 
 /** Converts a function's manifest grants, except key grants, to least-privilege IAM statements. */

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { bundlingOptions } from "../../schemas/bundling.ts";
+import { bundlingOptions } from "../../schemas/runtime/bundling.ts";
 import { codeRoot } from "../installation.ts";
 import { prepareEntryFile } from "../routes.ts";
 

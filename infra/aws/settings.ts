@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { HelpLine } from "../../schemas/env.ts";
+import { HelpLine } from "../../schemas/runtime/env.ts";
 
 /**
  * Per-deployment settings, from CDK context (`-c domain=…`) or else environment variables

@@ -3,7 +3,7 @@ import { AnyPrincipal, Effect, PolicyStatement, type IRole } from "aws-cdk-lib/a
 import type { Key } from "aws-cdk-lib/aws-kms";
 import type { Construct } from "constructs";
 import { manifest } from "../../functions/manifest.ts";
-import type { Env } from "../../schemas/env.ts";
+import type { Env } from "../../schemas/runtime/env.ts";
 import { Alarms } from "./constructs/alarms.ts";
 import { Buckets } from "./constructs/buckets.ts";
 import { DataMigration } from "./constructs/data-migration.ts";

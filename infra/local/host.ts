@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { currentDataFormat } from "../../schemas/data-format.ts";
+import { currentDataFormat } from "../../schemas/runtime/data-format.ts";
 import { createAccess, type Access } from "./access.ts";
 import { createTaskCaller, invokeOrThrow } from "./call-task.ts";
 import { createPersistentClock, type VirtualClock } from "./clock.ts";

@@ -1,5 +1,5 @@
 import type { FunctionSpec } from "../../functions/manifest.ts";
-import { type Env, HelpLine } from "../../schemas/env.ts";
+import { type Env, HelpLine } from "../../schemas/runtime/env.ts";
 import type { Access } from "./access.ts";
 import type { MachineArns } from "./machines.ts";
 import { localConfig } from "./local-config.ts";

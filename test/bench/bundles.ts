@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { manifest } from "../../functions/manifest.ts";
-import { bundlingOptions } from "../../schemas/bundling.ts";
+import { bundlingOptions } from "../../schemas/runtime/bundling.ts";
 import { bundleFunctions } from "./bundled-functions.ts";
 import type { Figure } from "./figure.ts";
 import { median } from "./percentile.ts";

@@ -9,7 +9,7 @@ import {
   signPdf,
   type SigningRequest,
 } from "../../functions/adapters/signature/kms-decision-signer.ts";
-import type { DecisionDocument } from "../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../schemas/documents/document.ts";
 import type { Figure } from "./figure.ts";
 import { renderDecisionWithPdfkit } from "./pdfkit-decision.ts";
 import { median } from "./percentile.ts";

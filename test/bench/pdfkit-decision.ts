@@ -5,7 +5,7 @@ import {
   nationalHeading,
   formatNumberLine,
 } from "../../functions/adapters/pdf/decree-parts.ts";
-import type { DecisionDocument } from "../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../schemas/documents/document.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 import { renderAppendixWithPdfkit } from "./pdfkit-list.ts";
 

@@ -2,7 +2,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.ts";
 import { createTimeAuthorityClient } from "../../functions/adapters/signature/time-authority.ts";
-import type { DecisionDocument } from "../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../schemas/documents/document.ts";
 import { aCertificate, anRsaKey } from "../support/a-certificate.ts";
 import {
   fakeTimestampResponder,

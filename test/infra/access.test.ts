@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { workTable } from "../../schemas/tables.ts";
+import { workTable } from "../../schemas/runtime/tables.ts";
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
 import {
   formatTemplateValue,

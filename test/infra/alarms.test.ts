@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { reportFailure } from "../../functions/platform/report-failure.ts";
-import { failureMetrics } from "../../schemas/metrics.ts";
+import { failureMetrics } from "../../schemas/runtime/metrics.ts";
 import { captureLog } from "../support/captured-log.ts";
 import { formatTemplateValue, synthesiseStacks } from "./synthesise-stacks.ts";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
-import { Env } from "../../schemas/env.ts";
+import { Env } from "../../schemas/runtime/env.ts";
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
 import { formatTemplateValue, synthesiseStacks } from "./synthesise-stacks.ts";
 

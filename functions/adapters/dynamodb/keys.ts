@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { registryLayoutKey } from "../../../schemas/tables.ts";
+import { registryLayoutKey } from "../../../schemas/runtime/tables.ts";
 import type { CampaignYearKey } from "../../../schemas/pledge.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import { oneTimeCredentialKey } from "../../../schemas/web-session.ts";

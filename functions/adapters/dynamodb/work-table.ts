@@ -9,7 +9,7 @@ import {
   UpdateCommand,
 } from "@aws-sdk/lib-dynamodb";
 import type * as z from "zod";
-import { workTable, type IndexName } from "../../../schemas/tables.ts";
+import { workTable, type IndexName } from "../../../schemas/runtime/tables.ts";
 import type { Page } from "../../ports/paging.ts";
 import { invalidateRequestCache, createCachedReader } from "../../platform/request-cache.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";

@@ -3,7 +3,7 @@ import type {
   WordDocument,
   WordParagraph,
   WordTable,
-} from "../../../schemas/papers/word-document.ts";
+} from "../../../schemas/documents/word-document.ts";
 import { stripInvalidXmlChars } from "./office-parts.ts";
 import {
   centred,

@@ -1,4 +1,4 @@
-import type { DecisionDocument, SignatureBlock } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument, SignatureBlock } from "../../../schemas/documents/document.ts";
 import { type HorizontalSpan, fullWidth, fontSizes } from "./measures.ts";
 import { sideBySide, keepWithNext, type LayoutBlock } from "./layout-block.ts";
 import type { StructureTag } from "./tag.ts";

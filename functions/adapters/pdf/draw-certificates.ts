@@ -1,7 +1,7 @@
 import type {
   CertificateHolder,
   CertificatesDocument,
-} from "../../../schemas/papers/certificate-document.ts";
+} from "../../../schemas/documents/certificate-document.ts";
 import {
   certificateColours,
   drawCertificateBorder,

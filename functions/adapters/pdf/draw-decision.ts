@@ -3,7 +3,7 @@ import type {
   Article,
   DecisionDocument,
   PrintedAwardee,
-} from "../../../schemas/papers/document.ts";
+} from "../../../schemas/documents/document.ts";
 import { layoutVerificationBlock } from "./verification-block.ts";
 import {
   formatOfficialDate,

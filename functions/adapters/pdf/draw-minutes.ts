@@ -1,4 +1,4 @@
-import type { MinutesDocument, MinutesRound } from "../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument, MinutesRound } from "../../../schemas/documents/minutes-document.ts";
 import { layoutVerificationBlock } from "./verification-block.ts";
 import {
   withEndPunctuation,

@@ -1,4 +1,4 @@
-import type { DocumentMode } from "../../../schemas/papers/document.ts";
+import type { DocumentMode } from "../../../schemas/documents/document.ts";
 import { fullWidth, mm, fontSizes, textArea } from "./measures.ts";
 import type { PdfBuilder } from "./pdf-builder.ts";
 import type { Pen } from "./pen.ts";

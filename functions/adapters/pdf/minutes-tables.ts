@@ -3,7 +3,7 @@ import type {
   MinutesNominee,
   MinutesDocument,
   MinutesRanking,
-} from "../../../schemas/papers/minutes-document.ts";
+} from "../../../schemas/documents/minutes-document.ts";
 import { fullWidth } from "./measures.ts";
 import type { LayoutBlock } from "./layout-block.ts";
 import { layoutTable, type PdfTableColumn } from "./table.ts";

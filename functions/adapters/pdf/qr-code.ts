@@ -1,5 +1,5 @@
 import { create } from "qrcode";
-import type { QrCodeShape } from "../../../schemas/papers/document.ts";
+import type { QrCodeShape } from "../../../schemas/documents/document.ts";
 
 /** Encodes a URL as a QR code. Adjacent dark modules in a row are merged into bars. */
 export const buildQrCode = (url: string): QrCodeShape => {

@@ -1,4 +1,4 @@
-import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { type HorizontalSpan, mm } from "./measures.ts";
 import type { PdfBuilder } from "./pdf-builder.ts";
 import { formatPdfNumber, type Pen, type Rectangle } from "./pen.ts";

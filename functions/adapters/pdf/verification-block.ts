@@ -1,4 +1,4 @@
-import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { buildQrCode } from "./qr-code.ts";
 import { mm, type HorizontalSpan } from "./measures.ts";
 import { formatPdfNumber, type Pen } from "./pen.ts";

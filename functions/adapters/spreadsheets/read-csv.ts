@@ -1,5 +1,5 @@
 import { CsvError, parse } from "csv-parse/sync";
-import type { TableRow } from "../../../schemas/papers/workbook.ts";
+import type { TableRow } from "../../../schemas/documents/workbook.ts";
 import type { InspectionBudget } from "../inspection/inspection-budget.ts";
 import { Refusal } from "../inspection/refusal.ts";
 

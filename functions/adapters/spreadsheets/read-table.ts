@@ -1,4 +1,4 @@
-import type { TableRow } from "../../../schemas/papers/workbook.ts";
+import type { TableRow } from "../../../schemas/documents/workbook.ts";
 import type { SpreadsheetReader } from "../../ports/documents.ts";
 import {
   type InspectionBudget,

@@ -1,4 +1,4 @@
-import type { Sheet, SheetCell, SheetDay, Workbook } from "../../../schemas/papers/workbook.ts";
+import type { Sheet, SheetCell, SheetDay, Workbook } from "../../../schemas/documents/workbook.ts";
 import { escapeFormula } from "../../platform/pure/csv.ts";
 import {
   escapeXml,

@@ -1,6 +1,6 @@
 import type { Webhook, ChangeFeedEntry } from "../../../schemas/webhook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { CallHooksInput, CallHooksOutput } from "../../../schemas/steps.ts";
+import { CallHooksInput, CallHooksOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";

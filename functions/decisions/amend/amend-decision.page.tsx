@@ -1,5 +1,5 @@
 import type { AmendingAct } from "../../../schemas/nomination.ts";
-import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
 import {

@@ -1,7 +1,7 @@
 import { amendingProvisions } from "../../../schemas/catalogue/amending-provisions.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { AmendingAct } from "../../../schemas/nomination.ts";
-import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Id, type LocalDate } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";

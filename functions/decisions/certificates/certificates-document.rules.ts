@@ -1,6 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../../schemas/catalogue/signing-capacities.ts";
-import type { CertificatesDocument } from "../../../schemas/papers/certificate-document.ts";
+import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";

@@ -3,7 +3,7 @@ import type { Awardee } from "../../../schemas/decision.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/steps.ts";
+import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";

@@ -1,6 +1,6 @@
 import type { DecisionApproval, Decision, IssuedFile } from "../../../schemas/decision.ts";
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
-import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/steps.ts";
+import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";

@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import { PublishDecisionInput, PublishDecisionOutput } from "../../../schemas/steps.ts";
+import { PublishDecisionInput, PublishDecisionOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";

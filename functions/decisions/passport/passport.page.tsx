@@ -1,4 +1,4 @@
-import type { QrCodeShape } from "../../../schemas/papers/document.ts";
+import type { QrCodeShape } from "../../../schemas/documents/document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";

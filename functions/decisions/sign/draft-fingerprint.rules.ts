@@ -1,4 +1,4 @@
-import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import type { Digest } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 

@@ -1,5 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import { EscalateSignatureInput, EscalateSignatureOutput } from "../../../schemas/steps.ts";
+import { EscalateSignatureInput, EscalateSignatureOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";

@@ -1,4 +1,4 @@
-import { TaskTokenStepOutput, RequestSignatureInput } from "../../../schemas/steps.ts";
+import { TaskTokenStepOutput, RequestSignatureInput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";

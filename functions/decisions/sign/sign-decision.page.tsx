@@ -1,5 +1,5 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import type { DecisionDocument } from "../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { untickedError } from "../../platform/components/consent.tsx";
 import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/field.tsx";

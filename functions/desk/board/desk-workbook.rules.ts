@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Sheet } from "../../../schemas/papers/workbook.ts";
+import type { Sheet } from "../../../schemas/documents/workbook.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isFrozen } from "../../nominations/freeze.rules.ts";
 import { freezeMessages } from "../../nominations/freeze.messages.ts";

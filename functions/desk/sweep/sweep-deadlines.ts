@@ -2,7 +2,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
-import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../../schemas/steps.ts";
+import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { log } from "../../platform/logger.ts";

@@ -3,7 +3,7 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/people-list.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import { type SlotEntry, buildSlotEntries } from "../checklist.rules.ts";
-import { type NominationFilesUpdate, addCheckedFile } from "../papers/files.rules.ts";
+import { type NominationFilesUpdate, addCheckedFile } from "../documents/files.rules.ts";
 
 /**
  * Derives the nomination id for a row of a people list. Deterministic, so that retries create no

@@ -1,6 +1,6 @@
 import type { NominationDetails } from "../../../schemas/nomination.ts";
 import type { ListedPerson } from "../../../schemas/people-list.ts";
-import type { TableRow } from "../../../schemas/papers/workbook.ts";
+import type { TableRow } from "../../../schemas/documents/workbook.ts";
 import {
   type SheetDataRow,
   readRowsByHeader,

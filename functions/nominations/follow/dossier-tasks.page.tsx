@@ -14,7 +14,7 @@ import {
 } from "../checklist.rules.ts";
 import { missingAnswerPath, type MissingAnswer } from "../describe/report.rules.ts";
 import { dossierMessages } from "../dossier.messages.ts";
-import { describeFileRefusal } from "../papers/refusals.messages.ts";
+import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { findMissingReportFields } from "../report/report-documents.rules.ts";
 import { reportStatusHint } from "../report/report.messages.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";

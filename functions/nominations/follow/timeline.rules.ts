@@ -11,7 +11,7 @@ import { parseOfficeVerdict } from "../ask/offices.rules.ts";
 import { officeMessages } from "../ask/offices.messages.ts";
 import { freezeMessages } from "../freeze.messages.ts";
 import { writingMessages } from "../confirm/writing.messages.ts";
-import { describeFileRefusal } from "../papers/refusals.messages.ts";
+import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { timelineMessages } from "./timeline.messages.ts";
 
 /** One entry of a nomination's timeline, formatted for display. */

@@ -2,9 +2,9 @@ import { returnNoticeTemplates } from "../../../schemas/catalogue/letter-templat
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { DossierVersion } from "../../../schemas/dossier.ts";
-import type { LetterDocument } from "../../../schemas/papers/letter-document.ts";
+import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination, ReturnReason } from "../../../schemas/nomination.ts";
-import type { DocumentMode } from "../../../schemas/papers/document.ts";
+import type { DocumentMode } from "../../../schemas/documents/document.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { formatOfficialDate, toLocalDate } from "../../../schemas/values/dates.ts";

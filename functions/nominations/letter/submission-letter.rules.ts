@@ -2,7 +2,7 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { submissionLetterTemplates } from "../../../schemas/catalogue/letter-templates.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
-import type { LetterDocument } from "../../../schemas/papers/letter-document.ts";
+import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry.ts";

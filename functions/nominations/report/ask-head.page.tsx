@@ -1,6 +1,6 @@
 import type { DocumentConfirmation } from "../../../schemas/dossier.ts";
 import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
-import type { LetterDocument } from "../../../schemas/papers/letter-document.ts";
+import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";

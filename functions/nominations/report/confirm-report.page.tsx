@@ -1,5 +1,5 @@
 import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
-import type { LetterDocument } from "../../../schemas/papers/letter-document.ts";
+import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
 import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";

@@ -3,7 +3,7 @@ import { getReportOutline } from "../../../schemas/catalogue/outlines.ts";
 import { type GeneratedSlot, generatedSlots, slots } from "../../../schemas/catalogue/slots.ts";
 import type { AcceptedFile, DossierFile } from "../../../schemas/dossier.ts";
 import type { Actor, NominationEvent } from "../../../schemas/event.ts";
-import type { LetterDocument, LetterSection } from "../../../schemas/papers/letter-document.ts";
+import type { LetterDocument, LetterSection } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
@@ -26,7 +26,7 @@ import {
   buildSubmissionLetter,
   type SubmissionDocumentInput,
 } from "../letter/submission-letter.rules.ts";
-import type { NominationFilesUpdate } from "../papers/files.rules.ts";
+import type { NominationFilesUpdate } from "../documents/files.rules.ts";
 import { sumScoreColumn } from "../scores/scores.rules.ts";
 
 const messages = letterMessages.report;

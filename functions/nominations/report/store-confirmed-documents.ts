@@ -4,7 +4,7 @@ import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../change-draft.ts";
-import { addCheckedFile } from "../papers/files.rules.ts";
+import { addCheckedFile } from "../documents/files.rules.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
 import {
   emptyGeneratedSlots,

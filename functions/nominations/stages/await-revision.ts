@@ -1,5 +1,5 @@
 import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
-import { AwaitRevisionInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
+import { AwaitRevisionInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";

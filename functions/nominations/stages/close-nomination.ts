@@ -1,6 +1,6 @@
 import type { NominationEnding, Nomination, StageOutcome } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/steps.ts";
+import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";

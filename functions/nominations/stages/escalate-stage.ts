@@ -1,4 +1,4 @@
-import { EscalateStageInput, EscalateStageOutput } from "../../../schemas/steps.ts";
+import { EscalateStageInput, EscalateStageOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";

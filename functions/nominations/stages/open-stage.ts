@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { OpenStageInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
+import { OpenStageInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";

@@ -7,7 +7,7 @@ import type {
   EscalateStageInput,
   EscalateStageOutput,
   OpenStageInput,
-} from "../../../schemas/steps.ts";
+} from "../../../schemas/runtime/steps.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";

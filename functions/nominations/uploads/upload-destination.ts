@@ -4,8 +4,8 @@ import type { FileCheckResult } from "../../../schemas/received-file.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { changeDraft } from "../change-draft.ts";
 import { isEditable } from "../editing.rules.ts";
-import { addCheckedFile } from "../papers/files.rules.ts";
-import { exceededFileLimit, insertIntoSlot } from "../papers/pages.rules.ts";
+import { addCheckedFile } from "../documents/files.rules.ts";
+import { exceededFileLimit, insertIntoSlot } from "../documents/pages.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 type UploadDestination = {

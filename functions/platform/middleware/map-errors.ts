@@ -1,6 +1,6 @@
 import type middy from "@middy/core";
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
-import { prefersJson } from "../../../schemas/prefers-json.ts";
+import { prefersJson } from "../../../schemas/runtime/prefers-json.ts";
 import { toHttpResponse, type HttpResponse } from "../http-response.ts";
 import { problemDetails } from "../problem-details.ts";
 import { ProblemPage, type Problem } from "../problem.page.tsx";

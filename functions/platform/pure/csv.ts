@@ -1,4 +1,4 @@
-import type { Sheet, SheetCell, SheetDay } from "../../../schemas/papers/workbook.ts";
+import type { Sheet, SheetCell, SheetDay } from "../../../schemas/documents/workbook.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { TableRow } from "../../../schemas/papers/workbook.ts";
+import type { TableRow } from "../../../schemas/documents/workbook.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 
 /** A data row of an uploaded spreadsheet, with its cells accessible by column name. */

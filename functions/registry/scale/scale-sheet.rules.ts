@@ -1,7 +1,7 @@
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
 import { Line } from "../../../schemas/primitives.ts";
 import type { Criterion } from "../../../schemas/scale.ts";
-import type { TableRow, Workbook } from "../../../schemas/papers/workbook.ts";
+import type { TableRow, Workbook } from "../../../schemas/documents/workbook.ts";
 import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-by-header.ts";
 import { scaleSheetText } from "./scale.messages.ts";

@@ -1,5 +1,5 @@
 import type { UnitWithOfficers } from "../../../schemas/registry-sheet.ts";
-import type { Workbook } from "../../../schemas/papers/workbook.ts";
+import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   isEditableOrganisation,

@@ -1,5 +1,5 @@
 import { Line, LocalDate } from "../../../schemas/primitives.ts";
-import type { TableRow } from "../../../schemas/papers/workbook.ts";
+import type { TableRow } from "../../../schemas/documents/workbook.ts";
 import { readRowsByHeader, unescapeFormula } from "../../platform/pure/rows-by-header.ts";
 
 /** Columns of the cooperatives spreadsheet, in order. */

@@ -2,7 +2,7 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { fairnessRules } from "../../../schemas/catalogue/fairness-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { Sheet, SheetCell, Workbook } from "../../../schemas/papers/workbook.ts";
+import type { Sheet, SheetCell, Workbook } from "../../../schemas/documents/workbook.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";

@@ -1,4 +1,4 @@
-import type { WordDocument, WordParagraph } from "../../../schemas/papers/word-document.ts";
+import type { WordDocument, WordParagraph } from "../../../schemas/documents/word-document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { formatPeriodInVietnamese, nextPeriod } from "./period.rules.ts";
 import type { ResultsReport } from "./results.rules.ts";

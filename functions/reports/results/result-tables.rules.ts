@@ -1,8 +1,8 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Workbook } from "../../../schemas/papers/workbook.ts";
-import type { WordTable } from "../../../schemas/papers/word-document.ts";
+import type { Workbook } from "../../../schemas/documents/workbook.ts";
+import type { WordTable } from "../../../schemas/documents/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";

@@ -1,5 +1,5 @@
-import type { SheetCell } from "../../../schemas/papers/workbook.ts";
-import type { WordTable } from "../../../schemas/papers/word-document.ts";
+import type { SheetCell } from "../../../schemas/documents/workbook.ts";
+import type { WordTable } from "../../../schemas/documents/word-document.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";

@@ -8,7 +8,7 @@ import {
   statisticalLines,
   statisticalTitle,
 } from "../../../schemas/catalogue/statistical-forms.ts";
-import type { Sheet } from "../../../schemas/papers/workbook.ts";
+import type { Sheet } from "../../../schemas/documents/workbook.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry.ts";
 import { totalGranted, type GrantedAward, type ResultsReport } from "./results.rules.ts";

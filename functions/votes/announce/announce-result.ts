@@ -2,7 +2,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { NewEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { CandidateResult, Session } from "../../../schemas/session.ts";
-import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/steps.ts";
+import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";

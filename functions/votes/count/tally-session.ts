@@ -1,7 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Session, SessionResult } from "../../../schemas/session.ts";
-import { TallySessionInput, TallySessionOutput } from "../../../schemas/steps.ts";
+import { TallySessionInput, TallySessionOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";

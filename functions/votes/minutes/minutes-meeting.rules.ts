@@ -1,4 +1,4 @@
-import type { MinutesMember } from "../../../schemas/papers/minutes-document.ts";
+import type { MinutesMember } from "../../../schemas/documents/minutes-document.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { meetingMessages } from "../meeting.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";

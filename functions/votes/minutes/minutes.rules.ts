@@ -1,5 +1,5 @@
 import { regulations } from "../../../schemas/catalogue/regulations.ts";
-import type { MinutesDocument } from "../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import {

@@ -2,7 +2,7 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoundExtension } from "../../../schemas/session-actions.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
-import { InviteVotersInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
+import { InviteVotersInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";

@@ -3,7 +3,7 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { AskChairInput, TaskTokenStepOutput } from "../../../schemas/steps.ts";
+import { AskChairInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";

@@ -1,5 +1,5 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { EscalateChairInput, EscalateChairOutput } from "../../../schemas/steps.ts";
+import { EscalateChairInput, EscalateChairOutput } from "../../../schemas/runtime/steps.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";

@@ -21,7 +21,7 @@ import {
   metricNamespace,
   serviceName,
   type FailureMetric,
-} from "../../../schemas/metrics.ts";
+} from "../../../schemas/runtime/metrics.ts";
 import type { Machine } from "./machines.ts";
 import { scanResultPattern } from "./malware-scan.ts";
 import type { ProductFunction } from "./product-functions.ts";

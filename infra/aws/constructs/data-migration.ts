@@ -4,7 +4,7 @@ import {
   currentDataFormat,
   type MigrateDataInput,
   migrations,
-} from "../../../schemas/data-format.ts";
+} from "../../../schemas/runtime/data-format.ts";
 import { productVersion } from "../../product-version.ts";
 import { DeploymentStep } from "./deployment-step.ts";
 

@@ -11,7 +11,7 @@ import { LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
 import { join } from "node:path";
 import type { FunctionName, FunctionSpec, Grants } from "../../../functions/manifest.ts";
-import type { Env } from "../../../schemas/env.ts";
+import type { Env } from "../../../schemas/runtime/env.ts";
 import { acknowledge, acknowledgeWildcards } from "../acknowledge.ts";
 import { keyStatementsFor, statementsFor } from "../grants.ts";
 import type { ResourceArns } from "../resource-arns.ts";

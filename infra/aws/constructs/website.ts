@@ -11,7 +11,7 @@ import { HttpLambdaIntegration } from "aws-cdk-lib/aws-apigatewayv2-integrations
 import type { Metric } from "aws-cdk-lib/aws-cloudwatch";
 import { FilterPattern, LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
-import { metricNamespace } from "../../../schemas/metrics.ts";
+import { metricNamespace } from "../../../schemas/runtime/metrics.ts";
 import { expandRoutes } from "../../routes.ts";
 import { acknowledge } from "../acknowledge.ts";
 import type { ProductFunction } from "./product-functions.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import { bundlingOptions } from "../../../schemas/bundling.ts";
+import { bundlingOptions } from "../../../schemas/runtime/bundling.ts";
 
 const sourceFolders = ["functions", "schemas", "workflows"];
 const extraInputFiles = [

@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import { bundlingOptions } from "../../../schemas/bundling.ts";
+import { bundlingOptions } from "../../../schemas/runtime/bundling.ts";
 import { isPackaged } from "../../installation.ts";
 import { prepareEntryFile } from "../../routes.ts";
 import { prepareBundleFolder } from "./bundle-folder.ts";

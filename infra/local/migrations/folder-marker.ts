@@ -3,7 +3,7 @@ import {
   currentDataFormat,
   FormatMarker,
   newerFormatMessage,
-} from "../../../schemas/data-format.ts";
+} from "../../../schemas/runtime/data-format.ts";
 import { productVersion } from "../../product-version.ts";
 import { readTextFile, writeFileAtomically } from "../state-files.ts";
 import { StartFailure } from "../errors.ts";

@@ -5,7 +5,7 @@ import {
   type MigrateDataInput,
   MigrateDataOutput,
   pendingMigrations,
-} from "../../../schemas/data-format.ts";
+} from "../../../schemas/runtime/data-format.ts";
 import { productVersion } from "../../product-version.ts";
 import type { Access } from "../access.ts";
 import { createMissingKeys } from "../emulators/kms/key-ring.ts";

@@ -3,7 +3,7 @@ import {
   currentDataFormat,
   formatMarkerKey,
   newerFormatMessage,
-} from "../../../schemas/data-format.ts";
+} from "../../../schemas/runtime/data-format.ts";
 import type { Access } from "../access.ts";
 import { createAwsCaller } from "../aws-call.ts";
 import { localConfig } from "../local-config.ts";

@@ -12,7 +12,7 @@ import type { CouncilResult } from "../../../functions/nominations/letter/bases.
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { SigningCapacity } from "../../../schemas/catalogue/signing-capacities.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import { DecisionDocument } from "../../../schemas/papers/document.ts";
+import { DecisionDocument } from "../../../schemas/documents/document.ts";
 import type { SeasonKind } from "../../../schemas/registry.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { anId } from "../../support/a-session.ts";

@@ -7,7 +7,7 @@ import { showSession } from "../../../functions/votes/follow/show-session.ts";
 import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
 import { checkReceipt } from "../../../functions/votes/receipts/check-receipt.ts";
 import { finalResults, unredactedResults } from "../../../functions/votes/results.rules.ts";
-import type { MinutesDocument } from "../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import { aBallotRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";

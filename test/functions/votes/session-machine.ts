@@ -5,7 +5,7 @@ import {
   EscalateChairInput,
   InviteVotersInput,
   TallySessionInput,
-} from "../../../schemas/steps.ts";
+} from "../../../schemas/runtime/steps.ts";
 import { stateMachines } from "../../../workflows/definitions.ts";
 import { anId } from "../../support/a-session.ts";
 import { runWorkflow } from "../../support/run-workflow.ts";

@@ -5,7 +5,11 @@ import { manifest } from "../../../functions/manifest.ts";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import { type Host, startHost } from "../../../infra/local/host.ts";
 import { localConfig } from "../../../infra/local/local-config.ts";
-import { currentDataFormat, formatMarkerKey, migrations } from "../../../schemas/data-format.ts";
+import {
+  currentDataFormat,
+  formatMarkerKey,
+  migrations,
+} from "../../../schemas/runtime/data-format.ts";
 import { spawnHostProcess, hostCommands } from "../host/spawn-host-process.ts";
 import { readFormatMarker, unpackOldFolder, readRows } from "./old-folder.ts";
 

@@ -6,7 +6,7 @@ import { loadBaseRegistry } from "../../../infra/local/demo/start-demo.ts";
 import { signedInBrowser, createBrowser } from "../../../infra/local/demo/browser.ts";
 import { castByLink } from "../../../infra/local/demo/vote.ts";
 import { type Host, startHost } from "../../../infra/local/host.ts";
-import { currentDataFormat, formatMarkerKey } from "../../../schemas/data-format.ts";
+import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
 import { VerifyRecordOutput } from "../../../schemas/verification.ts";
 import {
   type FixtureName,

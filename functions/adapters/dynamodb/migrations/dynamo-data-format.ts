@@ -3,8 +3,8 @@ import {
   FormatMarker,
   formatMarkerKey,
   type TableMigrationName,
-} from "../../../../schemas/data-format.ts";
-import { registryLayoutKey } from "../../../../schemas/tables.ts";
+} from "../../../../schemas/runtime/data-format.ts";
+import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
 import type { DataFormatStore } from "../../../ports/migrations.ts";
 import {
   beginSeatLog,

@@ -1,7 +1,7 @@
 import * as mupdf from "mupdf";
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import type { DecisionDocument } from "../../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../../schemas/documents/document.ts";
 import {
   findTypographyFaults,
   appendixRules,

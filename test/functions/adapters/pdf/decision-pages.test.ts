@@ -2,7 +2,7 @@ import * as mupdf from "mupdf";
 import { create } from "qrcode";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import type { DecisionDocument } from "../../../../schemas/papers/document.ts";
+import type { DecisionDocument } from "../../../../schemas/documents/document.ts";
 import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 import { flagDecision, medalDecision } from "./sample-decisions.ts";
 

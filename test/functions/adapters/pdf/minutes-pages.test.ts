@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import type { MinutesDocument } from "../../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { clusterMinutes, councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
 import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import { buildReturnNotice } from "../../../../functions/nominations/letter/return-notice.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import type { LetterDocument } from "../../../../schemas/papers/letter-document.ts";
+import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { renderPages } from "./render-pages.ts";
 import { longName } from "./sample-certificates.ts";

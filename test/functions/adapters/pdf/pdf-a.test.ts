@@ -4,7 +4,7 @@ import { PDFArray, PDFDict, PDFDocument, PDFName, PDFRawStream, PDFString } from
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
-import { DecisionDocument } from "../../../../schemas/papers/document.ts";
+import { DecisionDocument } from "../../../../schemas/documents/document.ts";
 import { pdfAChecks, findPdfAViolations } from "./archive-clauses.ts";
 import { openPdf } from "./pdf-objects.ts";
 import { createInMemorySigner } from "./in-memory-signer.ts";

@@ -3,7 +3,7 @@ import {
   certificateMessages,
 } from "../../../../functions/decisions/certificates/certificates-document.rules.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import { CertificatesDocument } from "../../../../schemas/papers/certificate-document.ts";
+import { CertificatesDocument } from "../../../../schemas/documents/certificate-document.ts";
 import { vietnameseLetters } from "./sample-decisions.ts";
 
 /** A very long name made of Vietnamese letters with every diacritic. */

@@ -2,7 +2,7 @@ import { buildReturnNotice } from "../../../../functions/nominations/letter/retu
 import { buildSubmissionLetter } from "../../../../functions/nominations/letter/submission-letter.rules.ts";
 import { buildAchievementReport } from "../../../../functions/nominations/report/report-documents.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import { LetterDocument } from "../../../../schemas/papers/letter-document.ts";
+import { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import type { StageRecord } from "../../../../schemas/stage.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 

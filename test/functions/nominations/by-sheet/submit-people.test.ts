@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { collectListFiles } from "../../../../functions/nominations/papers/collect-list-files.ts";
+import { collectListFiles } from "../../../../functions/nominations/documents/collect-list-files.ts";
 import { checkFile } from "../../../../functions/nominations/uploads/check-file.ts";
 import type { Slot } from "../../../../schemas/catalogue/slots.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";

@@ -3,7 +3,7 @@ import { inspectFile } from "../../../../functions/adapters/inspection/inspect-f
 import { recordBounce } from "../../../../functions/desk/sweep/record-bounce.ts";
 import { describeNomination } from "../../../../functions/nominations/describe/describe-nomination.ts";
 import { showNomination } from "../../../../functions/nominations/follow/show-nomination.ts";
-import { collectFiles } from "../../../../functions/nominations/papers/collect-files.ts";
+import { collectFiles } from "../../../../functions/nominations/documents/collect-files.ts";
 import { manageReportConfirmation } from "../../../../functions/nominations/report/manage-report-confirmation.ts";
 import { confirmReport } from "../../../../functions/nominations/report/confirm-report.ts";
 import { validateUnitHead } from "../../../../functions/nominations/report/unit-head.rules.ts";

@@ -4,7 +4,7 @@ import { enterRegulation } from "../../../../functions/registry/regulate/enter-r
 import { withdrawRegulation } from "../../../../functions/registry/regulate/withdraw-regulation.ts";
 import { simulateRegulation } from "../../../../functions/registry/simulate-regulation.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
-import type { MinutesDocument } from "../../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId, aSession } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showSession } from "../../../../functions/votes/follow/show-session.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import { remindVotersRoute } from "../../../../functions/votes/run/remind-voters.ts";
-import type { MinutesDocument } from "../../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { startSessionWorkflow } from "../session-machine.ts";

@@ -8,7 +8,7 @@ import { listSessions } from "../../../../functions/votes/follow/list-sessions.t
 import { showSession } from "../../../../functions/votes/follow/show-session.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "../../../../functions/votes/open/open-session.ts";
-import type { MinutesDocument } from "../../../../schemas/papers/minutes-document.ts";
+import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { anId } from "../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
 

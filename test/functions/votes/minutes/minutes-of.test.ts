@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { MinutesDocument } from "../../../../schemas/papers/minutes-document.ts";
+import { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { anId } from "../../../support/a-session.ts";
 import {
   clusterSession,

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { StageOutcome, NominationEnding } from "./nomination.ts";
-import { Id, NonNegativeInt, PositiveInt, NonEmptyString } from "./primitives.ts";
+import { StageOutcome, NominationEnding } from "../nomination.ts";
+import { Id, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 
 const nominationId = Id;
 const taskToken = NonEmptyString;

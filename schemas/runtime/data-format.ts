@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { PositiveInt, NonEmptyString } from "./primitives.ts";
+import { PositiveInt, NonEmptyString } from "../primitives.ts";
 
 /** The format of stored data that this release writes. */
 export const currentDataFormat = 3;

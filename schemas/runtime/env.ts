@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { NonEmptyString } from "./primitives.ts";
+import { NonEmptyString } from "../primitives.ts";
 
 /**
  * A phone number with an optional note: `024 1234 5678 (giờ hành chính)`. It must start with the
