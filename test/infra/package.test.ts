@@ -127,7 +127,7 @@ describe("the installed package", () => {
     expect(runningProcesses()).toEqual([]);
 
     const restored = { DATA_DIR: "restored" };
-    expect((await run(["restore", "copy"], restored)).stdout).toContain("npx suy-ton goes on");
+    expect((await run(["restore", "copy"], restored)).stdout).toContain("npx suy-ton continues");
     expect(await run(["verify", "01/2022"], restored)).toMatchObject({
       status: 2,
       stdout: expect.stringContaining("There is no decision"),

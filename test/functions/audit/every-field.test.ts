@@ -43,8 +43,10 @@ const mutate = (value: unknown): unknown => {
   if (typeof value === "number") return value + 1;
   if (typeof value === "boolean") return !value;
   if (Array.isArray(value)) return value.length > 0 ? value.slice(1) : ["x"];
-  const [[name, part] = ["", ""], ...rest] = Object.entries(value ?? {}) as [string, unknown][];
-  return { ...Object.fromEntries(rest), [name]: mutate(part) };
+  // An empty object has nothing to change, and a key that its schema lacks is never read.
+  const entries = Object.entries(value ?? {}) as [string, unknown][];
+  const [name, part] = entries.find(([, inner]) => JSON.stringify(inner) !== "{}") ?? ["", ""];
+  return { ...Object.fromEntries(entries), [name]: mutate(part) };
 };
 
 const queryPartition = async ({ PK }: ItemKey): Promise<(ItemKey & Record<string, unknown>)[]> => {

@@ -20,6 +20,7 @@ export const corruptions = {
   "with loose letters": prependOperators("0.6 Tc"),
   slanting: prependOperators("1 0.05 0 1 0 0 cm"),
   "crossed out": { content: (content) => `${content} 0 g 0 0 600 850 re f` },
+  "with ink under the seal": prependOperators("q 0 g 0 0 600 850 re f Q"),
   "with longer rules": {
     content: (content) =>
       content.replaceAll(/(\S+) (\S+) l S/gu, (_, x, y) => `${Number(x) + 90} ${y} l S`),
