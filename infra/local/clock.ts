@@ -15,10 +15,13 @@ export type VirtualClock = {
   readonly offset: () => number;
   /** Milliseconds left in the advance in progress, or 0 if there is none. */
   readonly remainingAdvanceMs: () => number;
+  /** Milliseconds skipped within the last real minute, perhaps while a request was in flight. */
+  readonly recentlySkippedMs: () => number;
   readonly stop: () => void;
 };
 
 const maxTimeoutMs = 2 ** 31 - 1;
+const recentMs = 60_000;
 
 /** Creates a clock that runs `startOffset` milliseconds ahead of real time. */
 export const createVirtualClock = (startOffset = 0): VirtualClock => {
@@ -29,8 +32,16 @@ export const createVirtualClock = (startOffset = 0): VirtualClock => {
   let alarm: NodeJS.Timeout | undefined;
   let advancing: Promise<unknown> = Promise.resolve();
   let destination = 0;
+  let skips: readonly { readonly realTime: number; readonly ms: number }[] = [];
 
   const now = () => Date.now() + offset;
+  const recentSkips = () => skips.filter(({ realTime }) => Date.now() - realTime < recentMs);
+  const skipTo = (time: number) => {
+    const ms = time - now();
+    if (ms <= 0) return;
+    offset += ms;
+    skips = [...recentSkips(), { realTime: Date.now(), ms }];
+  };
   const earliestTimer = () => [...timers].sort((a, b) => a.due - b.due || a.order - b.order).at(0);
 
   const run = async (timer: Timer) => {
@@ -69,10 +80,10 @@ export const createVirtualClock = (startOffset = 0): VirtualClock => {
       await Promise.all(running);
       const next = earliestTimer();
       if (!next || next.due > target) break;
-      offset += Math.max(0, next.due - now());
+      skipTo(next.due);
       await fire(next);
     }
-    offset += Math.max(0, target - now());
+    skipTo(target);
     rearm();
   };
 
@@ -80,6 +91,7 @@ export const createVirtualClock = (startOffset = 0): VirtualClock => {
     now,
     offset: () => offset,
     remainingAdvanceMs: () => Math.max(0, destination - now()),
+    recentlySkippedMs: () => recentSkips().reduce((sum, { ms }) => sum + ms, 0),
     at: (due, run) => {
       const timer = { due, order: order++, run };
       timers.add(timer);

@@ -13,6 +13,7 @@ export const frozenClock = (start = Date.parse("2026-03-02T01:00:00Z")): Virtual
     now: () => now,
     offset: () => now - start,
     remainingAdvanceMs: () => 0,
+    recentlySkippedMs: () => 0,
     at: (due, run) => {
       const timer = { due, run };
       timers.add(timer);

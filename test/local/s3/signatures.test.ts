@@ -1,6 +1,7 @@
 import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { describe, expect, it } from "vitest";
+import { createVirtualClock } from "../../../infra/local/clock.ts";
 import { readS3Response } from "./upload-form.ts";
 import { startTestStore } from "./test-store.ts";
 import { testCallers } from "./test-callers.ts";
@@ -97,6 +98,16 @@ describe("a signed request", () => {
     advance(3_600_000);
     await expect(send(url, {})).rejects.toMatchObject({ name: "RequestTimeTooSkewed" });
     await send(url, { systemClockOffset: 3_600_000 });
+  });
+
+  it("is accepted when the virtual clock jumps after it was signed", async () => {
+    const clock = createVirtualClock();
+    const { url } = await startTestStore({ clock });
+    await clock.advance(3 * 86_400_000);
+    expect((await send(url, {})).$metadata.httpStatusCode).toBe(200);
+    await expect(send(url, { systemClockOffset: -3_600_000 })).rejects.toMatchObject({
+      name: "RequestTimeTooSkewed",
+    });
   });
 
   it("succeeds on retry after the SDK corrects for clock skew", async () => {

@@ -16,7 +16,11 @@ export type Authentication = {
   readonly payload: string;
 };
 
-type AuthDeps = { readonly access: Access; readonly now: () => number };
+type AuthDeps = {
+  readonly access: Access;
+  readonly now: () => number;
+  readonly recentlySkippedMs?: (() => number) | undefined;
+};
 
 type SignatureFields = {
   readonly credential: string;
@@ -65,7 +69,9 @@ const authenticateHeader = (request: S3Request, header: string, deps: AuthDeps) 
       "AWS authentication requires a valid Date or x-amz-date header",
     );
   }
-  if (Math.abs(deps.now() - time) > maxClockSkewMs) {
+  // The virtual clock may have jumped since the request was signed. That is not the client's skew.
+  const ageMs = deps.now() - time;
+  if (ageMs < -maxClockSkewMs || ageMs > maxClockSkewMs + (deps.recentlySkippedMs?.() ?? 0)) {
     throw new S3Error(
       "RequestTimeTooSkewed",
       "The difference between the request time and the current time is too large.",

@@ -18,7 +18,7 @@ import { createListing, openVersionIndex } from "./version-index.ts";
 
 type Options = {
   readonly folder: string;
-  readonly clock: Pick<VirtualClock, "now">;
+  readonly clock: Pick<VirtualClock, "now"> & Partial<Pick<VirtualClock, "recentlySkippedMs">>;
   readonly access: Access;
   readonly buckets: Buckets;
   readonly onCreated?: OnCreated;
@@ -54,7 +54,14 @@ export const startS3 = async ({
     shouldNotify: (bucket, key) => notifier !== undefined && matchesNotifyPrefix(bucket, key),
     onCommitted: () => notifier?.wake(),
   });
-  const deps = { access, buckets, store, listing: createListing(database), now: clock.now };
+  const deps = {
+    access,
+    buckets,
+    store,
+    listing: createListing(database),
+    now: clock.now,
+    recentlySkippedMs: clock.recentlySkippedMs,
+  };
   const handle = handleRequest(deps, idleTimeoutMs);
 
   const server = createServer({
