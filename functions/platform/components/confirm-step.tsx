@@ -1,10 +1,14 @@
 import type { Child } from "hono/jsx";
 import type { PageContext } from "../pure/page-context.ts";
+import type { FormState } from "../forms/form.rules.ts";
+import { VersionField } from "../forms/form.page.tsx";
 import { Button, type ButtonKind } from "./button.tsx";
 import { CsrfField } from "./field.tsx";
 
 type Props = {
   readonly pageContext: PageContext;
+  /** The form whose fields are the children. Needed if it edits stored values. */
+  readonly form?: FormState;
   /** The URL that the form posts to. */
   readonly action: string;
   /** The submit button's label, which names the action: "Trả lại hồ sơ". */
@@ -25,6 +29,7 @@ type Props = {
 /** A confirmation form: the consequences of an action, then a button that names it. */
 export const ConfirmStep = ({
   pageContext,
+  form,
   action,
   submitLabel,
   kind = "primary",
@@ -35,6 +40,7 @@ export const ConfirmStep = ({
 }: Props) => (
   <form class="confirm" method="post" action={action}>
     <CsrfField pageContext={pageContext} />
+    {form && <VersionField form={form} />}
     {Object.entries(values).flatMap(([name, value]) =>
       [value].flat().map((item) => <input type="hidden" name={name} value={item} />),
     )}

@@ -27,6 +27,7 @@ export type Control = FieldTexts & { readonly optional?: boolean } & (
       }
     | { readonly kind: "prose"; readonly rows?: number }
     | { readonly kind: "date" }
+    | { readonly kind: "omitted" }
     | {
         readonly kind: "choice";
         readonly options: readonly Option[];

@@ -9,12 +9,14 @@ import {
   type NumberField,
   parseNumber,
 } from "../pure/number-input.ts";
+import { unprintableError } from "../messages/unprintable.messages.ts";
 import type { FieldDefinition, FieldResult, FieldTexts, Option } from "./field-types.rules.ts";
+import { ifAbsent, onlyIf, optional, when } from "./field-wrappers.rules.ts";
 import { formMessages } from "./form.messages.ts";
 import { formatPhone, readDate, readEmail, type Reading, readPhone } from "./typed-values.rules.ts";
-import { unprintableError } from "../messages/unprintable.messages.ts";
 
 type TextOptions = FieldTexts & {
+  readonly minChars?: number;
   readonly maxChars: number;
   /** Refuses characters that a PDF cannot print. The default for a line, but not for prose. */
   readonly printed?: boolean;
@@ -39,10 +41,11 @@ const readText =
 const toLine = (text: string): string => Line.parse(text);
 
 const checkText =
-  ({ label, error, maxChars, schema, printed }: TextOptions) =>
+  ({ label, error, minChars = 0, maxChars, schema, printed }: TextOptions) =>
   (text: string, language: Language): FieldResult<string> => {
     const messages = formMessages[language];
     if (text.length > maxChars) return { error: messages.tooLong(label, maxChars, text.length) };
+    if (text.length < minChars) return { error: error ?? messages.tooShort(label, minChars) };
     const unprintable = printed === true ? unprintableError(text, language) : undefined;
     if (unprintable !== undefined) return { error: unprintable };
     return schema?.safeParse(text).success === false
@@ -94,6 +97,16 @@ const number = (options: NumberOptions): FieldDefinition<number> => {
     }),
   };
 };
+
+const year = (options: FieldTexts): FieldDefinition<number> => ({
+  control: { ...options, kind: "text", width: "short", inputmode: "numeric" },
+  read: readText(options, toLine, (text, language) => {
+    const value = Number(text.normalize("NFKC").replace(/^năm /iu, ""));
+    return Number.isInteger(value) && value >= 2000 && value <= 2100
+      ? { value }
+      : { error: options.error ?? formMessages[language].year };
+  }),
+});
 
 const explainReading = (
   reading: Exclude<Reading, { kind: "value" }>,
@@ -197,35 +210,18 @@ const consent = (options: FieldTexts & { readonly value?: string }): FieldDefini
       : { error: options.error ?? uiMessages[language].unticked },
 });
 
-const optional = <Value>({
-  control,
-  read,
-}: FieldDefinition<Value>): FieldDefinition<Value | undefined> => ({
-  control: { ...control, optional: true },
-  read: (input, name, language) => {
-    const result = read(input, name, language);
-    return "error" in result && result.isEmpty === true ? { value: undefined } : result;
-  },
-});
-
-const onlyIf = <Value>(
-  choiceName: string,
-  option: string,
-  { control, read }: FieldDefinition<Value>,
-): FieldDefinition<Value | undefined> => ({
-  control,
-  read: (input, name, language) =>
-    input.getAll(choiceName).includes(option) ? read(input, name, language) : { value: undefined },
-});
-
 /** The kinds of field of `defineForm`. Each is required unless it is wrapped in `optional`. */
 export const field = {
   /** One line of text. */
   line,
+  /** One line for a log or an email, such as a reason. No PDF prints it. */
+  note: (options: TextOptions) => line({ ...options, printed: false }),
   /** Text with line breaks. */
   prose,
   /** A number as people type it: `1.200`, `3,2 tỷ`. */
   number,
+  /** A year from 2000 to 2100. */
+  year,
   /** A calendar date, typed day first. */
   date,
   /** An email address, in lower case. */
@@ -243,8 +239,8 @@ export const field = {
    * name it `consent`: clients that were not served the box need not send it.
    */
   consent,
-  /** Allows a field to be empty. Its value is then undefined. */
   optional,
-  /** Reads a field only if an option of another field is chosen. Otherwise it is undefined. */
   onlyIf,
+  when,
+  ifAbsent,
 } as const;

@@ -8,6 +8,8 @@ export const formMessages = defineMessages({
     invalid: (label: string) => `“${label}” chưa đúng`,
     tooLong: (label: string, max: number, length: number) =>
       `“${label}” dài quá: tối đa ${max} ký tự, hiện có ${length}. Hãy rút gọn`,
+    tooShort: (label: string, min: number) => `“${label}” ngắn quá: cần ít nhất ${min} ký tự`,
+    year: "Ghi năm bằng bốn chữ số, ví dụ: 2027",
     number: (label: string) => `Ghi “${label}” bằng số, ví dụ: 12`,
     atLeast: (label: string, min: string) => `“${label}” phải từ ${min} trở lên`,
     atMost: (label: string, max: string) => `“${label}” không được quá ${max}`,
@@ -48,6 +50,8 @@ export const formMessages = defineMessages({
     invalid: (label) => `“${label}” is not valid`,
     tooLong: (label, max, length) =>
       `“${label}” is too long: at most ${max} characters, now ${length}. Shorten it`,
+    tooShort: (label, min) => `“${label}” is too short: at least ${min} characters`,
+    year: "Enter a four-digit year, for example 2027",
     number: (label) => `Enter “${label}” as a number, for example: 12`,
     atLeast: (label, min) => `“${label}” must be at least ${min}`,
     atMost: (label, max) => `“${label}” must be at most ${max}`,

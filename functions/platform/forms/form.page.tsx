@@ -1,5 +1,6 @@
 import type { Child } from "hono/jsx";
 import { LocalDate } from "../../../schemas/primitives.ts";
+import { convertLegacyFont } from "../../../schemas/values/legacy-fonts.ts";
 import { CheckboxGroup, RadioGroup } from "../components/choices.tsx";
 import {
   CheckboxField,
@@ -16,7 +17,6 @@ import { type FieldChange, versionFieldName } from "./concurrent-edit.rules.ts";
 import { formMessages } from "./form.messages.ts";
 import type { Fields, FormState } from "./form.rules.ts";
 import { formatDateForInput } from "./typed-values.rules.ts";
-import { convertLegacyFont } from "../../../schemas/values/legacy-fonts.ts";
 
 type StateProps = { readonly form: FormState };
 
@@ -51,13 +51,19 @@ export const Form = ({
   </form>
 );
 
-const VersionField = ({ form: { version } }: StateProps) =>
+/** The hidden field with which a form that edits stored values detects a concurrent edit. */
+export const VersionField = ({ form: { version } }: StateProps) =>
   version === undefined ? null : <input type="hidden" name={versionFieldName} value={version} />;
 
-/** Renders all fields of a form, in the order of their declaration. */
-export const FormFields = ({ form }: StateProps) => (
+type FormFieldsProps<F extends Fields> = {
+  readonly form: FormState<F>;
+  readonly names?: readonly (keyof F & string)[];
+};
+
+/** Renders the named fields, or all fields in the order of their declaration. */
+export const FormFields = <F extends Fields>({ form, names }: FormFieldsProps<F>) => (
   <>
-    {Object.keys(form.fields).map((name) => (
+    {(names ?? Object.keys(form.fields)).map((name) => (
       <FormField form={form} name={name} />
     ))}
   </>
@@ -85,6 +91,8 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
   const result = definition.read(input, name, language);
   const understood = "error" in result ? undefined : result.understood;
   switch (control.kind) {
+    case "omitted":
+      return null;
     case "text":
       return <TextField {...control} {...props} value={value} understood={understood} />;
     case "prose":

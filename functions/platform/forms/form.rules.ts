@@ -54,6 +54,10 @@ export type FormDefinition<F extends Fields> = {
 export type StateOf<Define extends (...args: never[]) => { readonly blank: () => unknown }> =
   ReturnType<ReturnType<Define>["blank"]>;
 
+/** The parsed values of the form that a function such as `questionForm` defines. */
+export type ValuesOf<Define extends (...args: never[]) => { readonly blank: () => FormState }> =
+  Values<ReturnType<ReturnType<Define>["blank"]>["fields"]>;
+
 /** Converts field texts to the shape of a posted form. */
 export const toFormInput = (texts: FieldInput): URLSearchParams =>
   new URLSearchParams(
@@ -108,6 +112,10 @@ export const defineForm = <F extends Fields>(
   };
   return { blank, edit, parse };
 };
+
+/** Returns the text of each single-valued field, for a later step to carry in hidden fields. */
+export const carryInput = ({ fields, input }: FormState): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.keys(fields).map((name) => [name, input.get(name) ?? ""]));
 
 /** Adds errors that the handler found, such as a name that is already taken. */
 export const withErrors = <F extends Fields>(

@@ -1,0 +1,45 @@
+import type { FieldDefinition } from "./field-types.rules.ts";
+
+/** Allows a field to be empty. Its value is then undefined. */
+export const optional = <Value>({
+  control,
+  read,
+}: FieldDefinition<Value>): FieldDefinition<Value | undefined> => ({
+  control: { ...control, optional: true },
+  read: (input, name, language) => {
+    const result = read(input, name, language);
+    return "error" in result && result.isEmpty === true ? { value: undefined } : result;
+  },
+});
+
+/** Reads a field only if an option of another field is chosen. Otherwise it is undefined. */
+export const onlyIf = <Value>(
+  choiceName: string,
+  option: string,
+  { control, read }: FieldDefinition<Value>,
+): FieldDefinition<Value | undefined> => ({
+  control,
+  read: (input, name, language) =>
+    input.getAll(choiceName).includes(option) ? read(input, name, language) : { value: undefined },
+});
+
+/** Includes a field in some variants of a form. In the others it is neither shown nor read. */
+export const when = <Value>(
+  isAsked: boolean,
+  definition: FieldDefinition<Value>,
+): FieldDefinition<Value | undefined> =>
+  isAsked
+    ? definition
+    : {
+        control: { kind: "omitted", label: definition.control.label },
+        read: () => ({ value: undefined }),
+      };
+
+/** Gives a value to requests that lack the field altogether, as those of an earlier release do. */
+export const ifAbsent = <Value>(
+  value: Value,
+  { control, read }: FieldDefinition<Value>,
+): FieldDefinition<Value> => ({
+  control,
+  read: (input, name, language) => (input.has(name) ? read(input, name, language) : { value }),
+});
