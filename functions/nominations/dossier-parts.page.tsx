@@ -16,6 +16,7 @@ import {
   type SubmissionPart,
 } from "./province-submission/province-submission.rules.ts";
 import { submissionFactMessages } from "./province-submission/submission-facts.messages.ts";
+import { reportMessages } from "./report/report.messages.ts";
 
 /** Renders the reasons for which a part of a dossier was returned; nothing if there are none. */
 export const ReturnReasonsNotice = ({
@@ -30,6 +31,20 @@ export const ReturnReasonsNotice = ({
       {reasons.map((reason) => (
         <p class="as-typed">{reason}</p>
       ))}
+    </Notice>
+  );
+
+/** Warns on a form that an edit cancels the head's confirmation; nothing without a confirmation. */
+export const ConfirmedTextNotice = ({
+  language,
+  confirmedBy,
+}: {
+  readonly language: Language;
+  readonly confirmedBy: string | undefined;
+}) =>
+  confirmedBy === undefined ? null : (
+    <Notice kind="warning" title={reportMessages[language].editWarningTitle(confirmedBy)}>
+      <p>{reportMessages[language].editWarning}</p>
     </Notice>
   );
 

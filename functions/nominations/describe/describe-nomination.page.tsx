@@ -7,7 +7,7 @@ import { TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { DoubtNotice, ReturnReasonsNotice } from "../dossier-parts.page.tsx";
+import { ConfirmedTextNotice, DoubtNotice, ReturnReasonsNotice } from "../dossier-parts.page.tsx";
 import { dossierMessages, detailFieldLabel } from "../dossier.messages.ts";
 import type { DetailField } from "../editing.rules.ts";
 import type { Doubt } from "./doubts.rules.ts";
@@ -26,6 +26,7 @@ type Props = ReportFieldsProps & {
   readonly seen: string;
   /** Some answers are prefilled from an earlier report and not saved here yet. */
   readonly isPrefilled: boolean;
+  readonly confirmedBy: string | undefined;
   readonly part: ReportPart;
   readonly parts: readonly ReportPart[];
   /** The nominee's past awards from the registry, one per line. */
@@ -53,6 +54,7 @@ export const DescribeNominationPage = (props: Props) => {
         lead={messages.leads[part]}
       />
       <ReturnReasonsNotice language={language} reasons={reasons} />
+      <ConfirmedTextNotice language={language} confirmedBy={props.confirmedBy} />
       <DoubtNotice language={language} doubts={doubts} />
       {props.isPrefilled && <p>{messages.carried}</p>}
       <Form pageContext={pageContext} form={form} action={action} draftChoices>

@@ -18,6 +18,7 @@ import { meritErrors } from "../merit.page.tsx";
 import { isValidMerit } from "../merit.rules.ts";
 import {
   confirmedDocuments,
+  findConfirmingHead,
   hashReportContent,
   removeConfirmedDocuments,
 } from "../report/report-documents.rules.ts";
@@ -221,6 +222,7 @@ const showForm = async (
       },
       isPrefilled: input === undefined && hasPrefilledAnswers(part, stored.answers, answers),
       seen: deps.digester(serializeStoredPart(part, nomination, year)),
+      confirmedBy: findConfirmingHead(await deps.nominations.listFiles(nomination.id)),
       editable: editableFields(nomination),
       doubts: findDoubts(
         { ...formInput, report: answers },

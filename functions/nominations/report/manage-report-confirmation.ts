@@ -129,6 +129,12 @@ const buildHeadMail = async (
 ): Promise<Mail> => {
   const { season, owner } = await loadDocumentInput(deps)(nomination);
   const { name, email, askedBy: by } = head;
+  const confirmedAt = (await deps.nominations.listFiles(nomination.id))
+    .flatMap((file) =>
+      file.state === "accepted" && file.confirmed?.email === email ? [file.confirmed.at] : [],
+    )
+    .toSorted()
+    .at(-1);
   const personId = `head-${deps.digester(email.toLowerCase()).slice(0, 16)}`;
   const mail = reportAskedMail(
     {
@@ -137,7 +143,7 @@ const buildHeadMail = async (
       to: { id: personId, name, email },
       season: { name: season.name },
     },
-    { by, unit: owner.name, occasion: String(shownVersion) },
+    { by, unit: owner.name, occasion: String(shownVersion), confirmedAt },
   );
   return {
     ...mail,

@@ -190,6 +190,10 @@ export const confirmedDocuments = (files: readonly DossierFile[]): readonly Acce
     file.state === "accepted" && file.confirmed && !file.removed ? [file] : [],
   );
 
+/** Returns the name of the head whose confirmation an edit of the text would cancel. */
+export const findConfirmingHead = (files: readonly DossierFile[]): string | undefined =>
+  confirmedDocuments(files)[0]?.confirmed?.by;
+
 /**
  * Returns the report and letter slots that have no file. Nothing is generated for a slot with the
  * unit's own upload.

@@ -7,23 +7,35 @@ import {
   nominationPageButton,
   paragraph,
 } from "../nomination.mails.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+
+type HeadRequest = {
+  readonly by: string;
+  readonly unit: string;
+  readonly occasion: string;
+  /** When this head confirmed an earlier version. */
+  readonly confirmedAt: Instant | undefined;
+};
 
 /**
  * Builds the email that asks a unit's head to confirm its report and letter. `occasion`
- * distinguishes repeated requests.
+ * distinguishes repeated requests. After an edit, it says that the earlier confirmation has lapsed.
  */
 export const reportAskedMail = (
   facts: NominationMailContext,
-  { by, unit, occasion }: { readonly by: string; readonly unit: string; readonly occasion: string },
+  { by, unit, occasion, confirmedAt }: HeadRequest,
 ): Mail =>
   buildNominationMail(
     facts,
     "report-asked",
     occasion,
-    `Xin xác nhận báo cáo thành tích của ${unit}: ${awardName(facts.nomination)}`,
+    `${confirmedAt === undefined ? "Xin xác nhận" : "Nội dung đã sửa, xin xác nhận lại"} báo cáo thành tích của ${unit}: ${awardName(facts.nomination)}`,
     [
       paragraph(
-        `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Xác nhận của ông/bà được ghi nhận qua liên kết; làm trên điện thoại được, không cần tài khoản.`,
+        confirmedAt !== undefined
+          ? `Ông/bà đã xác nhận báo cáo thành tích và tờ trình của ${unit} lúc ${formatDateTime(confirmedAt, "vi")}. Sau đó nội dung được sửa, nên lần xác nhận ấy không còn hiệu lực. ${by} xin ông/bà đọc bản mới, rồi xác nhận lại nếu nội dung đúng.`
+          : `${by} đã soạn báo cáo thành tích và tờ trình đề nghị khen thưởng của ${unit}, và cho biết ông/bà là người đứng đầu. Xin mở đường dẫn, đọc, rồi xác nhận nếu nội dung đúng. Xác nhận của ông/bà được ghi nhận qua liên kết; làm trên điện thoại được, không cần tài khoản.`,
       ),
       nominationFactsBlock(facts),
       {

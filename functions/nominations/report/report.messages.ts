@@ -40,6 +40,9 @@ export const reportMessages = defineMessages({
     doneTitle: "Hai giấy tờ đã có trong hồ sơ",
     confirmedBy: (name: string, at: string) => `${name} đã xác nhận lúc ${at}.`,
     reopens: "Nếu sửa nội dung, hai giấy tờ phải được xác nhận lại.",
+    editWarningTitle: (name: string) => `${name} đã xác nhận nội dung này`,
+    editWarning:
+      "Nếu ông/bà sửa rồi lưu, dù chỉ một chữ, báo cáo và tờ trình ra khỏi hồ sơ cho tới khi được xác nhận lại. Lưu mà không sửa thì xác nhận vẫn còn.",
     askAgain: "Gửi lại thư, hoặc đổi người xác nhận",
     back: "Về hồ sơ, làm mục tiếp theo",
     read: { "achievement-report": "Đọc báo cáo thành tích", "submission-letter": "Đọc tờ trình" },
@@ -110,6 +113,9 @@ export const reportMessages = defineMessages({
     doneTitle: "Both documents are in the dossier",
     confirmedBy: (name: string, at: string) => `${name} confirmed them at ${at}.`,
     reopens: "If the text is changed, they have to be confirmed again.",
+    editWarningTitle: (name: string) => `${name} has confirmed this text`,
+    editWarning:
+      "If you change even one letter and save, the report and the letter leave the dossier until they are confirmed again. Saving without a change keeps the confirmation.",
     askAgain: "Send the email again, or ask someone else",
     back: "Back to the dossier for the next step",
     read: { "achievement-report": "Read the report", "submission-letter": "Read the letter" },

@@ -4,7 +4,7 @@ import { Button } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { ReturnReasonsNotice } from "../dossier-parts.page.tsx";
+import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier-parts.page.tsx";
 import { CriterionFields } from "../scores.page.tsx";
 import { dossierMessages } from "../dossier.messages.ts";
 import { scoreMessages } from "./scores.messages.ts";
@@ -16,6 +16,7 @@ type Props = {
   readonly nomination: Nomination;
   readonly scale: ScoringScale;
   readonly form: FormState;
+  readonly confirmedBy: string | undefined;
   /** The scale changed while the form was open. */
   readonly changed?: boolean;
 };
@@ -42,6 +43,7 @@ export const ScoreSelfPage = (props: Props) => {
       {nomination.state === "returned" && (
         <ReturnReasonsNotice language={language} reasons={reasons} />
       )}
+      <ConfirmedTextNotice language={language} confirmedBy={props.confirmedBy} />
       <Form pageContext={pageContext} form={form}>
         {scale.criteria.map((criterion, index) => (
           <CriterionFields language={language} criterion={criterion} number={index + 1}>

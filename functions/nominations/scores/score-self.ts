@@ -9,7 +9,11 @@ import { changeDraft } from "../change-draft.ts";
 import { type NominationUpdate, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { loadScoringScale } from "../scoring-scale.ts";
-import { confirmedDocuments, removeConfirmedDocuments } from "../report/report-documents.rules.ts";
+import {
+  confirmedDocuments,
+  findConfirmingHead,
+  removeConfirmedDocuments,
+} from "../report/report-documents.rules.ts";
 import { ScoreSelfPage } from "./score-self.page.tsx";
 import { parseSelfScores, updateSelfScores, sumScoreColumn } from "./scores.rules.ts";
 import { formatScoreError } from "./scores.messages.ts";
@@ -27,9 +31,12 @@ export const scoreSelf =
     const { nomination, seat } = await loadNominationForAuthor(deps)(viewer, params["id"]);
     const nominationUrl = `/nominations/${nomination.id}`;
     if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
-    const scale = await loadScoringScale(deps)(nomination);
+    const [scale, files] = await Promise.all([
+      loadScoringScale(deps)(nomination),
+      deps.nominations.listFiles(nomination.id),
+    ]);
     if (!scale) throw new NotFound(`Nomination ${nomination.id} has no scoring scale`);
-    const pageProps = { pageContext, nomination, scale };
+    const pageProps = { pageContext, nomination, scale, confirmedBy: findConfirmingHead(files) };
     const { language } = pageContext;
     const definition = selfScoreForm(language, scale);
     const storedTexts = toSelfScoreTexts(nomination.scoreSheet);
@@ -83,7 +90,11 @@ export const scoreSelf =
     );
     return errors.length > 0
       ? htmlReply(
-          ScoreSelfPage({ ...pageProps, form: { ...posted, input: form, errors, changes: [] } }),
+          ScoreSelfPage({
+            ...pageProps,
+            ...(changed.outcome === "changed" && { confirmedBy: undefined }),
+            form: { ...posted, input: form, errors, changes: [] },
+          }),
           422,
         )
       : seeOther(`${nominationUrl}?said=saved`);

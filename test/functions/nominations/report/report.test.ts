@@ -230,6 +230,27 @@ describe("the report and the letter of a unit", () => {
     );
   });
 
+  it("warn on the form that an edit cancels the confirmation, and tell the head why it is asked again", async () => {
+    const warning = "A Khai đã xác nhận nội dung này";
+    await callPage(describeNomination, answers);
+    await callPage(manageReportConfirmation, director);
+    expect((await callPage(describeNomination)).text).not.toContain(warning);
+    const [token = ""] = tokens();
+    await openLink(token, { seen: readSeenField(await openLink(token)) });
+    expect((await callPage(describeNomination)).text).toContain(warning);
+
+    await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
+    expect((await callPage(describeNomination)).text).not.toContain(warning);
+    await callPage(manageReportConfirmation, {
+      ...director,
+      shown: readShownField(await callPage(manageReportConfirmation)),
+    });
+    const [first, second] = deps.mails.filter(({ kind }) => kind === "report-asked");
+    expect(first?.subject).toMatch(/^Xin xác nhận báo cáo/u);
+    expect(second?.subject).toMatch(/^Nội dung đã sửa, xin xác nhận lại báo cáo/u);
+    expect(second?.text).toMatch(/Sau\s+đó\s+nội\s+dung\s+được\s+sửa/u);
+  });
+
   it("are corrected in the text after a return, and confirmed again", async () => {
     await callPage(describeNomination, answers);
     await callPage(manageReportConfirmation, {
