@@ -1,20 +1,20 @@
-import type { Language } from "../../schemas/primitives.ts";
 import type { Organisation } from "../../schemas/registry.ts";
 import { Notice } from "../platform/components/notice.tsx";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { isListedOrganisation } from "../platform/pure/join-status.ts";
 import { unlistedMessages } from "./unlisted.messages.ts";
+import { isMissed, type PageContext } from "../platform/pure/page-context.ts";
 
-type Props = { readonly language: Language; readonly unit: Organisation };
+type Props = { readonly pageContext: PageContext; readonly unit: Organisation };
 
 /**
  * Renders why a cooperative that is not yet listed cannot submit, and who must act; nothing for a
  * listed one.
  */
-export const UnlistedNotice = ({ language, unit }: Props) => {
+export const UnlistedNotice = ({ pageContext, unit }: Props) => {
   const { name, province, joining } = unit;
   if (!joining || isListedOrganisation(unit)) return null;
-  const messages = unlistedMessages[language];
+  const messages = unlistedMessages[pageContext.language];
   const { answer, at, due } = joining;
   const day = (instant: string) => formatShortDate(toLocalDate(instant));
   return answer?.given === "refused" ? (
@@ -27,7 +27,7 @@ export const UnlistedNotice = ({ language, unit }: Props) => {
     </Notice>
   ) : (
     <Notice kind="info" title={messages.waiting(name)}>
-      <p>{messages.who(province, day(at), day(due))}</p>
+      <p>{messages[isMissed(due, pageContext) ? "missed" : "who"](province, day(at), day(due))}</p>
       <p>{messages.meanwhile}</p>
       <p>
         <a href="/join">{messages.change}</a>

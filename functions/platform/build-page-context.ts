@@ -1,3 +1,4 @@
+import * as providers from "../adapters/providers.ts";
 import { createCsrfToken } from "./authentication.ts";
 import type { PageContext, Viewer } from "./pure/page-context.ts";
 import type { ParsedRequest } from "./request.ts";
@@ -11,6 +12,7 @@ export const buildPageContext = (
 ): PageContext => ({
   language: request.language,
   path: request.path,
+  now: providers.clock.get().now(),
   ...(request.method === "POST" && { postedForm: request.form }),
   ...(viewer && { viewer }),
   csrfToken: createCsrfToken(csrfSecret),

@@ -6,7 +6,7 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import {
@@ -21,6 +21,7 @@ import { decisionLegalStatus, findAmendmentBlocker } from "../legal-status.rules
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
 import { SpellingNotice } from "./spelling-notice.page.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 /**
  * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
@@ -112,7 +113,8 @@ export const DecisionPage = (view: DecisionView) => {
 
 const publicPath = (number: number, date: string) => verifyPath(number, yearOf(date));
 
-const DecisionSummary = ({ pageContext: { language }, decision, signer }: DecisionView) => {
+const DecisionSummary = ({ pageContext, decision, signer }: DecisionView) => {
+  const { language } = pageContext;
   const messages = decisionDetailMessages[language];
   const { state, due, openedAt, amends, number } = decision;
   const standing =
@@ -131,7 +133,7 @@ const DecisionSummary = ({ pageContext: { language }, decision, signer }: Decisi
             ]
           : []),
         ...(due !== undefined && number === undefined && state === "waiting"
-          ? [{ label: messages.due, value: formatLongDate(toLocalDate(due), language) }]
+          ? [{ label: messages.due, value: formatDeadline(due, pageContext) }]
           : []),
         ...(amends
           ? [

@@ -12,7 +12,7 @@ import {
   PasskeyRejectedNotice,
 } from "../../platform/components/passkey-fields.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { formatAwardeeCount } from "../../nominations/letter/grant.rules.ts";
 import {
@@ -28,6 +28,7 @@ import type { UnprintableText } from "../../../schemas/values/printable.ts";
 import { UnprintableNotice } from "../../platform/components/unprintable-notice.tsx";
 import { spellingMessages } from "../amend/spelling.messages.ts";
 import { MissingSubmissionNotice } from "../../nominations/dossier-parts.page.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -69,7 +70,7 @@ export const SignDecisionPage = (props: Props) => {
   const { pageContext, decision, season, paper, withdrawn, changed, proof } = props;
   const { language } = pageContext;
   const messages = signMessages[language];
-  const due = formatLongDate(toLocalDate(decision.due ?? decision.openedAt), language);
+  const due = formatDeadline(decision.due ?? decision.openedAt, pageContext);
   const names = withdrawn.map(({ nominee }) => nominee.name).join("; ");
   if (!paper) {
     return (

@@ -4,7 +4,6 @@ import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { ConsultationList } from "../questions.page.tsx";
 import type { OfficeConsultation } from "./offices.rules.ts";
@@ -13,6 +12,7 @@ import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { officeAnswerForm } from "./ask-forms.rules.ts";
 import { TooLateNotice } from "../../platform/components/kept-input.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -59,7 +59,7 @@ export const AnswerForOfficePage = (props: Props) => {
                 { label: messages.asks, value: consultation.text },
                 {
                   label: messages.due,
-                  value: formatLongDate(toLocalDate(consultation.due), language),
+                  value: formatDeadline(consultation.due, pageContext),
                 },
               ]),
         ]}

@@ -53,7 +53,7 @@ export const ShowNominationPage = (view: NominationView) => {
         caption={`${getAward(nomination.award).name[language]} · ${season.name}`}
       />
       <FrozenNotice {...view} />
-      {is.owner && <UnlistedNotice language={language} unit={view.owner} />}
+      {is.owner && <UnlistedNotice pageContext={pageContext} unit={view.owner} />}
       {is.owner && (
         <UnpledgedNotice
           language={language}

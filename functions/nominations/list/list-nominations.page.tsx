@@ -5,7 +5,6 @@ import { ButtonLink } from "../../platform/components/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { TaskList, type Task } from "../../platform/components/task-list.tsx";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../follow/nomination.messages.ts";
 import { isFrozen } from "../freeze.rules.ts";
@@ -16,6 +15,7 @@ import { type UnitRegistration, RegistrationNotices } from "./registrations.page
 import { collapseLists, currentListId, type NominationGroups } from "./nomination-groups.rules.ts";
 import { submissionFactMessages } from "../province-submission/submission-facts.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -50,7 +50,7 @@ export const ListNominationsPage = (props: Props) => {
     <Layout pageContext={pageContext} title={title}>
       <PageHead title={title} {...(mine && { lead: leadText(mine, props) })} />
       {props.ownOrganisations.map((unit) => (
-        <UnlistedNotice language={pageContext.language} unit={unit} />
+        <UnlistedNotice pageContext={pageContext} unit={unit} />
       ))}
       <RegistrationNotices {...props} registrations={invited} />
       {mine && <Section {...props} title={messages.toDo} id="to-do" nominations={mine.toDo} />}
@@ -157,7 +157,7 @@ const toTask = (
     state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
     due === undefined || state === "closed"
       ? undefined
-      : messages.due(formatShortDate(toLocalDate(due))),
+      : messages.due(formatDeadline(due, pageContext, "short")),
     formatAmendedBy(nomination, language),
   ];
   const listId = byList && currentListId(nomination);

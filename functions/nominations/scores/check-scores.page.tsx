@@ -6,13 +6,13 @@ import { Button } from "../../platform/components/button.tsx";
 import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { PointsFields, ScoreTable } from "../scores.page.tsx";
 import type { ScoreError } from "./scores.rules.ts";
 import { formatScoreError, scoreMessages } from "./scores.messages.ts";
 import { DossierFileList } from "../dossier-parts.page.tsx";
 import { TooLateNotice } from "../../platform/components/kept-input.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -44,7 +44,7 @@ export const CheckScoresPage = (props: Props) => {
       <PageHead
         title={messages.title}
         caption={name}
-        lead={messages.lead(name, formatLongDate(toLocalDate(due), language))}
+        lead={messages.lead(name, formatDeadline(due, pageContext))}
       />
       <details>
         <summary>{messages.papers(files.length)}</summary>

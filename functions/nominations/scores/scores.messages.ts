@@ -69,7 +69,7 @@ export const scoreMessages = defineMessages({
     criterion: "Criterion (maximum points)",
     total: "Total",
     unchecked: (due) =>
-      `The alliance that was asked has not checked the points yet; it has until ${due}. The nomination does not wait for it.`,
+      `The alliance that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,
     nobodyChecks: "No other alliance was asked to check the points.",
     inAll: (self) => `By the unit: ${self} points. See each criterion`,
     totals: (self, checked) => `Total: by the unit ${self}, checked ${checked}.`,

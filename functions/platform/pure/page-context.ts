@@ -1,4 +1,4 @@
-import type { Language } from "../../../schemas/primitives.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
 
 /** The signed-in person and the seats that they hold today. */
@@ -9,6 +9,8 @@ export type PageContext = {
   readonly language: Language;
   /** The page's path and query string, for the language switch and the redirect after sign-in. */
   readonly path: string;
+  /** When the request arrived. Error pages have no clock. */
+  readonly now?: Instant;
   readonly viewer?: Viewer;
   /** The CSRF token that `CsrfField` puts in every form that changes data. */
   readonly csrfToken: string;
@@ -25,3 +27,7 @@ export type PageContext = {
 /** Returns the page's path without its query string, as the base of its forms and links. */
 export const pagePathname = ({ path }: Pick<PageContext, "path">): string =>
   path.split("?")[0] ?? path;
+
+/** Checks whether a deadline had passed when the page was requested. */
+export const isMissed = (due: Instant, { now }: Pick<PageContext, "now">): boolean =>
+  now !== undefined && due < now;

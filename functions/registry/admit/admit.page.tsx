@@ -16,6 +16,7 @@ import { type PageContext, pagePathname } from "../../platform/pure/page-context
 import type { AdmitError, AdmitForm } from "./admit.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
 import { explainUnprintable } from "../../platform/messages/unprintable.messages.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 /** Data shown for a cooperative's request to join the registry. */
 export type JoinRequestView = {
@@ -78,7 +79,7 @@ export const JoinRequestPage = (props: Props) => {
       )}
       <PageHead
         title={messages.title}
-        lead={messages.lead(formatDay(joining.at), formatDay(joining.due))}
+        lead={messages.lead(formatDay(joining.at), formatDeadline(joining.due, pageContext))}
       />
       <ApplicantDetails {...props} />
       <form class="confirm" method="post" action={pagePathname(pageContext)}>

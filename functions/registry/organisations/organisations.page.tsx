@@ -10,6 +10,7 @@ import type { PageContext } from "../../platform/pure/page-context.ts";
 import { registryMessages } from "../show/registry.messages.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -132,11 +133,11 @@ export const OrganisationsPage = (props: Props) => {
 };
 
 const JoinRequestsSection = ({
-  pageContext: { language },
+  pageContext,
   province,
   asking: { units, next, isLaterPage },
 }: Props) => {
-  const messages = organisationMessages[language];
+  const messages = organisationMessages[pageContext.language];
   const pageUrl = (cursor: { readonly asking?: string }) =>
     `/registry/organisations?${new URLSearchParams({ province, ...cursor }).toString()}#asking`;
   const formatDay = (instant: string) => formatShortDate(toLocalDate(instant));
@@ -160,7 +161,7 @@ const JoinRequestsSection = ({
           since: (
             <div>
               <span class="date">{formatDay(at)}</span>
-              <span class="facts">{messages.dueBy(formatDay(due))}</span>
+              <span class="facts">{messages.dueBy(formatDeadline(due, pageContext, "short"))}</span>
             </div>
           ),
         }))}
