@@ -28,15 +28,29 @@ export const describeVenue = ({ meeting: { form, place } = {} }: Session): strin
 
 const presences = ["link", "written", "deputy", "silent", "absent", "recused"] as const;
 
-/** Counts the members, those who attended the meeting, and how their ballots were cast. */
+const waysToAttend = {
+  "in-person": ["inPerson"],
+  remote: ["remote"],
+  mixed: ["inPerson", "remote"],
+  written: [],
+} as const;
+
+/**
+ * Counts the members, those who attended the meeting, and how their ballots were cast. A meeting
+ * whose attendance was not entered gets blanks to fill in.
+ */
 export const describeAttendance = (
   { results, meeting }: Session,
   members: readonly MinutesMember[],
 ): string[] => {
-  const attendees = (["inPerson", "remote"] as const).flatMap((how) => {
+  const entered = (["inPerson", "remote"] as const).flatMap((how) => {
     const count = meeting?.[how]?.length ?? 0;
     return count === 0 ? [] : [messages.attended[how](count)];
   });
+  const attendees =
+    entered.length > 0
+      ? entered
+      : waysToAttend[meeting?.form ?? "written"].map((how) => messages.attended[how]("………"));
   const ballots = presences.flatMap((presence) => {
     const count = members.filter((member) => member.presence === presence).length;
     return count === 0 ? [] : [messages.participation[presence](count)];

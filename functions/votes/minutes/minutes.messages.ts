@@ -67,8 +67,8 @@ export const minutesMessages = {
     recused: (count: number) => `không được bỏ phiếu: ${count}`,
   },
   attended: {
-    inPerson: (count: number) => `dự trực tiếp: ${count}`,
-    remote: (count: number) => `dự trực tuyến: ${count}`,
+    inPerson: (count: number | string) => `dự trực tiếp: ${count}`,
+    remote: (count: number | string) => `dự trực tuyến: ${count}`,
   },
   attendees: (parts: string) => `Thành viên ${parts}.`,
   turnout: (parts: string) => `Tham gia: ${parts}.`,

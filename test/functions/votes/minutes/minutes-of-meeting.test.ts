@@ -47,3 +47,11 @@ it.each([
   expect(subject).toBe(`${lead} bình xét, suy tôn tặng Cờ thi đua năm 2022`);
   expect(opening[1]).toBe(sentence);
 });
+
+it.each([
+  ["mixed", ["Thành viên dự trực tiếp: ………; dự trực tuyến: ………."]],
+  ["remote", ["Thành viên dự trực tuyến: ………."]],
+  ["written", []],
+] as const)("leave blanks for attendance that was not entered at a %s meeting", (form, lines) => {
+  expect(tiedMinutes({ meeting: { form } }).attendance.slice(1, -1)).toEqual(lines);
+});
