@@ -9,7 +9,7 @@ type Props = {
   /** Path of the original form, and the path that the code is posted to. */
   readonly paths: { readonly form: string; readonly code: string };
   /** The original form's input; empty if the user arrived by the emailed link. */
-  readonly formInput: Readonly<Record<string, string>> & { readonly email: string };
+  readonly formInput: Readonly<Record<string, string>>;
   readonly code?: string;
   readonly refused?: "code" | "codesTooOften";
 };
@@ -19,7 +19,8 @@ export const VerifyEmailPage = ({ pageContext, paths, formInput, code = "", refu
   const { language } = pageContext;
   const messages = verifyEmailMessages[language];
   const errors = refused ? [{ field: "code", message: messages.errors[refused] }] : [];
-  const lead = formInput.email === "" ? messages.linkLead : messages.codeLead(formInput.email);
+  const { email = "" } = formInput;
+  const lead = email === "" ? messages.linkLead : messages.codeLead(email);
   return (
     <Layout pageContext={pageContext} title={messages.codeTitle}>
       <ErrorSummary language={language} errors={errors} />
@@ -41,7 +42,7 @@ export const VerifyEmailPage = ({ pageContext, paths, formInput, code = "", refu
       </form>
       <section aria-labelledby="no-mail">
         <h2 id="no-mail">{messages.missingTitle}</h2>
-        {formInput.email === "" ? (
+        {email === "" ? (
           <p>
             <a href={paths.form}>{messages.startAgain}</a>
           </p>

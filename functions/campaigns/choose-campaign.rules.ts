@@ -1,83 +1,72 @@
-import { Line, LocalDate } from "../../schemas/primitives.ts";
 import type { Campaign } from "../../schemas/registry.ts";
 import { slugify } from "../../schemas/values/normalise-text.ts";
+import type { Language } from "../../schemas/primitives.ts";
+import type { Values, FieldMessages } from "../platform/forms/form.rules.ts";
+import { field } from "../platform/forms/field.rules.ts";
+import type { FieldDefinition } from "../platform/forms/field-types.rules.ts";
+import { campaignMessages } from "./choose-campaign.messages.ts";
 
-const newCampaignFields = ["campaignName", "campaignFrom", "campaignUntil"] as const;
+/** The fields that choose a campaign or describe a new one. `campaign` is an id, or `new`. */
+export const campaignFields = (language: Language, campaigns: readonly Campaign[]) => {
+  const messages = campaignMessages[language];
+  const { errors } = messages;
+  const ifNew = <Value>(definition: FieldDefinition<Value>) =>
+    field.onlyIf("campaign", "new", definition);
+  return {
+    campaign: field.choice({
+      label: messages.campaign,
+      error: errors.campaign,
+      options: [
+        ...campaigns.map(({ id, name }) => ({ value: id, label: name })),
+        {
+          value: "new",
+          label: campaigns.length > 0 ? messages.otherCampaign : messages.newCampaign,
+        },
+      ],
+    }),
+    campaignName: ifNew(
+      field.line({ label: messages.campaignName, error: errors.campaignName, maxChars: 2000 }),
+    ),
+    campaignFrom: ifNew(field.date({ label: messages.campaignFrom, error: errors.campaignFrom })),
+    campaignUntil: ifNew(
+      field.date({ label: messages.campaignUntil, error: errors.campaignUntil }),
+    ),
+  };
+};
 
-/** Name of a form field used to choose or create a campaign. */
-export type CampaignField = "campaign" | (typeof newCampaignFields)[number];
+/** The fields of `campaignFields`. */
+export type CampaignFields = ReturnType<typeof campaignFields>;
 
-/** Raw input of the campaign fields. `campaign` is the id of an existing campaign, or `new`. */
-export type CampaignForm = Readonly<Record<CampaignField, string>>;
+type CampaignValues = Partial<Values<CampaignFields>>;
 
-/** Reads the campaign fields from a posted form, without validating them. */
-export const readCampaignForm = (form: URLSearchParams): CampaignForm => ({
-  campaign: form.get("campaign") ?? "",
-  campaignName: form.get("campaignName") ?? "",
-  campaignFrom: form.get("campaignFrom") ?? "",
-  campaignUntil: form.get("campaignUntil") ?? "",
-});
-
-/**
- * Returns the campaign fields with the given campaign selected (by default a new one) and the rest
- * empty.
- */
-export const initialCampaignForm = (campaign = "new"): CampaignForm => ({
-  campaign,
-  campaignName: "",
-  campaignFrom: "",
-  campaignUntil: "",
-});
-
-/** Parses a `YYYY-MM-DD` date from form input. Returns undefined if it is invalid. */
-export const parseDateInput = (text: string): LocalDate | undefined =>
-  LocalDate.safeParse(text).data;
-
-/**
- * Returns the existing campaign that the form selects, or the new one that it describes. Returns
- * undefined if the input is invalid.
- */
+/** Returns the campaign that the fields select or describe, or undefined if one is missing. */
 export const resolveCampaign = (
-  formInput: CampaignForm,
+  { campaign, campaignName: name, campaignFrom: from, campaignUntil: until }: CampaignValues,
   campaigns: readonly Campaign[],
 ): Campaign | undefined => {
-  if (formInput.campaign !== "new") return campaigns.find(({ id }) => id === formInput.campaign);
-  const name = Line.parse(formInput.campaignName);
-  const [from, until] = [
-    parseDateInput(formInput.campaignFrom),
-    parseDateInput(formInput.campaignUntil),
-  ];
-  const id = slugify(name);
-  if (id === "" || !from || !until || until < from || isNameTaken(formInput, campaigns))
-    return undefined;
-  return { id, name, from, until };
+  if (campaign !== "new") return campaigns.find(({ id }) => id === campaign);
+  return name === undefined || from === undefined || until === undefined
+    ? undefined
+    : { id: slugify(name), name, from, until };
 };
 
 /**
- * Returns whether an existing campaign has the entered name but different dates. Identical dates
- * are allowed, because the form may be submitted twice.
+ * Checks a new campaign's name and dates. The name of an existing campaign is allowed with its
+ * dates, because the form may be submitted twice.
  */
-const isNameTaken = (formInput: CampaignForm, campaigns: readonly Campaign[]): boolean => {
-  const id = slugify(Line.parse(formInput.campaignName));
-  const existing = campaigns.find((campaign) => campaign.id === id);
-  return (
-    existing !== undefined &&
-    (existing.from !== formInput.campaignFrom || existing.until !== formInput.campaignUntil)
-  );
-};
-
-/** Lists the fields at fault when `resolveCampaign` returned no campaign. */
-export const invalidCampaignFields = (
-  formInput: CampaignForm,
+export const checkNewCampaign = (
+  language: Language,
+  { campaignName: name, campaignFrom: from, campaignUntil: until }: CampaignValues,
   campaigns: readonly Campaign[],
-): readonly CampaignField[] => {
-  if (formInput.campaign !== "new") return ["campaign"];
-  const until = parseDateInput(formInput.campaignUntil);
-  const hasValidName =
-    slugify(Line.parse(formInput.campaignName)) !== "" && !isNameTaken(formInput, campaigns);
-  return [
-    ...(hasValidName ? [] : (["campaignName"] as const)),
-    ...(parseDateInput(formInput.campaignFrom) ? [] : (["campaignFrom"] as const)),
-    ...(until && until >= formInput.campaignFrom ? [] : (["campaignUntil"] as const)),
-  ];
+): FieldMessages<CampaignFields> => {
+  const { errors } = campaignMessages[language];
+  const id = name === undefined ? undefined : slugify(name);
+  const isTaken = campaigns.some(
+    (other) => other.id === id && (other.from !== from || other.until !== until),
+  );
+  return {
+    campaignName: (id === "" || isTaken) && errors.campaignName,
+    campaignUntil:
+      from !== undefined && until !== undefined && until < from && errors.campaignUntil,
+  };
 };

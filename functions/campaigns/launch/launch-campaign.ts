@@ -1,19 +1,15 @@
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
 import { buildPledgeInvitations } from "../pledge-invitations.ts";
+import { resolveCampaign } from "../choose-campaign.rules.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
-import {
-  defaultLaunchForm,
-  toLaunchForm,
-  type LaunchError,
-  parseLaunchForm,
-  readLaunchForm,
-} from "./launch.rules.ts";
+import { defaultLaunchForm, toLaunchForm, launchForm } from "./launch.rules.ts";
 import { launchMessages } from "./launch.messages.ts";
 
 const dependencies = [
@@ -42,30 +38,45 @@ export const launchCampaign =
     ]);
     const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
     const today = toLocalDate(clock.now());
+    const definition = launchForm(pageContext.language, campaigns, today);
     if (method === "GET") {
       const openYear = years.find(({ id }) => id === query.get("year"));
       // Units sign in Vietnamese, whatever the desk's interface language.
       const pledge = years[0]?.pledge ?? launchMessages.vi.text;
-      const initialForm = openYear
-        ? toLaunchForm(openYear)
-        : defaultLaunchForm(campaigns, pledge, today);
-      return htmlReply(LaunchCampaignPage({ pageContext, campaigns, form: initialForm }));
+      const initial = openYear
+        ? definition.edit(toLaunchForm(openYear))
+        : definition.blank(defaultLaunchForm(campaigns, pledge, today));
+      return htmlReply(LaunchCampaignPage({ pageContext, form: initial }));
     }
-    const formInput = readLaunchForm(form);
-    const refuse = (errors: readonly LaunchError[]) =>
-      htmlReply(LaunchCampaignPage({ pageContext, campaigns, form: formInput, errors }), 422);
-    const parsed = parseLaunchForm(formInput, campaigns, today);
-    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
-    const { campaign, year } = parsed;
+    const parsed = definition.parse(form);
+    const refuse = (found: FieldMessages<typeof parsed.fields>, yearWithoutClusters?: number) =>
+      htmlReply(
+        LaunchCampaignPage({ pageContext, form: withErrors(parsed, found), yearWithoutClusters }),
+        422,
+      );
+    const { values } = parsed;
+    const campaign = values && resolveCampaign(values, campaigns);
+    if (!values || !campaign) return refuse({});
+    const { errors } = launchMessages[pageContext.language];
+    const year = {
+      campaignId: campaign.id,
+      name: campaign.name,
+      year: values.year,
+      until: values.until,
+      pledge: values.pledge,
+    };
     const clusters = await registry.listClusters(year.year);
-    if (clusters.length === 0) return refuse([{ field: "year", problem: "no-clusters" }]);
+    if (clusters.length === 0) return refuse({ year: errors["no-clusters"] }, year.year);
 
     const id = `c-${digester(`${campaign.id} ${year.year}`).slice(0, 16)}`;
     const existing = years.find((candidate) => candidate.id === id);
+    const compared = existing && definition.parse(form, toLaunchForm(existing));
+    if (compared?.status === 409)
+      return htmlReply(LaunchCampaignPage({ pageContext, form: compared }), 409);
     // Once registration is open, the pledge text cannot change and the deadline cannot move
     // earlier.
     if (existing && (existing.pledge !== year.pledge || existing.until > year.until))
-      return refuse([{ field: "year", problem: "taken" }]);
+      return refuse({ year: errors.taken });
     const launched = { ...year, id, openedAt: existing?.openedAt ?? clock.now() };
     if (existing?.until !== year.until) {
       const campaignExists = campaigns.some((candidate) => candidate.id === campaign.id);

@@ -15,7 +15,6 @@ export const launchMessages = defineMessages({
     act: "Mở đăng ký và gửi thư",
     back: "Về danh sách đăng ký",
     errors: {
-      year: "Ghi năm bằng bốn chữ số, ví dụ: 2027",
       until: "Ghi ngày cuối cùng để đăng ký, từ hôm nay đến hết năm thi đua",
       pledge: "Ghi lời giao ước, tối đa 3000 ký tự",
       expired:
@@ -40,7 +39,6 @@ export const launchMessages = defineMessages({
     act: "Open registration and send the emails",
     back: "Back to registrations",
     errors: {
-      year: "Enter a four-digit year, for example 2027",
       until: "Enter a deadline between today and the end of that year",
       pledge: "Enter the pledge, in at most 3000 characters",
       expired: "This campaign is not running on the deadline; choose another one",

@@ -1,4 +1,4 @@
-import type { FieldDefinition } from "./field-types.rules.ts";
+import type { FieldDefinition, FieldResult } from "./field-types.rules.ts";
 
 /** Allows a field to be empty. Its value is then undefined. */
 export const optional = <Value>({
@@ -42,4 +42,28 @@ export const ifAbsent = <Value>(
 ): FieldDefinition<Value> => ({
   control,
   read: (input, name, language) => (input.has(name) ? read(input, name, language) : { value }),
+});
+
+/** Gives a value to an empty field, without labelling it optional. */
+export const ifEmpty = <Value>(
+  value: NoInfer<Value>,
+  { control, read }: FieldDefinition<Value>,
+): FieldDefinition<Value> => ({
+  control,
+  read: (input, name, language) => {
+    const result = read(input, name, language);
+    return "error" in result && result.isEmpty === true ? { value } : result;
+  },
+});
+
+/** Converts a field's valid value to another, or refuses it. */
+export const refine = <From, To>(
+  { control, read }: FieldDefinition<From>,
+  convert: (value: From) => FieldResult<To>,
+): FieldDefinition<To> => ({
+  control,
+  read: (input, name, language) => {
+    const result = read(input, name, language);
+    return "error" in result ? result : convert(result.value);
+  },
 });

@@ -1,8 +1,6 @@
 import { type Language, Line, type LocalDate, Prose } from "../../../schemas/primitives.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { numberMessages } from "../messages/numbers.messages.ts";
-import { uiMessages } from "../messages/ui.messages.ts";
-import { readConsent } from "../pure/consent.ts";
 import {
   formatFigure,
   normaliseNumberInput,
@@ -10,8 +8,9 @@ import {
   parseNumber,
 } from "../pure/number-input.ts";
 import { unprintableError } from "../messages/unprintable.messages.ts";
-import type { FieldDefinition, FieldResult, FieldTexts, Option } from "./field-types.rules.ts";
-import { ifAbsent, onlyIf, optional, when } from "./field-wrappers.rules.ts";
+import { checkbox, checkboxes, choice, consent } from "./choice-fields.rules.ts";
+import type { FieldDefinition, FieldResult, FieldTexts } from "./field-types.rules.ts";
+import { ifAbsent, ifEmpty, onlyIf, optional, refine, when } from "./field-wrappers.rules.ts";
 import { formMessages } from "./form.messages.ts";
 import { formatPhone, readDate, readEmail, type Reading, readPhone } from "./typed-values.rules.ts";
 
@@ -53,12 +52,13 @@ const checkText =
       : { value: text };
   };
 
-const line = (
-  options: TextOptions & {
-    readonly autocomplete?: string;
-    readonly width?: "short" | "medium" | "full";
-  },
-): FieldDefinition<string> => ({
+type LineOptions = TextOptions & {
+  readonly autocomplete?: string;
+  readonly inputmode?: "numeric";
+  readonly width?: "short" | "medium" | "full";
+};
+
+const line = (options: LineOptions): FieldDefinition<string> => ({
   control: { ...options, kind: "text" },
   read: readText(options, toLine, checkText({ printed: true, ...options })),
 });
@@ -162,60 +162,12 @@ const phone = (options: ContactOptions): FieldDefinition<string> => ({
   }),
 });
 
-type ChoiceOptions<Value extends string> = FieldTexts & {
-  readonly options: readonly Option<Value>[];
-};
-
-const choice = <const Value extends string>(
-  options: ChoiceOptions<Value> & { readonly as?: "radios" | "inline" | "select" },
-): FieldDefinition<Value> => ({
-  control: { ...options, kind: "choice" },
-  read: (input, name, language) => {
-    // A program that submits every option has chosen none.
-    const text = input.getAll(name).join();
-    const chosen = options.options.find(({ value }) => value === text);
-    const error = options.error ?? formMessages[language].unchosen(options.label);
-    return chosen ? { value: chosen.value } : { error, isEmpty: text === "" };
-  },
-});
-
-const checkboxes = <const Value extends string>(
-  options: ChoiceOptions<Value>,
-): FieldDefinition<readonly Value[]> => ({
-  control: { ...options, kind: "checkboxes" },
-  read: (input, name, language) => {
-    const ticked = new Set(input.getAll(name));
-    const value = options.options.map((option) => option.value).filter((one) => ticked.has(one));
-    const error = options.error ?? formMessages[language].unchosen(options.label);
-    return value.length > 0 && value.length === ticked.size
-      ? { value }
-      : { error, isEmpty: ticked.size === 0 };
-  },
-});
-
-const checkbox = (options: FieldTexts): FieldDefinition<boolean> => ({
-  control: { ...options, kind: "checkbox" },
-  read: (input, name) => ({ value: input.get(name) === "yes" }),
-});
-
-const consent = (options: FieldTexts & { readonly value?: string }): FieldDefinition<true> => ({
-  control: { ...options, kind: "consent" },
-  read: (input, name, language) =>
-    (
-      options.value === undefined
-        ? readConsent(input) !== "missing"
-        : input.get(name) === options.value
-    )
-      ? { value: true }
-      : { error: options.error ?? uiMessages[language].unticked },
-});
-
 /** The kinds of field of `defineForm`. Each is required unless it is wrapped in `optional`. */
 export const field = {
   /** One line of text. */
   line,
   /** One line for a log or an email, such as a reason. No PDF prints it. */
-  note: (options: TextOptions) => line({ ...options, printed: false }),
+  note: (options: LineOptions) => line({ ...options, printed: false }),
   /** Text with line breaks. */
   prose,
   /** A number as people type it: `1.200`, `3,2 tỷ`. */
@@ -243,4 +195,6 @@ export const field = {
   onlyIf,
   when,
   ifAbsent,
+  ifEmpty,
+  refine,
 } as const;

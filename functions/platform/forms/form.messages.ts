@@ -5,6 +5,7 @@ export const formMessages = defineMessages({
   vi: {
     missing: (label: string) => `Chưa điền “${label}”`,
     unchosen: (label: string) => `Chưa chọn “${label}”`,
+    notOffered: (label: string) => `Có lựa chọn không còn trong danh sách “${label}”. Xin chọn lại`,
     invalid: (label: string) => `“${label}” chưa đúng`,
     tooLong: (label: string, max: number, length: number) =>
       `“${label}” dài quá: tối đa ${max} ký tự, hiện có ${length}. Hãy rút gọn`,
@@ -47,6 +48,7 @@ export const formMessages = defineMessages({
   en: {
     missing: (label) => `Fill in “${label}”`,
     unchosen: (label) => `Choose an answer for “${label}”`,
+    notOffered: (label) => `A choice for “${label}” is not on the list. Choose again`,
     invalid: (label) => `“${label}” is not valid`,
     tooLong: (label, max, length) =>
       `“${label}” is too long: at most ${max} characters, now ${length}. Shorten it`,

@@ -1,5 +1,5 @@
 import type { Child } from "hono/jsx";
-import { LocalDate } from "../../../schemas/primitives.ts";
+import { type Language, LocalDate } from "../../../schemas/primitives.ts";
 import { convertLegacyFont } from "../../../schemas/values/legacy-fonts.ts";
 import { CheckboxGroup, RadioGroup } from "../components/choices.tsx";
 import {
@@ -74,7 +74,7 @@ type FormFieldProps<F extends Fields> = {
   readonly name: keyof F & string;
   /** For a choice: fields shown under an option while it is selected, by the option's value. */
   readonly more?: Readonly<Record<string, Child>>;
-  /** For a choice: options that are not offered, which the handler refuses with its own reason. */
+  /** For a choice or checkboxes: options that are not offered, which the handler refuses with its own reason. */
   readonly omit?: readonly string[];
 };
 
@@ -90,6 +90,8 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
   const value = convertLegacyFont(input.get(name) ?? "");
   const result = definition.read(input, name, language);
   const understood = "error" in result ? undefined : result.understood;
+  const offered =
+    "options" in control ? control.options.filter((option) => !omit.includes(option.value)) : [];
   switch (control.kind) {
     case "omitted":
       return null;
@@ -101,7 +103,7 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
       return (
         <TextField
           {...props}
-          hint={hint ?? formMessages[language].dateHint}
+          hint={withDateFormat(hint, language)}
           width="medium"
           value={LocalDate.safeParse(value).success ? formatDateForInput(value) : value}
           understood={understood}
@@ -109,23 +111,17 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
       );
     case "choice":
       return control.as === "select" ? (
-        <SelectField
-          {...props}
-          value={value}
-          options={[{ value: "", label: "–" }, ...control.options]}
-        />
+        <SelectField {...props} value={value} options={[{ value: "", label: "–" }, ...offered]} />
       ) : (
         <RadioGroup
           {...props}
           value={value}
           inline={control.as === "inline"}
-          options={control.options
-            .filter((option) => !omit.includes(option.value))
-            .map((option) => ({ ...option, more: more?.[option.value] }))}
+          options={offered.map((option) => ({ ...option, more: more?.[option.value] }))}
         />
       );
     case "checkboxes":
-      return <CheckboxGroup {...props} options={control.options} values={input.getAll(name)} />;
+      return <CheckboxGroup {...props} options={offered} values={input.getAll(name)} />;
     case "checkbox":
       return <CheckboxField {...props} checked={value === "yes"} />;
     case "consent":
@@ -141,6 +137,10 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
       );
   }
 };
+
+/** Adds the order of day and month to a hint that has no example of it. */
+const withDateFormat = (hint = "", language: Language): string =>
+  /\d\/\d+\/\d{4}/u.test(hint) ? hint : `${hint} ${formMessages[language].dateHint}`.trim();
 
 /** Shows a form's errors, and both versions after a concurrent edit. Place it first on the page. */
 export const FormProblems = ({ form }: StateProps) => {
@@ -165,11 +165,12 @@ const BothVersions = ({ form, change }: StateProps & { readonly change: FieldCha
   const messages = formMessages[form.language];
   const control = form.fields[change.field]?.control;
   const options = control && "options" in control ? control.options : [];
+  const describe = (text: string): string =>
+    control?.kind === "date" && LocalDate.safeParse(text).success
+      ? formatDateForInput(text)
+      : (options.find(({ value }) => value === text)?.label ?? text);
   const show = (texts: readonly string[]) => (
-    <span class="as-typed">
-      {texts.map((text) => options.find(({ value }) => value === text)?.label ?? text).join("\n") ||
-        messages.empty}
-    </span>
+    <span class="as-typed">{texts.map(describe).join("\n") || messages.empty}</span>
   );
   return (
     <>

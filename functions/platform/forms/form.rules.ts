@@ -117,6 +117,10 @@ export const defineForm = <F extends Fields>(
 export const carryInput = ({ fields, input }: FormState): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.keys(fields).map((name) => [name, input.get(name) ?? ""]));
 
+/** Like `carryInput`, for a form that has groups of checkboxes. */
+export const carryAllInput = ({ fields, input }: FormState): Readonly<Record<string, string[]>> =>
+  Object.fromEntries(Object.keys(fields).map((name) => [name, input.getAll(name)]));
+
 /** Adds errors that the handler found, such as a name that is already taken. */
 export const withErrors = <F extends Fields>(
   form: FormState<F>,

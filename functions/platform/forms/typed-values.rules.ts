@@ -20,8 +20,9 @@ const suggest = (readings: readonly (string | undefined)[]): Reading => {
 export const formatDateForInput = (date: LocalDate): string =>
   date.split("-").toReversed().join("/");
 
+/** Other years are taken for typos. 2999 and 9999 are the usual ways to write "no end". */
 const toDate = (year: string, month: string, day: string): LocalDate | undefined =>
-  /^(?:19|20)\d\d$/u.test(year)
+  /^(?:(?:19|20|21)\d\d|[29]999)$/u.test(year)
     ? LocalDate.safeParse(`${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`).data
     : undefined;
 

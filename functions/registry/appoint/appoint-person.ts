@@ -1,29 +1,27 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadManagedOrganisation } from "../managed-provinces.ts";
 import { notifyNewHolder } from "../notify-new-holder.ts";
 import { assignRoles } from "../assign-roles.ts";
 import { findOrBuildPerson } from "../find-or-build-person.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import { needsSecondApproval } from "../second-approval.ts";
-import { type RoleIneligibility, findRoleIneligibility } from "../ineligibility.rules.ts";
+import { findRoleIneligibility } from "../ineligibility.rules.ts";
+import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
-import {
-  type AppointError,
-  parseAppointForm,
-  assignableRoles,
-  readAppointForm,
-} from "./appoint.rules.ts";
+import { assignableRoles, appointForm } from "./appoint.rules.ts";
+import { appointMessages } from "./appoint.messages.ts";
 
 const dependencies = [
   providers.clock,
@@ -53,47 +51,49 @@ export const appointPerson =
     const actingSeat = administrator ?? findViewerSeat(viewer, ["desk", "reviewer"]);
     if (!actingSeat || roles.length === 0)
       throw new Forbidden("The viewer may not assign any role at this organisation");
-    const formInput = readAppointForm(method === "GET" ? query : form);
     const fromList =
       administrator !== undefined && (query.has("role") || form.get("to") === "registry");
     const guardedRole = roles.find((role) => isGuardedSeat({ role }));
     const needsApproval =
       guardedRole !== undefined &&
       (await needsSecondApproval(deps)({ role: guardedRole }, viewer.person));
-    const pageProps = {
-      pageContext,
-      organisation,
-      roles,
-      form: formInput,
-      fromList,
-      needsApproval,
-    };
-    if (method === "GET") return htmlReply(AppointPage(pageProps));
-    const refuse = (errors: readonly AppointError[], ineligibility?: RoleIneligibility) =>
-      htmlReply(AppointPage({ ...pageProps, errors, ineligibility }), 422);
-    const parsed = parseAppointForm(formInput, roles);
-    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+    const { language } = pageContext;
+    const definition = appointForm(language, roles);
+    const pageProps = { pageContext, organisation, fromList, needsApproval };
+    if (method === "GET") {
+      const defaults = {
+        role: roles.length === 1 ? roles : query.getAll("role"),
+        name: query.get("name") ?? "",
+        email: query.get("email") ?? "",
+      };
+      return htmlReply(AppointPage({ ...pageProps, form: definition.blank(defaults) }));
+    }
+    const parsed = definition.parse(form);
+    const refuse = (found: FieldMessages<typeof parsed.fields>) =>
+      htmlReply(AppointPage({ ...pageProps, form: withErrors(parsed, found) }), 422);
+    const { values } = parsed;
+    if (!values) return refuse({});
 
-    const { reason } = parsed;
+    const { errors } = appointMessages[language];
+    const { reason = "" } = values;
     const today = toLocalDate(deps.clock.now());
-    const appointee = await findOrBuildPerson(deps)(parsed);
+    const appointee = await findOrBuildPerson(deps)(values);
     const unfit = findRoleIneligibility(
       appointee,
-      parsed.name,
+      values.name,
       await deps.registry.listSeatsByPerson(appointee.id, today),
       {
         organisation,
-        roles: parsed.roles,
+        roles: values.role,
       },
     );
-    if (unfit) return refuse([], unfit);
-    const newRoles = await findUnheldRoles(deps, organisation, parsed.roles, appointee, today);
-    if (newRoles === "held") return refuse([{ field: "role", problem: newRoles }]);
+    if (unfit) return refuse({ email: ineligibilityMessages[language][unfit.reason](unfit.name) });
+    const newRoles = await findUnheldRoles(deps, organisation, values.role, appointee, today);
+    if (newRoles === "held") return refuse({ role: errors.held });
     const rolesNeedingApproval = newRoles.filter(
       (role) => needsApproval && isGuardedSeat({ role }),
     );
-    if (rolesNeedingApproval.length > 0 && reason === "")
-      return refuse([{ field: "reason", problem: "reason" }]);
+    if (rolesNeedingApproval.length > 0 && reason === "") return refuse({ reason: errors.reason });
     let proposalId: string | undefined;
     for (const role of rolesNeedingApproval) {
       const result = await proposeChange(deps)({
@@ -104,7 +104,7 @@ export const appointPerson =
         seat: { role, organisationId: organisation.id },
         formVersion: today,
       });
-      if (result.outcome === "nobody") return refuse([{ field: "email", problem: "nobody" }]);
+      if (result.outcome === "nobody") return refuse({ email: errors.nobody });
       proposalId = result.proposal.id;
     }
     await assignRoles(deps)({
@@ -115,7 +115,7 @@ export const appointPerson =
       givenBy: [viewer.person.id],
       reason,
     });
-    await notifyNewHolder(deps)(organisation.id, parsed.roles, appointee);
+    await notifyNewHolder(deps)(organisation.id, values.role, appointee);
     if (proposalId !== undefined) return seeOther(`/registry?proposed=${proposalId}#proposals`);
     return seeOther(
       fromList

@@ -21,7 +21,6 @@ export const appointMessages = defineMessages({
     errors: {
       role: "Chọn ít nhất một vai trò",
       name: "Ghi họ và tên, tối đa 120 ký tự",
-      email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
       reason:
         "Ghi lý do, tối đa 500 ký tự: vai trò này cần một người thứ hai đồng ý, và người đó đọc lý do",
       held: "Mỗi Liên minh có một phiếu trong cụm, và đã có người giữ. Hãy mở “Danh bạ và vai trò”, tìm người đó và bấm “Bàn giao”",
@@ -50,7 +49,6 @@ export const appointMessages = defineMessages({
     errors: {
       role: "Choose one or more roles",
       name: "Enter a name of at most 120 characters",
-      email: "Enter an email address, for example lan@lienminhhtx.vn",
       reason:
         "Enter a reason of at most 500 characters: a second person must agree to this role and will read it",
       held: "An alliance has one vote in its cluster, and that role is already held. Open “People and roles”, find the holder and press “Hand over”",

@@ -1,61 +1,34 @@
-import type { Organisation, RoleName } from "../../../schemas/registry.ts";
-import { CheckboxGroup } from "../../platform/components/choices.tsx";
+import type { Organisation } from "../../../schemas/registry.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { registryMessages } from "../show/registry.messages.ts";
-import type { AppointError, AppointForm } from "./appoint.rules.ts";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { FormFields, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import { appointMessages } from "./appoint.messages.ts";
-import type { RoleIneligibility } from "../ineligibility.rules.ts";
-import { ineligibilityMessages } from "../ineligibility.messages.ts";
-import { explainUnprintable } from "../../platform/messages/unprintable.messages.ts";
+import type { appointForm } from "./appoint.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly organisation: Organisation;
-  readonly roles: readonly RoleName[];
-  readonly form: AppointForm;
+  readonly form: StateOf<typeof appointForm>;
   /** The viewer came from the registry list and returns there afterwards. */
   readonly fromList: boolean;
   /** Decision-making and voting roles need a second approval, so the form asks for a reason. */
   readonly needsApproval: boolean;
-  readonly errors?: readonly AppointError[];
-  readonly ineligibility?: RoleIneligibility | undefined;
 };
 
 /** Renders the form that assigns a person roles at an organisation, effective today. */
-export const AppointPage = (props: Props) => {
-  const {
-    pageContext,
-    organisation,
-    roles,
-    form,
-    fromList,
-    needsApproval,
-    errors = [],
-    ineligibility,
-  } = props;
-  const { language } = pageContext;
-  const messages = appointMessages[language];
-  const fieldErrors = [
-    ...explainUnprintable(
-      errors.map(({ field, problem }) => ({ field, message: messages.errors[problem] })),
-      props.form,
-      pageContext.language,
-    ),
-    ...(ineligibility
-      ? [
-          {
-            field: "email",
-            message: ineligibilityMessages[language][ineligibility.reason](ineligibility.name),
-          },
-        ]
-      : []),
-  ];
+export const AppointPage = ({
+  pageContext,
+  organisation,
+  form,
+  fromList,
+  needsApproval,
+}: Props) => {
+  const messages = appointMessages[pageContext.language];
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={fieldErrors} />
+      <FormProblems form={form} />
       <PageHead title={messages.title} caption={organisation.name} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
@@ -64,50 +37,8 @@ export const AppointPage = (props: Props) => {
         values={fromList ? { to: "registry" } : {}}
         back={{ href: `/registry/organisations/${organisation.id}`, label: messages.back }}
       >
-        <CheckboxGroup
-          language={language}
-          name="role"
-          label={messages.role}
-          {...(roles.length > 1 && { hint: messages.roleHint })}
-          values={roles.length === 1 ? roles : form.roles}
-          errors={fieldErrors}
-          options={roles.map((role) => ({
-            value: role,
-            label: registryMessages[language].roleNames[role],
-          }))}
-        />
-        <TextField
-          language={language}
-          name="name"
-          label={messages.name}
-          hint={messages.nameHint}
-          value={form.name}
-          errors={fieldErrors}
-          maxlength={120}
-          autocomplete="off"
-        />
-        <TextField
-          language={language}
-          name="email"
-          label={messages.email}
-          hint={messages.emailHint}
-          type="email"
-          value={form.email}
-          errors={fieldErrors}
-          autocomplete="off"
-        />
-        {needsApproval && (
-          <TextField
-            language={language}
-            name="reason"
-            label={messages.reason}
-            hint={messages.reasonHint}
-            value={form.reason}
-            errors={fieldErrors}
-            maxlength={500}
-            autocomplete="off"
-          />
-        )}
+        <FormFields form={form} names={["role", "name", "email"]} />
+        {needsApproval && <FormField form={form} name="reason" />}
         <p>
           {messages.consequence} {needsApproval && messages.approvalNote}
         </p>

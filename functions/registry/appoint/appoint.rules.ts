@@ -1,32 +1,11 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import { Line } from "../../../schemas/primitives.ts";
-import { type Organisation, Person, type RoleName } from "../../../schemas/registry.ts";
+import type { Organisation, RoleName } from "../../../schemas/registry.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
-
-type Field = "email" | "name" | "reason" | "role";
-
-/** Raw input of the appointment form. One person may be given several roles at once. */
-export type AppointForm = Readonly<Record<Exclude<Field, "role">, string>> & {
-  readonly roles: readonly string[];
-};
-
-/**
- * Validation error of the appointment form. `held`: the alliance already has a cluster voter, who
- * must hand over instead. `nobody`: no second approver is available.
- */
-export type AppointError = {
-  readonly field: Field;
-  readonly problem: Field | "held" | "nobody";
-};
-
-type AppointParseResult =
-  | ({
-      readonly outcome: "complete";
-      readonly roles: readonly RoleName[];
-      readonly reason: string;
-    } & Omit<Person, "id">)
-  | { readonly outcome: "incomplete"; readonly errors: readonly AppointError[] };
+import { registryMessages } from "../show/registry.messages.ts";
+import { appointMessages } from "./appoint.messages.ts";
 
 /**
  * Returns the roles that can be assigned at an organisation. Non-administrators can only appoint a
@@ -42,40 +21,29 @@ export const assignableRoles = (
   return kind === "provincial-alliance" ? ["reviewer", "cluster-voter", "officer"] : ["officer"];
 };
 
-/**
- * Reads the appointment fields from a posted form, or from a query string that preselects roles.
- */
-export const readAppointForm = (form: URLSearchParams): AppointForm => {
-  const text = (field: Field) => form.get(field) ?? "";
-  return {
-    name: text("name"),
-    email: text("email"),
-    reason: text("reason"),
-    roles: form.getAll("role"),
-  };
-};
-
-/** Validates the appointment form against the assignable roles. */
-export const parseAppointForm = (
-  formInput: AppointForm,
-  roles: readonly RoleName[],
-): AppointParseResult => {
-  const chosen = roles.filter((role) => formInput.roles.includes(role));
-  const hasValidRoles = chosen.length > 0 && chosen.length === new Set(formInput.roles).size;
-  const name = Line.parse(formInput.name);
-  const { data: email } = Person.shape.email.safeParse(formInput.email.trim().toLowerCase());
-  const hasValidName = name.length > 0 && name.length <= 120 && isPrintable(name);
-  const reason = Line.parse(formInput.reason);
-  const invalidFields = [
-    !hasValidRoles && "role",
-    !hasValidName && "name",
-    !email && "email",
-    reason.length > 500 && "reason",
-  ] as const;
-  const errors = invalidFields.flatMap((field) =>
-    field === false ? [] : [{ field, problem: field }],
-  );
-  return hasValidName && email && errors.length === 0
-    ? { outcome: "complete", roles: chosen, name, email, reason }
-    : { outcome: "incomplete", errors };
+/** The form that gives one person one or more of the assignable roles. */
+export const appointForm = (language: Language, roles: readonly RoleName[]) => {
+  const messages = appointMessages[language];
+  return defineForm(language, {
+    role: field.checkboxes({
+      label: messages.role,
+      hint: roles.length > 1 ? messages.roleHint : undefined,
+      error: messages.errors.role,
+      options: roles.map((value) => ({
+        value,
+        label: registryMessages[language].roleNames[value],
+      })),
+    }),
+    name: field.line({
+      label: messages.name,
+      hint: messages.nameHint,
+      error: messages.errors.name,
+      maxChars: 120,
+      autocomplete: "off",
+    }),
+    email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
+    reason: field.optional(
+      field.note({ label: messages.reason, hint: messages.reasonHint, maxChars: 500 }),
+    ),
+  });
 };

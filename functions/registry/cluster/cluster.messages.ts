@@ -10,18 +10,17 @@ export const clusterMessages = defineMessages({
     members: "Thành viên",
     leader: "Cụm trưởng",
     deputy: "Cụm phó",
-    choose: "",
     act: "Lưu cụm thi đua",
     back: "Về danh bạ",
     errors: {
-      name: () => "Ghi tên cụm, tối đa 200 ký tự",
-      taken: () => "Trong năm này đã có cụm tên như vậy",
-      members: () => "Chọn ít nhất hai thành viên",
-      voted: () =>
+      name: "Ghi tên cụm, tối đa 200 ký tự",
+      taken: "Trong năm này đã có cụm tên như vậy",
+      members: "Chọn ít nhất hai thành viên",
+      voted:
         "Cụm đã mở phiên bình xét trong năm này, nên thành viên, cụm trưởng và cụm phó giữ nguyên đến hết năm. Tên cụm thì vẫn sửa được",
       elsewhere: (names: string) => `Đã thuộc cụm khác trong năm này: ${names}`,
-      leader: () => "Chọn cụm trưởng trong số các thành viên",
-      deputy: () => "Cụm phó phải là một thành viên khác cụm trưởng",
+      leader: "Chọn cụm trưởng trong số các thành viên",
+      deputy: "Cụm phó phải là một thành viên khác cụm trưởng",
     },
   },
   en: {
@@ -32,18 +31,17 @@ export const clusterMessages = defineMessages({
     members: "Members",
     leader: "Leader",
     deputy: "Deputy",
-    choose: "",
     act: "Save the cluster",
     back: "Back to the registry",
     errors: {
-      name: () => "Enter a cluster name of at most 200 characters",
-      taken: () => "A cluster with this name already exists in that year",
-      members: () => "Choose at least two members",
-      voted: () =>
+      name: "Enter a cluster name of at most 200 characters",
+      taken: "A cluster with this name already exists in that year",
+      members: "Choose at least two members",
+      voted:
         "The cluster has opened a vote this year, so its members, leader and deputy cannot change until the year is over. Its name can still be corrected",
       elsewhere: (names: string) => `Already in another cluster that year: ${names}`,
-      leader: () => "Choose one of the members as the leader",
-      deputy: () => "The deputy must be a member other than the leader",
+      leader: "Choose one of the members as the leader",
+      deputy: "The deputy must be a member other than the leader",
     },
   },
 });

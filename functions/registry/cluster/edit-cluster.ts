@@ -1,15 +1,20 @@
 import type { Cluster } from "../../../schemas/registry.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { Line } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { type FormState, withErrors } from "../../platform/forms/form.rules.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import { ClusterPage } from "./cluster.page.tsx";
-import { toClusterForm, parseClusterForm, readClusterForm } from "./cluster.rules.ts";
+import { clusterForm, toCluster } from "./cluster.rules.ts";
+import { clusterMessages } from "./cluster.messages.ts";
 
 const dependencies = [providers.clock, providers.registry, providers.sessions];
 
@@ -20,53 +25,71 @@ const dependencies = [providers.clock, providers.registry, providers.sessions];
  */
 export const editCluster =
   (deps: DepsFrom<typeof dependencies>) =>
-  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
-    const seat = findDeskSeat(viewer);
-    if (!seat) throw new Forbidden("Only the desk may edit clusters");
-    const { registry, clock } = deps;
-    const year = Number(params["year"]);
-    if (!Number.isInteger(year) || year < 2000 || year > 2100)
-      throw new NotFound("Cluster year must be between 2000 and 2100");
-    const id = params["cluster"] === "new" ? undefined : params["cluster"];
-    const existing = id === undefined ? undefined : await findLatestCluster(deps, id, year);
-    if (id !== undefined && !existing)
-      throw new NotFound(`Cluster was not found in ${year} or the year before`);
+  ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> =>
+    retryOnConflict(async () => {
+      const seat = findDeskSeat(viewer);
+      if (!seat) throw new Forbidden("Only the desk may edit clusters");
+      const { registry, clock } = deps;
+      const year = Number(params["year"]);
+      if (!Number.isInteger(year) || year < 2000 || year > 2100)
+        throw new NotFound("Cluster year must be between 2000 and 2100");
+      const id = params["cluster"] === "new" ? undefined : params["cluster"];
+      const existing = id === undefined ? undefined : await findLatestCluster(deps, id, year);
+      if (id !== undefined && !existing)
+        throw new NotFound(`Cluster was not found in ${year} or the year before`);
 
-    const today = toLocalDate(clock.now());
-    const alliances = (await registry.listAlliances())
-      .filter((alliance) => isInForce(alliance, today) || existing?.members.includes(alliance.id))
-      .toSorted((a, b) => a.name.localeCompare(b.name, "vi"));
-    const pageProps = { pageContext, year, alliances };
-    if (method === "GET")
-      return htmlReply(ClusterPage({ ...pageProps, form: toClusterForm(existing) }));
-    const formInput = readClusterForm(form);
-    const yearClusters = await registry.listClusters(year);
-    const others = yearClusters.filter((other) => other.id !== id);
-    const parsed = parseClusterForm(formInput, { year, id, alliances, others });
-    if (parsed.outcome === "incomplete")
-      return htmlReply(ClusterPage({ ...pageProps, form: formInput, errors: parsed.errors }), 422);
-    const { cluster } = parsed;
-    const before = yearClusters.find((other) => other.id === cluster.id);
-    if (before && !hasSameMembers(before, cluster) && (await hasOpenedSession(deps, before)))
-      return htmlReply(
-        ClusterPage({
-          ...pageProps,
-          form: formInput,
-          errors: [{ field: "members", problem: "voted" }],
-        }),
-        422,
+      const today = toLocalDate(clock.now());
+      const alliances = (await registry.listAlliances())
+        .filter((alliance) => isInForce(alliance, today) || existing?.members.includes(alliance.id))
+        .toSorted((a, b) => a.name.localeCompare(b.name, "vi"));
+      const yearClusters = await registry.listClusters(year);
+      // A new cluster that is sent twice is not its own rival.
+      const ownId = id ?? yearClusters.find((other) => isRepeatOf(other, form))?.id;
+      const context = {
+        year,
+        id,
+        alliances,
+        others: yearClusters.filter((other) => other.id !== ownId),
+      };
+      const definition = clusterForm(pageContext.language, context);
+      const stored = existing && {
+        name: existing.name,
+        leader: existing.leader,
+        deputy: existing.deputy,
+        members: existing.members,
+      };
+      const show = (state: FormState, status = 200) =>
+        htmlReply(ClusterPage({ pageContext, year, form: state }), status);
+      if (method === "GET") return show(stored ? definition.edit(stored) : definition.blank());
+      const parsed = definition.parse(form, stored);
+      if (!parsed.values) return show(parsed, parsed.status);
+      const cluster = toCluster(parsed.values, context);
+      const before = yearClusters.find((other) => other.id === cluster.id);
+      const redirect = seeOther(`/registry?year=${year}#clusters`);
+      if (before?.name === cluster.name && hasSameMembers(before, cluster)) return redirect;
+      if (before && !hasSameMembers(before, cluster) && (await hasOpenedSession(deps, before)))
+        return show(
+          withErrors(parsed, { members: clusterMessages[pageContext.language].errors.voted }),
+          422,
+        );
+      const precondition = assertUnchanged(before, () => registry.findCluster(cluster.id, year));
+      const kind = before ? "corrected" : "added";
+      await registry.saveEdit(
+        {
+          clusters: [
+            { ...cluster, ...(before?.mergedMembers && { mergedMembers: before.mergedMembers }) },
+          ],
+        },
+        { kind, actor: actorFromSeat(seat), facts: toLogFacts(cluster), precondition },
       );
-    const kind = before ? "corrected" : "added";
-    await registry.saveEdit(
-      {
-        clusters: [
-          { ...cluster, ...(before?.mergedMembers && { mergedMembers: before.mergedMembers }) },
-        ],
-      },
-      { kind, actor: actorFromSeat(seat), facts: toLogFacts(cluster) },
-    );
-    return seeOther(`/registry?year=${year}#clusters`);
-  };
+      return redirect;
+    });
+
+const isRepeatOf = (cluster: Cluster, form: URLSearchParams): boolean =>
+  cluster.name === Line.parse(form.get("name") ?? "") &&
+  cluster.leader === form.get("leader") &&
+  (cluster.deputy ?? "") === (form.get("deputy") ?? "") &&
+  cluster.members.toSorted().join(" ") === form.getAll("members").toSorted().join(" ");
 
 const hasSameMembers = (a: Cluster, b: Cluster): boolean =>
   a.leader === b.leader &&

@@ -1,22 +1,25 @@
 import type { Person, PersonRole } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry.ts";
 import { followUpOnCorrection, saveCorrection } from "../correct-record.ts";
 import { loadManagedOrganisation } from "../managed-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import { needsSecondApproval, findSecondApprovers } from "../second-approval.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import { CorrectPersonPage } from "./correct.page.tsx";
-import { type CorrectionError, parseCorrectionForm, readCorrectionForm } from "./correct.rules.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
+import { correctionForm } from "./correct.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -39,82 +42,94 @@ type CorrectPersonDeps = DepsFrom<typeof dependencies>;
  */
 export const correctPerson =
   (deps: CorrectPersonDeps) =>
-  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
-    const { registry } = deps;
-    const id = params["person"] ?? "";
-    const [person, seats, { version }] = await Promise.all([
-      registry.findPerson(id),
-      registry.listCurrentAndFutureSeats(id, toLocalDate(deps.clock.now())),
-      deps.seatChanges.getLogHead(),
-    ]);
-    if (!person) throw new NotFound(`Person ${id} was not found`);
-    const [actingSeat, guarded] = await Promise.all([
-      requireManagerSeat(deps, viewer, seats),
-      findGuardedSeat(deps, viewer, person, seats),
-    ]);
-    const pageProps = {
-      pageContext,
-      seats,
-      name: person.name,
-      approvers: guarded?.approvers ?? [],
-      values: { was: form.get("was") ?? person.email, shown: form.get("shown") ?? String(version) },
-    };
-    // The first administrator's name is their email address until they enter one.
-    const unnamed = person.name === person.email;
-    const initialForm = unnamed
-      ? { ...person, name: "", reason: correctPersonMessages[pageContext.language].firstName }
-      : { ...person, reason: "" };
-    if (method === "GET") return htmlReply(CorrectPersonPage({ ...pageProps, form: initialForm }));
-    const formInput = readCorrectionForm(form);
-    const refuse = (errors: readonly CorrectionError[]) =>
-      htmlReply(CorrectPersonPage({ ...pageProps, form: formInput, errors }), 422);
-    const parsed = parseCorrectionForm(formInput);
-    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
-    const corrected = { id: person.id, ...parsed.now };
-    const emailOwner = await registry.findPersonByEmail(corrected.email);
-    if (emailOwner && emailOwner.id !== person.id)
-      return refuse([{ field: "email", problem: "taken" }]);
+  ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> =>
+    retryOnConflict(async () => {
+      const { registry } = deps;
+      const id = params["person"] ?? "";
+      const [person, seats, { version }] = await Promise.all([
+        registry.findPerson(id),
+        registry.listCurrentAndFutureSeats(id, toLocalDate(deps.clock.now())),
+        deps.seatChanges.getLogHead(),
+      ]);
+      if (!person) throw new NotFound(`Person ${id} was not found`);
+      const [actingSeat, guarded] = await Promise.all([
+        requireManagerSeat(deps, viewer, seats),
+        findGuardedSeat(deps, viewer, person, seats),
+      ]);
+      const pageProps = {
+        pageContext,
+        seats,
+        name: person.name,
+        approvers: guarded?.approvers ?? [],
+        values: {
+          was: form.get("was") ?? person.email,
+          shown: form.get("shown") ?? String(version),
+        },
+      };
+      const { firstName, errors } = correctPersonMessages[pageContext.language];
+      const definition = correctionForm(pageContext.language);
+      // The first administrator's name is their email address until they enter one.
+      const unnamed = person.name === person.email;
+      const stored = { name: unnamed ? "" : person.name, email: person.email };
+      if (method === "GET") {
+        const { input } = definition.blank({ ...stored, reason: unnamed ? firstName : "" });
+        return htmlReply(
+          CorrectPersonPage({ ...pageProps, form: { ...definition.edit(stored), input } }),
+        );
+      }
+      const parsed = definition.parse(form, stored);
+      const refuse = (found: FieldMessages<typeof parsed.fields>) =>
+        htmlReply(
+          CorrectPersonPage({ ...pageProps, form: withErrors(parsed, found) }),
+          parsed.status,
+        );
+      if (!parsed.values) return refuse({});
+      const { name, email, reason } = parsed.values;
+      const corrected = { id: person.id, name, email };
+      const emailOwner = await registry.findPersonByEmail(corrected.email);
+      if (emailOwner && emailOwner.id !== person.id) return refuse({ email: errors.taken });
 
-    const { reason } = parsed;
-    const isUnchanged = corrected.name === person.name && corrected.email === person.email;
-    if (guarded && !isUnchanged) {
-      const proposed = await proposeChange(deps)({
-        by: { person: viewer.person, seat: actingSeat },
-        seat: guarded.seat,
-        leaving: person,
-        next: corrected,
-        signsAs: undefined,
+      const isUnchanged = corrected.name === person.name && corrected.email === person.email;
+      if (guarded && !isUnchanged) {
+        const proposed = await proposeChange(deps)({
+          by: { person: viewer.person, seat: actingSeat },
+          seat: guarded.seat,
+          leaving: person,
+          next: corrected,
+          signsAs: undefined,
+          reason,
+          formVersion: pageProps.values.shown,
+          corrects: { name: person.name, email: person.email },
+        });
+        return proposed.outcome === "proposed"
+          ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
+          : refuse({ email: errors.nobody });
+      }
+      const isOwn = person.id === viewer.person.id;
+      if (isOwn && corrected.email !== person.email) return refuse({ email: errors.own });
+      const idempotencyParts = [corrected, pageProps.values.was, reason, pageProps.values.shown];
+      const correction = {
+        was: isUnchanged ? { ...person, email: pageProps.values.was } : person,
+        now: corrected,
         reason,
-        formVersion: pageProps.values.shown,
-        corrects: { name: person.name, email: person.email },
-      });
-      return proposed.outcome === "proposed"
-        ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-        : refuse([{ field: "email", problem: "nobody" }]);
-    }
-    const isOwn = person.id === viewer.person.id;
-    if (isOwn && corrected.email !== person.email)
-      return refuse([{ field: "email", problem: "own" }]);
-    const idempotencyParts = [corrected, pageProps.values.was, reason, pageProps.values.shown];
-    const correction = {
-      was: isUnchanged ? { ...person, email: pageProps.values.was } : person,
-      now: corrected,
-      reason,
-      by: viewer.person.name,
-      occasion: deps.digester(JSON.stringify(idempotencyParts)).slice(0, 16),
-    };
-    // A resubmitted form skips the write and only repeats the follow-up.
-    if (!isUnchanged) {
-      const precondition = () => assertUnguarded(deps, viewer, person);
-      await saveCorrection(deps)(correction, { actor: actorFromSeat(actingSeat), precondition });
-    }
-    await followUpOnCorrection(deps)(correction);
-    return seeOther(
-      findDeskSeat(viewer)
-        ? "/registry?said=corrected"
-        : `/registry/organisations/${seats[0]?.organisationId ?? ""}?said=kept`,
-    );
-  };
+        by: viewer.person.name,
+        occasion: deps.digester(JSON.stringify(idempotencyParts)).slice(0, 16),
+      };
+      // A resubmitted form skips the write and only repeats the follow-up.
+      if (!isUnchanged) {
+        const precondition = async () => {
+          await assertUnchanged(person, () => registry.findPerson(id))();
+          await assertUnguarded(deps, viewer, person);
+        };
+        await saveCorrection(deps)(correction, { actor: actorFromSeat(actingSeat), precondition });
+      }
+      await followUpOnCorrection(deps)(correction);
+      return seeOther(
+        findDeskSeat(viewer)
+          ? "/registry?said=corrected"
+          : `/registry/organisations/${seats[0]?.organisationId ?? ""}?said=kept`,
+      );
+    });
 
 /**
  * Returns the seat that authorises the viewer to correct a person, or throws. An administrator may

@@ -22,7 +22,6 @@ export const correctPersonMessages = defineMessages({
     back: "Về trang đơn vị",
     errors: {
       name: "Ghi họ và tên, tối đa 120 ký tự",
-      email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
       reason: "Ghi lý do, từ 5 đến 500 ký tự",
       taken:
         "Địa chỉ này là của một người khác trong danh bạ. Nếu người đó nhận vai trò, hãy dùng “Bàn giao”",
@@ -52,7 +51,6 @@ export const correctPersonMessages = defineMessages({
     back: "Back to the unit",
     errors: {
       name: "Enter a name of at most 120 characters",
-      email: "Enter an email address, for example lan@lienminhhtx.vn",
       reason: "Enter a reason of 5 to 500 characters",
       taken:
         "This address belongs to another person in the registry. If that person is taking over, use “Hand over”",

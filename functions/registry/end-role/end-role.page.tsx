@@ -1,13 +1,13 @@
 import type { Seat } from "../../../schemas/registry.ts";
-import { RadioGroup } from "../../platform/components/choices.tsx";
+import { isVotingRole } from "../../../schemas/rules/voting-seats.rules.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { isVotingRole } from "../../../schemas/rules/voting-seats.rules.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { registryMessages } from "../show/registry.messages.ts";
-import type { EndRoleInput, vacancyAfterLeaving } from "./end-role.rules.ts";
+import type { vacancyAfterLeaving } from "./end-role.rules.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
 
 type Props = {
@@ -15,7 +15,7 @@ type Props = {
   readonly seat: Seat;
   readonly organisation: string;
   readonly holders: readonly { readonly id: string; readonly name: string }[];
-  readonly form: EndRoleInput;
+  readonly form: FormState;
   /** The role that the organisation would be left without. */
   readonly vacancy: ReturnType<typeof vacancyAfterLeaving>;
   /** Names of the possible second approvers, if approval is needed. */
@@ -25,22 +25,20 @@ type Props = {
   /** URL of the page to return to. */
   readonly back: string;
   readonly canHandOver: boolean;
-  readonly errors?: readonly (keyof EndRoleInput)[];
 };
 
 /** Renders the form that ends a role without a successor, warning about any vacancy it leaves. */
 export const EndRolePage = (props: Props) => {
-  const { pageContext, seat, organisation, holders, errors = [], vacancy, approvers } = props;
+  const { pageContext, seat, organisation, holders, form, vacancy, approvers } = props;
   const { language } = pageContext;
   const messages = endRoleMessages[language];
-  const fieldErrors = errors.map((field) => ({ field, message: messages.errors[field] }));
   const blocker =
     (holders.length === 0 && ("nobody" as const)) ||
     (vacancy === "administrator" && ("last" as const)) ||
     (approvers?.length === 0 && ("alone" as const));
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={fieldErrors} />
+      <FormProblems form={form} />
       <PageHead
         title={messages.title}
         caption={`${registryMessages[language].roleNames[seat.role]}, ${organisation}`}
@@ -65,31 +63,15 @@ export const EndRolePage = (props: Props) => {
               <p>{messages.vacancy[vacancy]}</p>
             </Notice>
           )}
-          <EndRoleForm {...props} fieldErrors={fieldErrors} />
+          <EndRoleForm {...props} />
         </>
       )}
     </Layout>
   );
 };
 
-type FormProps = Props & {
-  readonly fieldErrors: readonly { readonly field: string; readonly message: string }[];
-};
-
-const EndRoleForm = ({
-  pageContext,
-  seat,
-  holders,
-  form,
-  approvers,
-  formVersion,
-  back,
-  fieldErrors,
-}: FormProps) => {
-  const { language } = pageContext;
-  const messages = endRoleMessages[language];
-  const shared = { language, errors: fieldErrors };
-  const onlyHolderId = holders.length === 1 ? holders[0]?.id : undefined;
+const EndRoleForm = ({ pageContext, seat, form, approvers, formVersion, back }: Props) => {
+  const messages = endRoleMessages[pageContext.language];
   return (
     <ConfirmStep
       pageContext={pageContext}
@@ -99,30 +81,7 @@ const EndRoleForm = ({
       values={{ shown: formVersion }}
       back={{ href: back, label: messages.back }}
     >
-      <RadioGroup
-        {...shared}
-        name="from"
-        label={messages.from}
-        value={form.from === "" ? onlyHolderId : form.from}
-        options={holders.map(({ id, name }) => ({ value: id, label: name }))}
-      />
-      <TextField
-        {...shared}
-        name="until"
-        label={messages.until}
-        hint={messages.untilHint}
-        type="date"
-        width="medium"
-        value={form.until}
-      />
-      <TextField
-        {...shared}
-        name="reason"
-        label={messages.reason}
-        hint={messages.reasonHint}
-        value={form.reason}
-        maxlength={500}
-      />
+      <FormFields form={form} />
       <p>{approvers ? messages.proposed(approvers.join("; ")) : messages.consequence}</p>
       {isVotingRole(seat.role) && <p>{messages.voting}</p>}
     </ConfirmStep>

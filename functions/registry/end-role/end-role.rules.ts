@@ -1,56 +1,39 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { Line, LocalDate } from "../../../schemas/primitives.ts";
+import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
-
-type Holder = { readonly person: Person; readonly role: PersonRole };
-
-/** Raw input of the form that ends a role. */
-export type EndRoleInput = Readonly<Record<"from" | "reason" | "until", string>>;
-
-/** The departing holder, their last day and the reason, or the invalid fields. */
-type EndRoleParseResult =
-  | {
-      readonly outcome: "complete";
-      readonly from: Holder;
-      readonly until: LocalDate;
-      readonly reason: string;
-    }
-  | { readonly outcome: "incomplete"; readonly errors: readonly (keyof EndRoleInput)[] };
-
-/** Reads the end-role fields from a posted form, without validating them. */
-export const readEndRoleForm = (form: URLSearchParams): EndRoleInput => ({
-  from: form.get("from") ?? "",
-  until: form.get("until") ?? "",
-  reason: form.get("reason") ?? "",
-});
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { endRoleMessages } from "./end-role.messages.ts";
 
 const maxNoticeMs = 366 * 86_400_000;
 
-/**
- * Validates the end-role form against the role's current holders. For an immediate departure, the
- * last day is yesterday.
- */
-export const parseEndRoleForm = (
-  formInput: EndRoleInput,
-  holders: readonly Holder[],
-  today: LocalDate,
-): EndRoleParseResult => {
-  const from = holders.find(({ person }) => person.id === formInput.from);
-  const { data: until } = LocalDate.safeParse(formInput.until);
-  const reason = Line.parse(formInput.reason);
-  const isValidDate =
-    until !== undefined &&
-    until >= dayBefore(today) &&
-    Date.parse(until) - Date.parse(today) <= maxNoticeMs;
-  const errors: (keyof EndRoleInput)[] = [
-    ...(from ? [] : (["from"] as const)),
-    ...(isValidDate ? [] : (["until"] as const)),
-    ...(reason.length >= 5 && reason.length <= 500 ? [] : (["reason"] as const)),
-  ];
-  return from && until !== undefined && errors.length === 0
-    ? { outcome: "complete", from, until, reason }
-    : { outcome: "incomplete", errors };
+/** The form that ends a role. For an immediate departure, the last day is yesterday. */
+export const endRoleForm = (language: Language, holders: readonly Person[], today: LocalDate) => {
+  const messages = endRoleMessages[language];
+  return defineForm(
+    language,
+    {
+      from: field.choice({
+        label: messages.from,
+        error: messages.errors.from,
+        options: holders.map(({ id, name }) => ({ value: id, label: name })),
+      }),
+      until: field.date({ label: messages.until, hint: messages.untilHint }),
+      reason: field.note({
+        label: messages.reason,
+        hint: messages.reasonHint,
+        error: messages.errors.reason,
+        minChars: 5,
+        maxChars: 500,
+      }),
+    },
+    ({ until = today }) => ({
+      until:
+        (until < dayBefore(today) || Date.parse(until) - Date.parse(today) > maxNoticeMs) &&
+        messages.errors.until,
+    }),
+  );
 };
 
 /**

@@ -1,19 +1,19 @@
 import { Seat } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { endSeat } from "../end-seat.ts";
 import { loadManagedOrganisation } from "../managed-provinces.ts";
 import { proposeChange } from "../propose-change.ts";
-import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import { needsSecondApproval, findSecondApprovers } from "../second-approval.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
-import { vacancyAfterLeaving, parseEndRoleForm, readEndRoleForm } from "./end-role.rules.ts";
+import { vacancyAfterLeaving, endRoleForm } from "./end-role.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -53,7 +53,10 @@ export const endRole =
         deps.seatChanges.getLogHead(),
       ]);
     const holders = organisationHolders.filter((entry) => entry.role.role === role);
-    const formInput = readEndRoleForm(form);
+    const people = holders.map((entry) => entry.person);
+    const definition = endRoleForm(pageContext.language, people, today);
+    const parsed = definition.parse(form);
+    const leavingId = form.get("from");
     const back = administrator ? "/registry" : `/registry/organisations/${organisationId}`;
     const redirect = seeOther(`${back}?said=ended`);
     const pageProps = {
@@ -62,8 +65,14 @@ export const endRole =
       organisation: organisation.name,
       back,
       canHandOver: administrator !== undefined,
-      holders: holders.map((entry) => entry.person),
-      form: { ...formInput, until: method === "GET" ? today : formInput.until },
+      holders: people,
+      form:
+        method === "GET"
+          ? definition.blank({
+              from: people.length === 1 ? people[0]?.id : undefined,
+              until: today,
+            })
+          : parsed,
       vacancy: vacancyAfterLeaving(role, organisationHolders),
       formVersion: form.get("shown") ?? String(version),
       approvers: needsApproval ? approvers.map((approver) => approver.person.name) : undefined,
@@ -72,18 +81,16 @@ export const endRole =
     // The form was resubmitted and the role has already ended.
     const allTerms = await registry.listSeatsByOrganisation(organisationId);
     const hasEnded = allTerms.some(
-      (entry) =>
-        entry.role === role && entry.personId === formInput.from && entry.until !== undefined,
+      (entry) => entry.role === role && entry.personId === leavingId && entry.until !== undefined,
     );
-    if (hasEnded && !holders.some((entry) => entry.person.id === formInput.from)) return redirect;
+    if (hasEnded && !holders.some((entry) => entry.person.id === leavingId)) return redirect;
     const rejectLastAdministrator = () =>
       htmlReply(EndRolePage({ ...pageProps, vacancy: "administrator" }), 409);
     if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
-    const parsed = parseEndRoleForm(formInput, holders, today);
-    if (parsed.outcome === "incomplete")
-      return htmlReply(EndRolePage({ ...pageProps, errors: parsed.errors }), 422);
+    const from = holders.find((entry) => entry.person.id === leavingId);
+    if (!parsed.values || !from) return htmlReply(EndRolePage(pageProps), 422);
 
-    const { from, until, reason } = parsed;
+    const { until, reason } = parsed.values;
     const isLastAdministrator = async () =>
       role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
     if (await isLastAdministrator()) return rejectLastAdministrator();

@@ -1,20 +1,23 @@
 import { Seat, type Person } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
+import { readEmail } from "../../platform/forms/typed-values.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findOrBuildPerson } from "../find-or-build-person.ts";
 import { followUpOnHandOver, handOverSeat } from "../hand-over-seat.ts";
-import { isGuardedSeat } from "../../../schemas/rules/seat-log.rules.ts";
 import { needsSecondApproval, findSecondApprovers } from "../second-approval.ts";
 import { findRoleIneligibility } from "../ineligibility.rules.ts";
-import { HandOverPage } from "./hand-over.page.tsx";
-import { handOverFields, parseHandOverForm } from "./hand-over.rules.ts";
 import { proposeChange } from "../propose-change.ts";
+import { ineligibilityMessages } from "../ineligibility.messages.ts";
+import { HandOverPage } from "./hand-over.page.tsx";
+import { handOverForm } from "./hand-over.rules.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -54,11 +57,13 @@ export const handOverRole =
     if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
     const people = holders.map(({ person }) => person);
     const by = { person: viewer.person, seat: administrator };
+    const definition = handOverForm(pageContext.language, seat.role, people, needsApproval);
     const pageProps = {
       pageContext,
       seat,
       organisation: organisation.name,
       holders: people,
+      form: definition.blank({ from: people.length === 1 ? people[0]?.id : undefined }),
       ...(needsApproval && approvalProps),
     };
     if (method === "GET" || people.length === 0) return htmlReply(HandOverPage(pageProps));
@@ -73,27 +78,24 @@ export const handOverRole =
         next: existingSuccessor,
         by: viewer.person.id,
       });
-    const parsed = parseHandOverForm(form, holders, needsApproval);
-    if (parsed.outcome === "incomplete") {
-      const { errors } = parsed;
-      return htmlReply(
-        HandOverPage({ ...pageProps, formInput: readHandOverForm(form), errors }),
-        422,
-      );
-    }
-    const next = await findOrBuildPerson(deps)(parsed);
+    const parsed = definition.parse(form);
+    const { values } = parsed;
+    const holding = holders.find(({ person }) => person.id === values?.from);
+    if (!values || !holding) return htmlReply(HandOverPage({ ...pageProps, form: parsed }), 422);
+    const next = await findOrBuildPerson(deps)(values);
     const target = { organisation, roles: [seat.role] };
     const successorSeats = await deps.registry.listSeatsByPerson(
       next.id,
       toLocalDate(deps.clock.now()),
     );
-    const ineligibility = findRoleIneligibility(next, parsed.name, successorSeats, target);
-    if (ineligibility)
-      return htmlReply(
-        HandOverPage({ ...pageProps, formInput: readHandOverForm(form), ineligibility }),
-        422,
+    const ineligibility = findRoleIneligibility(next, values.name, successorSeats, target);
+    if (ineligibility) {
+      const email = ineligibilityMessages[pageContext.language][ineligibility.reason](
+        ineligibility.name,
       );
-    const { from: holding, signsAs, reason } = parsed;
+      return htmlReply(HandOverPage({ ...pageProps, form: withErrors(parsed, { email }) }), 422);
+    }
+    const { signsAs, reason = "" } = values;
     if (needsApproval) {
       const formVersion = form.get("shown") ?? "";
       const proposalInput = {
@@ -108,10 +110,7 @@ export const handOverRole =
       const proposed = await proposeChange(deps)(proposalInput);
       return proposed.outcome === "proposed"
         ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-        : htmlReply(
-            HandOverPage({ ...pageProps, formInput: readHandOverForm(form), approvers: [] }),
-            409,
-          );
+        : htmlReply(HandOverPage({ ...pageProps, form: parsed, approvers: [] }), 409);
     }
     const givenBy = [viewer.person.id];
     const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
@@ -134,13 +133,6 @@ const loadApprovalProps = async (
     deps.seatChanges.getLogHead(),
   ]);
   return { approvers: approvers.map(({ person }) => person.name), formVersion: String(version) };
-};
-
-const readHandOverForm = (form: URLSearchParams) => {
-  const [from = "", name = "", email = "", signsAs = "", reason = ""] = handOverFields.map(
-    (field) => form.get(field) ?? "",
-  );
-  return { from, name, email, signsAs, reason };
 };
 
 const finishHandOver = async (
@@ -170,10 +162,12 @@ const idempotencyKeyFor = (
 const findCompletedHandOver = (
   form: URLSearchParams,
   people: readonly Person[],
-): Person | undefined =>
-  people.some(({ id }) => id === form.get("from"))
+): Person | undefined => {
+  const typed = readEmail(form.get("email") ?? "");
+  return typed.kind !== "value" || people.some(({ id }) => id === form.get("from"))
     ? undefined
-    : people.find(({ email }) => email.toLowerCase() === form.get("email")?.trim().toLowerCase());
+    : people.find(({ email }) => email.toLowerCase() === typed.value);
+};
 
 export const handler = page({
   name: "hand-over-role",

@@ -1,88 +1,65 @@
-import {
-  decisionSigningCapacities,
-  type SigningCapacity,
-} from "../../../schemas/catalogue/signing-capacities.ts";
-import { Line, type LocalDate } from "../../../schemas/primitives.ts";
-import { Person, type PersonRole, type RoleName } from "../../../schemas/registry.ts";
+import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-capacities.ts";
+import type { LocalDate, Language } from "../../../schemas/primitives.ts";
+import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
 import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
-
-/** Field names of the hand-over form. `signsAs` and `reason` apply to some seats only. */
-export const handOverFields = ["from", "name", "email", "signsAs", "reason"] as const;
-type HandOverField = (typeof handOverFields)[number];
-
-/** Validation error of the hand-over form. `same`: the successor already holds the role. */
-export type HandOverError = {
-  readonly field: HandOverField;
-  readonly problem: HandOverField | "same";
-};
-
-/** The outgoing holder and the successor, or the form's errors. */
-type HandOverParseResult =
-  | {
-      readonly outcome: "complete";
-      readonly from: Holder;
-      readonly name: string;
-      readonly email: string;
-      /** The capacity in which the successor signs. Only for the seat that signs decisions. */
-      readonly signsAs: SigningCapacity | undefined;
-      /** Reason for the hand-over. Required when a second approval is needed. */
-      readonly reason: string;
-    }
-  | { readonly outcome: "incomplete"; readonly errors: readonly HandOverError[] };
-
-const maxNameLength = 120;
-
-/** Maximum length, in characters, of the reason for changing a decision-making seat. */
-export const maxSeatReasonLength = 500;
-
-type Holder = { readonly person: Person; readonly role: PersonRole };
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { registryMessages } from "../show/registry.messages.ts";
 
 /** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
 export const isSigningRole = (role: RoleName): boolean => role === "chairman";
 
-/** Validates the posted hand-over form against the role's current holders. */
-export const parseHandOverForm = (
-  form: URLSearchParams,
-  holders: readonly Holder[],
+/** The form that names the outgoing holder and the successor. */
+export const handOverForm = (
+  language: Language,
+  role: RoleName,
+  holders: readonly Person[],
   needsReason: boolean,
-): HandOverParseResult => {
-  const fromValues = form.getAll("from");
-  const from = holders.find(({ person }) => fromValues.length === 1 && person.id === fromValues[0]);
-  const name = Line.parse(form.get("name") ?? "");
-  const { data: email } = Person.shape.email.safeParse(
-    (form.get("email") ?? "").trim().toLowerCase(),
+) => {
+  const { handOver: messages, signing } = registryMessages[language];
+  return defineForm(
+    language,
+    {
+      from: field.choice({
+        label: messages.from,
+        error: messages.errors.from,
+        options: holders.map(({ id, name }) => ({ value: id, label: name })),
+      }),
+      name: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: messages.errors.name,
+        maxChars: 120,
+        autocomplete: "off",
+      }),
+      email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
+      signsAs: field.when(
+        isSigningRole(role),
+        field.choice({
+          label: messages.signsAs,
+          error: messages.errors.signsAs,
+          options: decisionSigningCapacities.map((value) => ({ value, ...signing[value] })),
+        }),
+      ),
+      reason: field.when(
+        needsReason,
+        field.ifAbsent(
+          legacyFormReason,
+          field.note({
+            label: messages.reason,
+            hint: messages.reasonHint,
+            error: messages.errors.reason,
+            minChars: 5,
+            maxChars: 500,
+          }),
+        ),
+      ),
+    },
+    ({ email }) => ({
+      email: holders.some((holder) => holder.email.toLowerCase() === email) && messages.errors.same,
+    }),
   );
-  const signsAsValues = form.getAll("signsAs");
-  const signsAs = decisionSigningCapacities.find(
-    (candidate) => signsAsValues.length === 1 && candidate === signsAsValues[0],
-  );
-  const lacksSignsAs =
-    holders.some(({ role }) => isSigningRole(role.role)) && signsAs === undefined;
-  const reason = Line.parse(form.get("reason") ?? legacyFormReason);
-  const lacksReason = needsReason && (reason.length < 5 || reason.length > maxSeatReasonLength);
-  const alreadyHolds = holders.some(({ person }) => person.email.toLowerCase() === email);
-  const errors: HandOverError[] = [
-    ...(from ? [] : [{ field: "from", problem: "from" } as const]),
-    ...(name === "" || name.length > maxNameLength || !isPrintable(name)
-      ? [{ field: "name", problem: "name" } as const]
-      : []),
-    ...(email === undefined ? [{ field: "email", problem: "email" } as const] : []),
-    ...(alreadyHolds ? [{ field: "email", problem: "same" } as const] : []),
-    ...(lacksSignsAs ? [{ field: "signsAs", problem: "signsAs" } as const] : []),
-    ...(lacksReason ? [{ field: "reason", problem: "reason" } as const] : []),
-  ];
-  return from && email !== undefined && errors.length === 0
-    ? {
-        outcome: "complete",
-        from,
-        name,
-        email,
-        reason,
-        signsAs: isSigningRole(from.role.role) ? signsAs : undefined,
-      }
-    : { outcome: "incomplete", errors };
 };
 
 /**

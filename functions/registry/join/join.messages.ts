@@ -13,7 +13,6 @@ export const joinMessages = defineMessages({
     registrationNumberHint:
       "Ở đầu giấy chứng nhận đăng ký, ví dụ: 5900 123 456. Chưa có giấy ở bên thì để trống.",
     province: "Tỉnh, thành phố",
-    choose: "Chọn tỉnh, thành phố",
     place: "Địa chỉ trụ sở",
     placeHint: "Thôn, xã hoặc phường.",
     aboutYou: "Về ông/bà",
@@ -48,7 +47,6 @@ export const joinMessages = defineMessages({
     registrationNumberHint:
       "At the top of the certificate, for example 5900 123 456. Leave it empty if you do not have the certificate at hand.",
     province: "Province or city",
-    choose: "Choose a province or city",
     place: "Office address",
     placeHint: "Village, commune or ward.",
     aboutYou: "You",

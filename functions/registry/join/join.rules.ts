@@ -1,8 +1,11 @@
 import type { JoinRequest } from "../../../schemas/joining.ts";
-import { Line } from "../../../schemas/primitives.ts";
-import { type Organisation, Person } from "../../../schemas/registry.ts";
+import { Line, type Language } from "../../../schemas/primitives.ts";
+import type { Organisation } from "../../../schemas/registry.ts";
 import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { joinMessages } from "./join.messages.ts";
 
 /** Paths of the join request form and of the page for entering its verification code. */
 export const joinPaths = { form: "/join", code: "/join/code" } as const;
@@ -10,73 +13,109 @@ export const joinPaths = { form: "/join", code: "/join/code" } as const;
 /** Hourly limit on join requests per province. Genuine requests arrive a few per day. */
 export const maxJoinRequestsPerHour = 30;
 
-const fields = [
-  "unit",
-  "registrationNumber",
-  "province",
-  "place",
-  "name",
-  "position",
-  "email",
-  "phone",
-] as const;
-type Field = (typeof fields)[number];
-
-/** Input of the form by which a cooperative asks to join. */
-export type JoinForm = Readonly<Record<Field, string>>;
-
-/** Reads the join request fields from a posted form, without validating them. */
-export const readJoinForm = (form: URLSearchParams): JoinForm => {
-  const text = (field: Field) => Line.parse(form.get(field) ?? "");
-  return {
-    unit: text("unit"),
-    registrationNumber: text("registrationNumber"),
-    province: text("province"),
-    place: text("place"),
-    name: text("name"),
-    position: text("position"),
-    email: text("email"),
-    phone: text("phone"),
-  };
-};
-
-type JoinParseResult =
-  | { readonly outcome: "complete"; readonly email: string; readonly joining: JoinRequest }
-  | { readonly outcome: "incomplete"; readonly errors: readonly Field[] };
-
-/** Validates a join request against the available provinces. */
-export const parseJoinForm = (
-  formInput: JoinForm,
-  provinces: readonly string[],
-): JoinParseResult => {
-  const { email: address, ...joining } = formInput;
-  const { data: email } = Person.shape.email.safeParse(address.toLowerCase());
-  const { unit, registrationNumber, province, place, name, position, phone } = joining;
-  const invalidFields: readonly (Field | false)[] = [
-    !isPlainName(unit, 200) && "unit",
-    registrationNumber !== "" && !isRegistrationNumber(registrationNumber) && "registrationNumber",
-    !provinces.includes(province) && "province",
-    place !== "" && !isPlainName(place, 200) && "place",
-    !isPlainName(name, 120) && "name",
-    !isPlainName(position, 120) && "position",
-    email === undefined && "email",
-    phone !== "" && !/^\+?[\d ().-]{8,20}$/.test(phone) && "phone",
-  ];
-  const errors = invalidFields.filter((field) => field !== false);
-  return email === undefined || errors.length > 0
-    ? { outcome: "incomplete", errors }
-    : { outcome: "complete", email, joining };
-};
-
 /**
  * Rejects URLs and email addresses, because this text comes from unauthenticated users and is
  * emailed to officials.
  */
-const isPlainName = (text: string, maxLength: number) =>
-  text.length >= 3 &&
-  text.length <= maxLength &&
-  isPrintable(text) &&
-  !/:\/\/|www\.|@/iu.test(text);
+const plainName = {
+  minChars: 3,
+  schema: { safeParse: (text: string) => ({ success: !/:\/\/|www\.|@/iu.test(text) }) },
+};
+
+/** Stores a well-formed number as it was typed, even of no known plan, and any other as understood. */
+const anyPhone = ({ control, read }: FieldDefinition<string>): FieldDefinition<string> => ({
+  control,
+  read: (input, name, language) => {
+    const result = read(input, name, language);
+    const text = Line.parse(input.get(name) ?? "");
+    if (!/^\+?[\d ().-]{8,20}$/u.test(text)) return result;
+    return "error" in result ? { value: text } : { ...result, value: text };
+  },
+});
+
+/** The form by which a cooperative asks to join. */
+export const joinForm = (language: Language, provinces: readonly string[]) => {
+  const messages = joinMessages[language];
+  const { errors } = messages;
+  return defineForm(language, {
+    unit: field.line({
+      ...plainName,
+      label: messages.unit,
+      hint: messages.unitHint,
+      error: errors.unit,
+      maxChars: 200,
+    }),
+    registrationNumber: field.optional(
+      field.line({
+        label: messages.registrationNumber,
+        hint: messages.registrationNumberHint,
+        error: messages.errors.registrationNumber,
+        maxChars: 200,
+        width: "medium",
+        schema: { safeParse: (text) => ({ success: isRegistrationNumber(text) }) },
+      }),
+    ),
+    province: field.choice({
+      label: messages.province,
+      error: errors.province,
+      as: "select",
+      options: provinces.map((value) => ({ value, label: value })),
+    }),
+    place: field.optional(
+      field.line({
+        ...plainName,
+        label: messages.place,
+        hint: messages.placeHint,
+        error: errors.place,
+        maxChars: 200,
+      }),
+    ),
+    name: field.line({
+      ...plainName,
+      label: messages.name,
+      error: errors.name,
+      maxChars: 120,
+      autocomplete: "name",
+    }),
+    position: field.line({
+      ...plainName,
+      label: messages.position,
+      hint: messages.positionHint,
+      error: errors.position,
+      maxChars: 120,
+    }),
+    email: field.email({
+      label: messages.email,
+      hint: messages.emailHint,
+      error: errors.email,
+      autocomplete: "email",
+    }),
+    phone: field.optional(
+      anyPhone(
+        field.phone({
+          label: messages.phone,
+          hint: messages.phoneHint,
+          error: errors.phone,
+          autocomplete: "tel",
+        }),
+      ),
+    ),
+  });
+};
+
+/** Builds the request that a valid form describes. */
+export const toJoinRequest = ({
+  email: _email,
+  registrationNumber = "",
+  place = "",
+  phone = "",
+  ...required
+}: ValuesOf<typeof joinForm>): JoinRequest => ({
+  ...required,
+  registrationNumber,
+  place,
+  phone,
+});
 
 /**
  * Infers an organisation's kind (credit fund, union or cooperative) from the start of its

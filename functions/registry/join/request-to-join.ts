@@ -1,18 +1,25 @@
 import type { Organisation } from "../../../schemas/registry.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { withBrowserCookie } from "../../platform/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
+import {
+  type FieldInput,
+  type StateOf,
+  withErrors,
+  carryInput,
+} from "../../platform/forms/form.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { sendVerificationCode } from "../../auth/verify-email.ts";
+import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
 import { joinCodeMail } from "./join.mails.ts";
 import { JoinPage } from "./join.page.tsx";
-import { type JoinForm, joinPaths, parseJoinForm, readJoinForm } from "./join.rules.ts";
+import { joinPaths, joinForm, toJoinRequest } from "./join.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -33,19 +40,18 @@ export const requestToJoin =
   (deps: DepsFrom<typeof dependencies>) =>
   async (request: PageRequest): Promise<Reply> => {
     const { pageContext, method, form } = request;
-    const provinces = await listJoinableProvinces(deps);
+    const definition = joinForm(pageContext.language, await listJoinableProvinces(deps));
+    const show = (state: StateOf<typeof joinForm>, status = 200) =>
+      htmlReply(JoinPage({ pageContext, form: state }), status);
     if (method === "GET") {
-      const formInput = await loadPrefilledForm(deps, pageContext.viewer);
-      const reply = await htmlReply(JoinPage({ pageContext, provinces, formInput }));
+      const reply = await show(definition.blank(await loadPrefilledForm(deps, pageContext.viewer)));
       return withBrowserCookie(request, deps.random, reply);
     }
-    const formInput = readJoinForm(form);
-    if (form.has("change")) return htmlReply(JoinPage({ pageContext, provinces, formInput }));
-    const parsed = parseJoinForm(formInput, provinces);
-    if (parsed.outcome === "incomplete") {
-      return htmlReply(JoinPage({ pageContext, provinces, formInput, errors: parsed.errors }), 422);
-    }
-    const { email, joining } = parsed;
+    const parsed = definition.parse(form);
+    if (form.has("change")) return show({ ...parsed, errors: [] });
+    if (!parsed.values) return show(parsed, 422);
+    const { email } = parsed.values;
+    const joining = toJoinRequest(parsed.values);
     const verification = { email, returnTo: "/nominations", joining };
     const codeRequest = await sendVerificationCode(deps)(
       "join",
@@ -55,14 +61,16 @@ export const requestToJoin =
     );
     if (codeRequest.outcome !== "sent") {
       const status = codeRequest.outcome === "notSent" ? 503 : 429;
-      return htmlReply(
-        JoinPage({ pageContext, provinces, formInput, errors: [codeRequest.outcome] }),
-        status,
-      );
+      const message = verifyEmailMessages[pageContext.language].errors[codeRequest.outcome];
+      return show(withErrors(parsed, { email: message }), status);
     }
     const codePageContext = { ...pageContext, path: joinPaths.code };
     const reply = await htmlReply(
-      VerifyEmailPage({ pageContext: codePageContext, paths: joinPaths, formInput }),
+      VerifyEmailPage({
+        pageContext: codePageContext,
+        paths: joinPaths,
+        formInput: { ...carryInput(parsed), email },
+      }),
     );
     return { ...reply, cookies: codeRequest.cookies };
   };
@@ -86,9 +94,8 @@ export const listJoinableProvinces = async ({
 const loadPrefilledForm = async (
   { registry }: Pick<Deps, "registry">,
   viewer: Viewer | undefined,
-): Promise<JoinForm> => {
-  const emptyForm = readJoinForm(new URLSearchParams());
-  if (!viewer) return emptyForm;
+): Promise<FieldInput> => {
+  if (!viewer) return {};
   const { name, email } = viewer.person;
   const ids = viewer.seats
     .filter(({ role }) => role === "officer")
@@ -96,7 +103,7 @@ const loadPrefilledForm = async (
   const unit = (await registry.findOrganisations(ids)).find(
     (entry) => !isListedOrganisation(entry),
   );
-  return { ...emptyForm, name, email, ...(unit && toJoinForm(unit)) };
+  return { name, email, ...(unit && toJoinForm(unit)) };
 };
 
 const toJoinForm = ({ name, registrationNumber, province, place, joining }: Organisation) => ({

@@ -1,15 +1,16 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import type { JoinRequest } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
-import { buildJoinApprovalEmails } from "../../desk/join-approval.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { withErrors, carryInput } from "../../platform/forms/form.rules.ts";
+import { buildJoinApprovalEmails } from "../../desk/join-approval.ts";
 import { startWebSession } from "../../auth/start-web-session.ts";
 import { findOrBuildPerson } from "../find-or-build-person.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
@@ -21,8 +22,9 @@ import {
   joinPaths,
   inferOrganisationKind,
   maxJoinRequestsPerHour,
-  readJoinForm,
+  joinForm,
 } from "./join.rules.ts";
+import { joinMessages } from "./join.messages.ts";
 
 const dependencies = [
   providers.clock,
@@ -43,7 +45,8 @@ export const verifyJoinCode =
   (deps: VerifyJoinCodeDeps) =>
   async (request: PageRequest): Promise<Reply> => {
     const { pageContext, method, query, form } = request;
-    const pageProps = { pageContext, paths: joinPaths, formInput: readJoinForm(form) };
+    const formInput = carryInput(joinForm(pageContext.language, []).parse(form));
+    const pageProps = { pageContext, paths: joinPaths, formInput };
     if (method === "GET") {
       return htmlReply(
         VerifyEmailPage({ ...pageProps, code: sanitiseLinkCode(query.get("code")) }),
@@ -62,11 +65,9 @@ export const verifyJoinCode =
     const person = await findOrBuildPerson(deps)({ name: joining.name, email });
     if (!(await submitJoinRequest(deps, person, joining))) {
       const provinces = await listJoinableProvinces(deps);
-      const restoredInput = { ...joining, email };
-      return htmlReply(
-        JoinPage({ pageContext, provinces, formInput: restoredInput, errors: ["busy"] }),
-        429,
-      );
+      const restored = joinForm(pageContext.language, provinces).blank({ ...joining, email });
+      const province = joinMessages[pageContext.language].errors.busy;
+      return htmlReply(JoinPage({ pageContext, form: withErrors(restored, { province }) }), 429);
     }
     return startWebSession(deps)(request, person, verification.returnTo);
   };

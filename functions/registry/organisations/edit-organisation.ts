@@ -1,12 +1,16 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
+import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { type FieldMessages, withErrors } from "../../platform/forms/form.rules.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import {
   hasNominationsInProgress,
@@ -14,16 +18,15 @@ import {
   requireManagedOrganisation,
   loadManagedProvinces,
 } from "../managed-provinces.ts";
-import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
 import {
-  toOrganisationForm,
   isEditableOrganisation,
-  type OrganisationError,
-  parseOrganisationForm,
   withNewName,
-  readOrganisationForm,
+  organisationForm,
+  toOrganisationDetails,
 } from "./organisation.rules.ts";
+import { organisationMessages } from "./organisations.messages.ts";
 
 const dependencies = [
   providers.clock,
@@ -40,79 +43,102 @@ type EditOrganisationDeps = DepsFrom<typeof dependencies>;
  */
 export const editOrganisation =
   (deps: EditOrganisationDeps) =>
-  async ({ pageContext, viewer, method, params, query, form }: SignedInRequest): Promise<Reply> => {
-    const { registry } = deps;
-    const id = params["organisation"] ?? "new";
-    const [provinces, found, holders] = await Promise.all([
-      loadManagedProvinces(deps)(viewer),
-      id === "new" ? undefined : registry.findOrganisation(id),
-      id === "new" ? [] : registry.listHoldersByOrganisation(id, toLocalDate(deps.clock.now())),
-    ]);
-    const existing =
-      id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
-    const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
-    const previousSuccessor =
-      existing?.mergedInto === undefined
-        ? undefined
-        : await registry.findOrganisation(existing.mergedInto);
-    const pageProps = { pageContext, existing, people, provinces };
-    if (method === "GET") {
-      const notice = (["added", "appointed", "ended", "kept"] as const).find(
-        (value) => value === query.get("said"),
-      );
-      const form = {
-        ...toOrganisationForm(existing, provinces),
-        heir: previousSuccessor?.name ?? "",
+  ({ pageContext, viewer, method, params, query, form }: SignedInRequest): Promise<Reply> =>
+    retryOnConflict(async () => {
+      const { registry } = deps;
+      const id = params["organisation"] ?? "new";
+      const [provinces, found, holders] = await Promise.all([
+        loadManagedProvinces(deps)(viewer),
+        id === "new" ? undefined : registry.findOrganisation(id),
+        id === "new" ? [] : registry.listHoldersByOrganisation(id, toLocalDate(deps.clock.now())),
+      ]);
+      const existing =
+        id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
+      const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
+      const previousSuccessor =
+        existing?.mergedInto === undefined
+          ? undefined
+          : await registry.findOrganisation(existing.mergedInto);
+      const pageProps = { pageContext, existing, people };
+      const definition = organisationForm(pageContext.language, provinces, existing);
+      const stored = existing && {
+        name: existing.name,
+        registrationNumber: existing.registrationNumber,
+        place: existing.place,
+        until: existing.until,
+        heir: previousSuccessor?.name,
       };
-      return htmlReply(OrganisationPage({ ...pageProps, notice, form }));
-    }
-    if (existing && !isEditableOrganisation(existing))
-      throw new Forbidden(
-        `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
-      );
-    const formInput = readOrganisationForm(form);
-    const refuse = (
-      errors: readonly OrganisationError[],
-      duplicate?: Pick<Organisation, "id" | "name">,
-    ) => htmlReply(OrganisationPage({ ...pageProps, form: formInput, errors, duplicate }), 422);
-    const parsed = parseOrganisationForm(formInput, provinces, existing);
-    if (parsed.outcome === "incomplete") return refuse(parsed.errors);
+      if (method === "GET") {
+        const notice = (["added", "appointed", "ended", "kept"] as const).find(
+          (value) => value === query.get("said"),
+        );
+        const form = stored
+          ? definition.edit(stored)
+          : definition.blank({
+              kind: "cooperative",
+              province: provinces.length === 1 ? provinces[0] : undefined,
+            });
+        return htmlReply(OrganisationPage({ ...pageProps, notice, form }));
+      }
+      if (existing && !isEditableOrganisation(existing))
+        throw new Forbidden(
+          `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
+        );
+      const parsed = definition.parse(form, stored);
+      const refuse = (
+        found: FieldMessages<typeof parsed.fields>,
+        duplicate?: Pick<Organisation, "id" | "name">,
+      ) =>
+        htmlReply(
+          OrganisationPage({ ...pageProps, form: withErrors(parsed, found), duplicate }),
+          parsed.status,
+        );
+      if (!parsed.values) return refuse({});
 
-    const today = toLocalDate(deps.clock.now());
-    const { facts: details, reason } = parsed;
-    const organisation = existing
-      ? applyCorrection(existing, details)
-      : newOrganisation(deps, details, today);
-    const [alreadyAdded, duplicate] = await Promise.all([
-      existing ? undefined : registry.findOrganisation(organisation.id),
-      registry.findDuplicateUnit(organisation, today),
-    ]);
-    // The form was resubmitted and the unit already exists.
-    if (alreadyAdded) return seeOther(`/registry/organisations/${organisation.id}?said=added`);
-    if (duplicate) return refuse([{ field: "name", problem: "taken" }], duplicate);
-    const successorQuery = formInput.heir.trim();
-    const successor = await findSuccessor(deps, {
-      organisation,
-      successorQuery,
-      today,
-      previousSuccessor,
+      const { errors } = organisationMessages[pageContext.language];
+      const today = toLocalDate(deps.clock.now());
+      const { reason = "", heir: successorQuery = "" } = parsed.values;
+      const details = toOrganisationDetails(parsed.values, existing);
+      const organisation = existing
+        ? applyCorrection(existing, details)
+        : newOrganisation(deps, details, today);
+      const [alreadyAdded, duplicate] = await Promise.all([
+        existing ? undefined : registry.findOrganisation(organisation.id),
+        registry.findDuplicateUnit(organisation, today),
+      ]);
+      // The form was resubmitted and the unit already exists.
+      if (alreadyAdded) return seeOther(`/registry/organisations/${organisation.id}?said=added`);
+      if (duplicate) return refuse({ name: errors.taken }, duplicate);
+      const successor = await findSuccessor(deps, {
+        organisation,
+        successorQuery,
+        today,
+        previousSuccessor,
+      });
+      if (successorQuery !== "" && !successor) return refuse({ heir: errors.heir });
+      if (
+        organisation.until !== undefined &&
+        (await hasNominationsInProgress(deps)(organisation.id))
+      )
+        return refuse({ until: errors.busy });
+      const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
+      // A resubmitted correction changes nothing, so nothing is written.
+      if (!existing || canonicalJson(organisations[0] ?? {}) !== canonicalJson(existing))
+        await registry.saveEdit(
+          { organisations },
+          {
+            kind: existing ? "corrected" : "added",
+            precondition: assertUnchanged(existing, () =>
+              registry.findOrganisation(organisation.id),
+            ),
+            actor: managerActor(viewer),
+            facts: { name: organisation.name, organisation: organisation.id, reason },
+          },
+        );
+      return seeOther(
+        `/registry/organisations/${organisation.id}?said=${existing ? "kept" : "added"}`,
+      );
     });
-    if (successorQuery !== "" && !successor) return refuse([{ field: "heir", problem: "heir" }]);
-    if (organisation.until !== undefined && (await hasNominationsInProgress(deps)(organisation.id)))
-      return refuse([{ field: "until", problem: "busy" }]);
-    const kind = existing ? "corrected" : "added";
-    await registry.saveEdit(
-      { organisations: withSuccessorLinks(organisation, successor, previousSuccessor) },
-      {
-        kind,
-        actor: managerActor(viewer),
-        facts: { name: organisation.name, organisation: organisation.id, reason },
-      },
-    );
-    return seeOther(
-      `/registry/organisations/${organisation.id}?said=${existing ? "kept" : "added"}`,
-    );
-  };
 
 type SuccessorSearch = {
   readonly organisation: Organisation;

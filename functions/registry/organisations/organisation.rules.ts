@@ -1,7 +1,10 @@
-import { Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import { organisationMessages } from "./organisations.messages.ts";
 
 /**
  * Organisation kinds that can be added and edited in the web UI. Alliances come from the registry
@@ -30,122 +33,103 @@ export const withNewName = (
   return { name, ...(formerNames.length > 0 && { calledBefore: formerNames }) };
 };
 
-const fields = [
-  "kind",
-  "name",
-  "registrationNumber",
-  "province",
-  "place",
-  "until",
-  "heir",
-  "reason",
-] as const;
-type Field = (typeof fields)[number];
-
 /**
- * Raw input of the organisation form. `until`, `heir` (the successor) and `reason` apply only to an
- * existing unit.
+ * The form that adds a unit, or corrects or ends an existing one. The kind and province of an
+ * existing unit cannot change. `heir` names the successor.
  */
-export type OrganisationForm = Readonly<Record<Field, string>>;
-
-/**
- * Validation error of the organisation form. `taken`: another unit has this name or number. `busy`:
- * the unit has nominations in progress.
- */
-export type OrganisationError = {
-  readonly field: Field;
-  readonly problem: Field | "busy" | "taken";
-};
-
-type OrganisationParseResult =
-  | {
-      readonly outcome: "complete";
-      readonly facts: Pick<
-        Organisation,
-        "kind" | "name" | "place" | "province" | "registrationNumber" | "until"
-      >;
-      readonly reason: string;
-    }
-  | { readonly outcome: "incomplete"; readonly errors: readonly OrganisationError[] };
-
-/** Reads the organisation fields from a posted form, without validating them. */
-export const readOrganisationForm = (form: URLSearchParams): OrganisationForm => {
-  const text = (field: Field) => form.get(field) ?? "";
-  return {
-    kind: text("kind"),
-    name: text("name"),
-    registrationNumber: text("registrationNumber"),
-    province: text("province"),
-    place: text("place"),
-    until: text("until"),
-    heir: text("heir"),
-    reason: text("reason"),
-  };
-};
-
-/**
- * Returns the organisation form prefilled from an existing organisation, or with defaults for a new
- * one.
- */
-export const toOrganisationForm = (
-  existing: Organisation | undefined,
-  provinces: readonly string[],
-): OrganisationForm => ({
-  kind: existing?.kind ?? "cooperative",
-  name: existing?.name ?? "",
-  registrationNumber: existing?.registrationNumber ?? "",
-  province: existing?.province ?? (provinces.length === 1 ? (provinces[0] ?? "") : ""),
-  place: existing?.place ?? "",
-  until: existing?.until ?? "",
-  heir: "",
-  reason: "",
-});
-
-/** Validates the organisation form. An existing organisation's kind and province cannot change. */
-export const parseOrganisationForm = (
-  formInput: OrganisationForm,
+export const organisationForm = (
+  language: Language,
   provinces: readonly string[],
   existing: Organisation | undefined,
-): OrganisationParseResult => {
-  const kind =
-    existing?.kind ?? editableOrganisationKinds.find((candidate) => candidate === formInput.kind);
-  const province =
-    existing?.province ?? provinces.find((candidate) => candidate === formInput.province);
-  const [name = "", place = "", reason, registrationNumber = ""] = [
-    formInput.name,
-    formInput.place,
-    formInput.reason,
-    formInput.registrationNumber,
-  ].map((text) => Line.parse(text));
-  const { data: until } = LocalDate.safeParse(formInput.until);
-  const isEnding = existing !== undefined && formInput.until.trim() !== "";
-  const lacksReason = existing !== undefined && !hasLengthBetween(reason, 5, 500);
-  const invalidFields: readonly (Field | false)[] = [
-    kind === undefined && "kind",
-    (!hasLengthBetween(name, 3, 200) || !isPrintable(name)) && "name",
-    registrationNumber !== "" && !isRegistrationNumber(registrationNumber) && "registrationNumber",
-    province === undefined && "province",
-    (!hasLengthBetween(place, 0, 200) || !isPrintable(place)) && "place",
-    isEnding && (until === undefined || until < existing.from) && "until",
-    lacksReason && "reason",
-  ];
-  const errors = invalidFields.flatMap((field) =>
-    field === false ? [] : [{ field, problem: field }],
-  );
-  if (!kind || !province || !name || errors.length > 0) return { outcome: "incomplete", errors };
-  return {
-    outcome: "complete",
-    facts: {
-      kind,
-      name,
-      province,
-      ...(place && { place }),
-      ...(isEnding && { until }),
-      ...(registrationNumber !== "" && { registrationNumber }),
+) => {
+  const messages = organisationMessages[language];
+  const isNew = existing === undefined;
+  return defineForm(
+    language,
+    {
+      kind: field.when(
+        isNew,
+        field.choice({
+          label: messages.kind,
+          error: messages.errors.kind,
+          options: editableOrganisationKinds.map((value) => ({
+            value,
+            label: registryMessages[language].kinds[value],
+          })),
+        }),
+      ),
+      name: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: messages.errors.name,
+        minChars: 3,
+        maxChars: 200,
+      }),
+      registrationNumber: field.optional(
+        field.line({
+          label: messages.registrationNumber,
+          hint: messages.registrationNumberHint,
+          error: messages.errors.registrationNumber,
+          maxChars: 200,
+          width: "medium",
+          schema: { safeParse: (text) => ({ success: isRegistrationNumber(text) }) },
+        }),
+      ),
+      province: field.when(
+        isNew,
+        field.choice({
+          label: messages.province,
+          error: messages.errors.province,
+          as: "select",
+          options: provinces.map((value) => ({ value, label: value })),
+        }),
+      ),
+      place: field.optional(
+        field.line({ label: messages.place, hint: messages.placeHint, maxChars: 200 }),
+      ),
+      until: field.when(
+        !isNew,
+        field.optional(field.date({ label: messages.until, hint: messages.untilHint })),
+      ),
+      heir: field.when(
+        !isNew,
+        field.optional(
+          field.note({ label: messages.successor, hint: messages.successorHint, maxChars: 200 }),
+        ),
+      ),
+      reason: field.when(
+        !isNew,
+        field.note({
+          label: messages.reason,
+          hint: messages.reasonHint,
+          error: messages.errors.reason,
+          minChars: 5,
+          maxChars: 500,
+        }),
+      ),
     },
-    reason: reason ?? "",
-  };
+    ({ until }) => ({
+      until: existing && until !== undefined && until < existing.from && messages.errors.until,
+    }),
+  );
 };
 
-const hasLengthBetween = (text = "", min: number, max: number) =>
-  text.length >= min && text.length <= max;
+/** Returns the details of the unit that a valid form describes. */
+export const toOrganisationDetails = (
+  {
+    kind = "cooperative",
+    province = "",
+    name,
+    place,
+    until,
+    registrationNumber,
+  }: ValuesOf<typeof organisationForm>,
+  existing: Organisation | undefined,
+): Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber" | "until"> => ({
+  kind: existing?.kind ?? kind,
+  name,
+  province: existing?.province ?? province,
+  ...(place !== undefined && { place }),
+  ...(until !== undefined && { until }),
+  ...(registrationNumber !== undefined && { registrationNumber }),
+});

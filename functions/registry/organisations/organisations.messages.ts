@@ -72,7 +72,6 @@ export const organisationMessages = defineMessages({
       kind: "Chọn loại đơn vị",
       name: "Ghi tên đơn vị, từ 3 đến 200 ký tự",
       province: "Chọn tỉnh, thành phố",
-      place: "Địa chỉ dài quá 200 ký tự",
       registrationNumber: "Ghi mã số như trên giấy đăng ký, ví dụ: 5900 123 456, hoặc để trống",
       until: "Ghi ngày đúng dạng, không trước ngày đơn vị có trong danh bạ",
       heir: "Ghi đúng tên hoặc mã số của một đơn vị đang hoạt động trong tỉnh, cùng với ngày hoạt động cuối cùng",
@@ -152,7 +151,6 @@ export const organisationMessages = defineMessages({
       kind: "Choose the kind",
       name: "Enter a name of 3 to 200 characters",
       province: "Choose the province",
-      place: "The address is longer than 200 characters",
       registrationNumber:
         "Enter the number as registered, for example 5900 123 456, or leave it empty",
       until: "Enter a date no earlier than the day the unit was added to the registry",

@@ -1,69 +1,73 @@
-import type { LocalDate } from "../../../schemas/primitives.ts";
-import { type Campaign, Season } from "../../../schemas/registry.ts";
-import { parseDateInput } from "../../campaigns/choose-campaign.rules.ts";
-
-/** Raw input of the form that changes a season's dates. */
-export type SeasonDaysForm = Readonly<Record<"closes" | "opens" | "published" | "reason", string>>;
-
-/**
- * Validation error of the season dates form. `early`: opens before its year. `order`: closes before
- * it opens. `past`: closes before today.
- */
-export type SeasonDaysError = {
-  readonly field: keyof SeasonDaysForm;
-  readonly problem: keyof SeasonDaysForm | "early" | "order" | "past";
-};
-
-type SeasonDaysParseResult =
-  | { readonly outcome: "complete"; readonly season: Season; readonly reason: string }
-  | { readonly outcome: "incomplete"; readonly errors: readonly SeasonDaysError[] };
+import type { LocalDate, Language } from "../../../schemas/primitives.ts";
+import type { Campaign, Season } from "../../../schemas/registry.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 
 /** Returns whether a season has opened, after which its opening date is fixed. */
-export const hasSeasonBegun = ({ opens }: Season, today: LocalDate): boolean => opens <= today;
+const hasSeasonBegun = ({ opens }: Season, today: LocalDate): boolean => opens <= today;
 
 /** Returns whether an opening date falls before the start of the year that the season covers. */
 export const opensBeforeYear = (opens: LocalDate, year: number): boolean => opens < `${year}-01-01`;
 
-/**
- * Parses the number of working days that nominees are published. Returns `{}` for empty input and
- * undefined for invalid input.
- */
-export const parsePublicationDays = (
-  formInput: string,
-): Pick<Season, "daysPublished"> | undefined => {
-  if (formInput.trim() === "") return {};
-  const { data: daysPublished } = Season.shape.daysPublished.safeParse(Number(formInput));
-  return daysPublished === undefined ? undefined : { daysPublished };
+/** The number of working days for which nominees are published. Empty means not at all. */
+export const publicationDaysField = (language: Language) => {
+  const messages = seasonMessages[language];
+  return field.optional(
+    field.number({
+      label: messages.published,
+      hint: messages.publishedHint,
+      error: messages.errors.published,
+      min: 1,
+      max: 30,
+    }),
+  );
 };
 
 /**
- * Validates new dates for a season. Dates that have passed cannot be set, because dossiers were
- * accepted under them.
+ * The form that changes a season's dates. Dates that have passed cannot be set, because dossiers
+ * were accepted under them.
  */
-export const parseSeasonDaysForm = (
-  season: Season,
-  formInput: SeasonDaysForm,
-  today: LocalDate,
-): SeasonDaysParseResult => {
-  const begun = hasSeasonBegun(season, today);
-  const opens = begun ? season.opens : parseDateInput(formInput.opens);
-  const closes = parseDateInput(formInput.closes);
-  const published = parsePublicationDays(formInput.published);
-  const reason = formInput.reason.trim();
-  const errors: SeasonDaysError[] = [];
-  if (!opens) errors.push({ field: "opens", problem: "opens" });
-  else if (!begun && opensBeforeYear(opens, season.year))
-    errors.push({ field: "opens", problem: "early" });
-  if (!closes) errors.push({ field: "closes", problem: "closes" });
-  else if (closes < today && closes !== season.closes)
-    errors.push({ field: "closes", problem: "past" });
-  else if (opens && closes < opens) errors.push({ field: "closes", problem: "order" });
-  if (!published) errors.push({ field: "published", problem: "published" });
-  if (reason.length < 5 || reason.length > 500) errors.push({ field: "reason", problem: "reason" });
-  if (!opens || !closes || errors.length > 0) return { outcome: "incomplete", errors };
-  const { daysPublished: _before, ...others } = season;
-  return { outcome: "complete", season: { ...others, opens, closes, ...published }, reason };
+export const seasonDaysForm = (language: Language, season: Season, today: LocalDate) => {
+  const messages = seasonMessages[language];
+  const { errors, days } = messages;
+  return defineForm(
+    language,
+    {
+      opens: field.when(
+        !hasSeasonBegun(season, today),
+        field.date({ label: messages.opens, error: errors.opens }),
+      ),
+      closes: field.date({ label: messages.closes, error: errors.closes }),
+      published: publicationDaysField(language),
+      reason: field.note({
+        label: days.reason,
+        hint: days.reasonHint,
+        error: days.errors.reason,
+        minChars: 5,
+        maxChars: 500,
+      }),
+    },
+    ({ opens, closes = season.closes }) => ({
+      opens: opens !== undefined && opensBeforeYear(opens, season.year) && errors.early,
+      closes:
+        closes < today && closes !== season.closes
+          ? days.errors.past
+          : closes < (opens ?? season.opens) && errors.order,
+    }),
+  );
 };
+
+/** Returns the season with the dates of a valid form. */
+export const withNewDays = (
+  { daysPublished: _before, ...season }: Season,
+  { opens = season.opens, closes, published }: ValuesOf<typeof seasonDaysForm>,
+): Season => ({
+  ...season,
+  opens,
+  closes,
+  ...(published !== undefined && { daysPublished: published }),
+});
 
 /**
  * Returns the campaign extended to cover the season's dates, or an empty list if no extension is

@@ -40,7 +40,6 @@ export const seasonMessages = defineMessages({
     errors: {
       kind: "Chọn loại đợt xét",
       name: "Ghi tên đợt xét, tối đa 200 ký tự",
-      year: "Ghi năm bằng bốn chữ số, ví dụ: 2027",
       opens: "Ghi ngày bắt đầu nhận hồ sơ",
       closes: "Ghi ngày cuối cùng nhận hồ sơ",
       early: "Không nhận hồ sơ trước khi năm công tác được xét bắt đầu; xin xem lại ngày và năm",
@@ -92,7 +91,6 @@ export const seasonMessages = defineMessages({
     errors: {
       kind: "Choose the kind",
       name: "Enter a name of at most 200 characters",
-      year: "Enter a four-digit year, for example 2027",
       opens: "Enter the first day for nominations",
       closes: "Enter the last day for nominations",
       early: "Nominations cannot open before the year that they cover; check the date and the year",

@@ -1,52 +1,18 @@
-import { type AwardCode, awardCodes } from "../../../schemas/catalogue/awards.ts";
-import { Line, type LocalDate } from "../../../schemas/primitives.ts";
+import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry.ts";
-import {
-  invalidCampaignFields,
-  type CampaignField,
-  type CampaignForm,
-  initialCampaignForm,
-  resolveCampaign,
-  parseDateInput,
-  readCampaignForm,
-} from "../../campaigns/choose-campaign.rules.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { slugify } from "../../../schemas/values/normalise-text.ts";
-import { opensBeforeYear, parsePublicationDays } from "./season-days.rules.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
-
-type SeasonTextField = "kind" | "name" | "year" | "opens" | "closes" | "flags" | "published";
-type Field = SeasonTextField | CampaignField | "awards";
-
-/** Raw input of the form that opens a season. */
-export type SeasonForm = Readonly<Record<SeasonTextField, string>> &
-  CampaignForm & { readonly awards: readonly string[] };
-
-/** Validation error of the season form. `taken`: a season with this name exists. */
-export type SeasonError = {
-  readonly field: Field;
-  readonly problem: Field | "early" | "expired" | "order" | "taken";
-};
-
-type SeasonParseResult =
-  | { readonly outcome: "complete"; readonly season: Season; readonly campaign: Campaign }
-  | { readonly outcome: "incomplete"; readonly errors: readonly SeasonError[] };
-
-/** Reads the season fields from a posted form, without validating them. */
-export const readSeasonForm = (form: URLSearchParams): SeasonForm => {
-  const text = (field: SeasonTextField) => form.get(field) ?? "";
-  return {
-    kind: text("kind"),
-    name: text("name"),
-    year: text("year"),
-    flags: text("flags"),
-    published: text("published"),
-    opens: text("opens"),
-    closes: text("closes"),
-    ...readCampaignForm(form),
-    awards: form.getAll("awards"),
-  };
-};
+import { type FieldInput, defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import {
+  resolveCampaign,
+  campaignFields,
+  checkNewCampaign,
+} from "../../campaigns/choose-campaign.rules.ts";
+import { registryMessages } from "../show/registry.messages.ts";
+import { opensBeforeYear, publicationDaysField } from "./season-days.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 
 const firstSeasonDays = 90;
 
@@ -57,7 +23,7 @@ type DefaultNames = Readonly<Record<"campaignName" | "name", (year: string) => s
  * Returns the default form for the very first season: it is open for 90 days, and its campaign ends
  * on the same day.
  */
-export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): SeasonForm => {
+export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): FieldInput => {
   const year = today.slice(0, 4);
   const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000)
     .toISOString()
@@ -68,7 +34,7 @@ export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): S
     year,
     opens: today,
     closes,
-    ...initialCampaignForm(),
+    campaign: "new",
     campaignName: defaultNames.campaignName(year),
     campaignFrom: `${year}-01-01`,
     campaignUntil: closes,
@@ -82,7 +48,7 @@ export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): S
  * Returns the season form prefilled from an earlier season, shifted by one year. If its campaign
  * ends too early, a new one is suggested.
  */
-export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[]): SeasonForm => {
+export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[]): FieldInput => {
   const year = previous.year + 1;
   const closes = yearLater(previous.closes);
   const campaign = campaigns.find(({ id }) => id === previous.campaignId);
@@ -94,7 +60,7 @@ export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[])
     year: String(year),
     opens: yearLater(previous.opens),
     closes,
-    ...initialCampaignForm(endedCampaign ? "new" : previous.campaignId),
+    campaign: endedCampaign ? "new" : previous.campaignId,
     ...(endedCampaign && {
       // A name without a year would duplicate that of the ended campaign.
       campaignName:
@@ -114,54 +80,71 @@ export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[])
 const yearLater = (day: LocalDate): LocalDate =>
   `${Number(day.slice(0, 4)) + 1}${day.slice(4).replace("-02-29", "-02-28")}`;
 
-/** Validates the season form against the existing campaigns. */
-export const parseSeasonForm = (
-  formInput: SeasonForm,
-  campaigns: readonly Campaign[],
-): SeasonParseResult => {
-  const { data: kind } = SeasonKind.safeParse(formInput.kind);
-  const name = Line.parse(formInput.name);
-  const [year, flags] = [Number(formInput.year), Number(formInput.flags)];
-  const [opens, closes] = [parseDateInput(formInput.opens), parseDateInput(formInput.closes)];
-  const chosen = formInput.awards.filter((code): code is AwardCode =>
-    awardCodes.some((candidate) => candidate === code),
+/** The form that opens a season: its name, dates, campaign and awards. */
+export const seasonForm = (language: Language, campaigns: readonly Campaign[]) => {
+  const messages = seasonMessages[language];
+  const { errors } = messages;
+  return defineForm(
+    language,
+    {
+      kind: field.choice({
+        label: messages.kind,
+        error: errors.kind,
+        options: SeasonKind.options.map((value) => ({
+          value,
+          label: registryMessages[language].seasonKinds[value],
+        })),
+      }),
+      name: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: errors.name,
+        maxChars: 200,
+      }),
+      year: field.year({ label: messages.year }),
+      opens: field.date({ label: messages.opens, error: errors.opens }),
+      closes: field.date({ label: messages.closes, error: errors.closes }),
+      ...campaignFields(language, campaigns),
+      awards: field.checkboxes({
+        label: messages.awards,
+        error: errors.awards,
+        options: awardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
+      }),
+      flags: field.number({ label: messages.flags, error: errors.flags, min: 1, max: 50 }),
+      published: publicationDaysField(language),
+    },
+    (values) => {
+      const { name = "", year, opens, closes } = values;
+      const campaign = resolveCampaign(values, campaigns);
+      return {
+        ...checkNewCampaign(language, values, campaigns),
+        name: slugify(name) === "" && errors.name,
+        opens:
+          year !== undefined && opens !== undefined && opensBeforeYear(opens, year) && errors.early,
+        closes: opens !== undefined && closes !== undefined && closes < opens && errors.order,
+        campaign:
+          campaign &&
+          [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) &&
+          errors.expired,
+      };
+    },
   );
-  const campaign = resolveCampaign(formInput, campaigns);
-  const isValidYear = Number.isInteger(year) && year >= 2000 && year <= 2100;
-  const published = parsePublicationDays(formInput.published);
-  const hasFlags = Number.isInteger(flags) && flags >= 1 && flags <= 50;
-  const invalidFields = [
-    !kind && "kind",
-    (slugify(name) === "" || name.length > 200 || !isPrintable(name)) && "name",
-    !isValidYear && "year",
-    !opens && "opens",
-    !closes && "closes",
-    ...(campaign ? [] : invalidCampaignFields(formInput, campaigns)),
-    !hasFlags && "flags",
-    !published && "published",
-    chosen.length === 0 && "awards",
-  ] as const;
-  const errors: SeasonError[] = invalidFields.flatMap((field) =>
-    field === false ? [] : [{ field, problem: field }],
-  );
-  if (isValidYear && opens && opensBeforeYear(opens, year))
-    errors.push({ field: "opens", problem: "early" });
-  if (opens && closes && closes < opens) errors.push({ field: "closes", problem: "order" });
-  if (campaign && [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)))
-    errors.push({ field: "campaign", problem: "expired" });
-  if (!kind || !opens || !closes || !campaign || errors.length > 0)
-    return { outcome: "incomplete", errors };
-  const days = { opens, closes };
-  const season: Season = {
-    id: slugify(name),
-    name,
-    kind,
-    year,
-    campaignId: campaign.id,
-    ...days,
-    awards: chosen,
-    flagsPerCluster: flags,
-    ...published,
-  };
-  return { outcome: "complete", season, campaign };
 };
+
+/** Builds the season that a valid form describes. Its awards are in the order of `posted`. */
+export const toSeason = (
+  { name, kind, year, opens, closes, awards, flags, published }: ValuesOf<typeof seasonForm>,
+  campaign: Campaign,
+  posted: readonly string[],
+): Season => ({
+  id: slugify(name),
+  name,
+  kind,
+  year,
+  campaignId: campaign.id,
+  opens,
+  closes,
+  awards: awards.toSorted((a, b) => posted.indexOf(a) - posted.indexOf(b)),
+  flagsPerCluster: flags,
+  ...(published !== undefined && { daysPublished: published }),
+});

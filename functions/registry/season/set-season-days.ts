@@ -1,12 +1,14 @@
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { extendCampaignToCover, hasSeasonBegun, parseSeasonDaysForm } from "./season-days.rules.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
+import { extendCampaignToCover, seasonDaysForm, withNewDays } from "./season-days.rules.ts";
 import { SeasonDaysPage } from "./season-days.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];
@@ -17,53 +19,53 @@ const dependencies = [providers.clock, providers.registry];
  */
 export const setSeasonDays =
   (deps: DepsFrom<typeof dependencies>) =>
-  async ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> => {
-    const seat = findDeskSeat(viewer);
-    if (!seat) throw new Forbidden("Only the desk may change a season's dates");
-    const { registry, clock } = deps;
-    const existing = await registry.findSeason(params["season"] ?? "");
-    if (!existing) throw new NotFound("The URL names no season");
-    const today = toLocalDate(clock.now());
-    const pageProps = { pageContext, season: existing, begun: hasSeasonBegun(existing, today) };
-    const { opens, closes } = existing;
-    const published = String(existing.daysPublished ?? "");
-    if (method === "GET")
-      return htmlReply(
-        SeasonDaysPage({ ...pageProps, form: { opens, closes, published, reason: "" } }),
-      );
-    const formInput = {
-      opens: form.get("opens") ?? "",
-      closes: form.get("closes") ?? "",
-      published: form.get("published") ?? "",
-      reason: form.get("reason") ?? "",
-    };
-    const parsed = parseSeasonDaysForm(existing, formInput, today);
-    if (parsed.outcome === "incomplete")
-      return htmlReply(
-        SeasonDaysPage({ ...pageProps, form: formInput, errors: parsed.errors }),
-        422,
-      );
-    const { season, reason } = parsed;
-    // A resubmitted form changes nothing, so nothing is written.
-    if (canonicalJson(season) !== canonicalJson(existing)) {
-      const campaigns = extendCampaignToCover(
-        season,
-        await registry.findCampaign(season.campaignId),
-      );
-      const facts = {
-        name: season.name,
-        season: season.id,
-        reason,
-        opens: season.opens,
-        closes: season.closes,
+  ({ pageContext, viewer, method, params, form }: SignedInRequest): Promise<Reply> =>
+    retryOnConflict(async () => {
+      const seat = findDeskSeat(viewer);
+      if (!seat) throw new Forbidden("Only the desk may change a season's dates");
+      const { registry, clock } = deps;
+      const existing = await registry.findSeason(params["season"] ?? "");
+      if (!existing) throw new NotFound("The URL names no season");
+      const today = toLocalDate(clock.now());
+      const definition = seasonDaysForm(pageContext.language, existing, today);
+      const stored = {
+        opens: existing.opens,
+        closes: existing.closes,
+        published: existing.daysPublished?.toString(),
       };
-      await registry.saveEdit(
-        { seasons: [season], campaigns: [...campaigns] },
-        { kind: "corrected", actor: actorFromSeat(seat), facts },
-      );
-    }
-    return seeOther(`/registry?year=${season.year}&said=days`);
-  };
+      const pageProps = { pageContext, season: existing };
+      if (method === "GET")
+        return htmlReply(SeasonDaysPage({ ...pageProps, form: definition.edit(stored) }));
+      const parsed = definition.parse(form, stored);
+      if (!parsed.values)
+        return htmlReply(SeasonDaysPage({ ...pageProps, form: parsed }), parsed.status);
+      const season = withNewDays(existing, parsed.values);
+      const { reason } = parsed.values;
+      // A resubmitted form changes nothing, so nothing is written.
+      if (canonicalJson(season) !== canonicalJson(existing)) {
+        const campaigns = extendCampaignToCover(
+          season,
+          await registry.findCampaign(season.campaignId),
+        );
+        const facts = {
+          name: season.name,
+          season: season.id,
+          reason,
+          opens: season.opens,
+          closes: season.closes,
+        };
+        await registry.saveEdit(
+          { seasons: [season], campaigns: [...campaigns] },
+          {
+            kind: "corrected",
+            actor: actorFromSeat(seat),
+            facts,
+            precondition: assertUnchanged(existing, () => registry.findSeason(existing.id)),
+          },
+        );
+      }
+      return seeOther(`/registry?year=${season.year}&said=days`);
+    });
 
 export const handler = page({
   name: "set-season-days",

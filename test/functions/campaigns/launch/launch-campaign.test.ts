@@ -34,7 +34,7 @@ const loadFormDefaults = async () => {
 describe("opening the registration of a campaign", () => {
   it("emails each alliance in the year's clusters once, even if the form is resubmitted", async () => {
     const form = await loadFormDefaults();
-    expect(form).toMatchObject({ year: "2022", until: "2022-02-28" });
+    expect(form).toMatchObject({ year: "2022", until: "28/02/2022" });
     expect(form.pledge).toContain("cam kết");
     const sent = [await launch(form), await launch(form)];
     expect(sent.map(({ status }) => status)).toEqual([303, 303]);

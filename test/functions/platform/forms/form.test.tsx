@@ -64,7 +64,7 @@ describe("a defined form", () => {
     [{ day: "5/3/22" }, "day", "“05/03/2022”"],
     [{ day: "1/1/2023" }, "day", "31/12/2022"],
     [{ kind: "c" }, "kind", "Chưa chọn"],
-    [{ tags: "c" }, "tags", "Chưa chọn"],
+    [{ tags: "c" }, "tags", "không còn trong danh sách"],
     [{ kind: "b" }, "note", "Cần ghi chú"],
     [{ action: "" }, "action", "Đánh dấu"],
   ])("refuses %j", (changes, name, message) => {
@@ -91,12 +91,14 @@ describe("a concurrent edit", () => {
   const formVersion = sample.edit(opened).version ?? "";
   const stored = { ...opened, note: "của người kia", kind: "b" };
 
-  it("shows both versions, keeps the other's untouched fields, and saves on the next press", async () => {
+  it("shows both versions, keeps the other's untouched fields, and asks for consent again", async () => {
     const form = sample.parse(post({ formVersion, note: "của tôi" }), stored);
     expect([form.values, form.status]).toEqual([undefined, 409]);
     const page = await render(form);
     expect(page.statuses.join()).toMatch(/của người kia.*của tôi.*Hai/u);
     form.input.set("formVersion", page.hidden("formVersion"));
+    expect(sample.parse(form.input, stored).errors).toMatchObject([{ field: "action" }]);
+    form.input.set("action", "sign");
     expect(sample.parse(form.input, stored).values).toMatchObject({ note: "của tôi", kind: "b" });
   });
 

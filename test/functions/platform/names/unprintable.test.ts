@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
 import { field } from "../../../../functions/platform/forms/field.rules.ts";
 import { defineForm } from "../../../../functions/platform/forms/form.rules.ts";
-import { explainUnprintable } from "../../../../functions/platform/messages/unprintable.messages.ts";
-import { parseCorrectionForm } from "../../../../functions/registry/correct/correct.rules.ts";
+import { correctionForm } from "../../../../functions/registry/correct/correct.rules.ts";
 
 it("a line refuses what cannot be printed, and prose only if it is printed", () => {
   const options = { label: "x", maxChars: 99 };
@@ -18,7 +17,7 @@ it("a line refuses what cannot be printed, and prose only if it is printed", () 
 
 it("a registry form names the character that it refuses", () => {
   const input = { name: "Mai 🌾", email: "mai@htx.example", reason: "Sửa tên" };
-  expect(parseCorrectionForm(input)).toMatchObject({ errors: [{ field: "name" }] });
-  const [error] = explainUnprintable([{ field: "name", message: "" }], input, "en");
-  expect(error?.message).toContain("🌾 (U+1F33E)");
+  expect(correctionForm("en").parse(new URLSearchParams(input)).errors).toEqual([
+    { field: "name", message: expect.stringContaining("🌾 (U+1F33E)") },
+  ]);
 });

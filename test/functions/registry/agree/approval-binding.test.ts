@@ -157,16 +157,15 @@ describe("a correction", () => {
     expect(await forms.seatLogDifferences()).toEqual([]);
   });
 
-  it("is refused when the seat is approved while it is being written", async () => {
+  it("needs an approval when the seat is approved while it is being written", async () => {
     await proposeHoa();
     const saveEdit: typeof deps.registry.saveEdit = async (...change) => {
       await forms.answer("chu-tich", "agreed");
       await deps.registry.saveEdit(...change);
     };
     const racing = registryFormDriver({ ...deps, registry: { ...deps.registry, saveEdit } });
-    await expect(racing.correct("admin", "hoa", proposersAddress)).rejects.toMatchObject({
-      name: "StaleWrite",
-    });
+    const reply = await racing.correct("admin", "hoa", proposersAddress);
+    expect(reply.headers?.["location"]).toContain("?proposed=");
     expect(await deps.registry.findPerson("hoa")).toEqual(hoa);
   });
 });

@@ -275,7 +275,7 @@ describe("abuse of join requests", () => {
       [{}, { email: "hoa@poko.example" }, { unit: "HTX Pô Kô" }].map(async (form) => {
         const { status, body } = await aBrowser().requestToJoin(form);
         const { email, unit } = { ...namYang, ...form };
-        return [status, String(body).replaceAll(email, "…").replaceAll(unit, "…")];
+        return [status, String(body).replaceAll(email.toLowerCase(), "…").replaceAll(unit, "…")];
       }),
     );
     expect(new Set(answers.map(String)).size).toBe(1);

@@ -1,0 +1,55 @@
+import { uiMessages } from "../messages/ui.messages.ts";
+import { readConsent } from "../pure/consent.ts";
+import type { FieldDefinition, FieldTexts, Option } from "./field-types.rules.ts";
+import { formMessages } from "./form.messages.ts";
+
+type ChoiceOptions<Value extends string> = FieldTexts & {
+  readonly options: readonly Option<Value>[];
+};
+
+export const choice = <const Value extends string>(
+  options: ChoiceOptions<Value> & { readonly as?: "radios" | "inline" | "select" },
+): FieldDefinition<Value> => ({
+  control: { ...options, kind: "choice" },
+  read: (input, name, language) => {
+    // A program that submits every option has chosen none.
+    const text = input.getAll(name).join();
+    const chosen = options.options.find(({ value }) => value === text);
+    const error = options.error ?? formMessages[language].unchosen(options.label);
+    return chosen ? { value: chosen.value } : { error, isEmpty: text === "" };
+  },
+});
+
+export const checkboxes = <const Value extends string>(
+  options: ChoiceOptions<Value>,
+): FieldDefinition<readonly Value[]> => ({
+  control: { ...options, kind: "checkboxes" },
+  read: (input, name, language) => {
+    const ticked = new Set(input.getAll(name).filter((text) => text !== ""));
+    const value = options.options.map((option) => option.value).filter((one) => ticked.has(one));
+    const messages = formMessages[language];
+    if (value.length < ticked.size) return { error: messages.notOffered(options.label) };
+    return value.length > 0
+      ? { value }
+      : { error: options.error ?? messages.unchosen(options.label), isEmpty: true };
+  },
+});
+
+export const checkbox = (options: FieldTexts): FieldDefinition<boolean> => ({
+  control: { ...options, kind: "checkbox" },
+  read: (input, name) => ({ value: input.get(name) === "yes" }),
+});
+
+export const consent = (
+  options: FieldTexts & { readonly value?: string },
+): FieldDefinition<true> => ({
+  control: { ...options, kind: "consent" },
+  read: (input, name, language) =>
+    (
+      options.value === undefined
+        ? readConsent(input) !== "missing"
+        : input.get(name) === options.value
+    )
+      ? { value: true }
+      : { error: options.error ?? uiMessages[language].unticked },
+});
