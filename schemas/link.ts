@@ -19,6 +19,18 @@ export const LinkPurpose = z.enum([
 ]);
 export type LinkPurpose = z.infer<typeof LinkPurpose>;
 
+/** The purposes of the emailed links that stand for a task of their own. */
+export const linkedTaskKinds = [
+  "ballot",
+  "chair",
+  "seat",
+  "facts",
+  "scores",
+  "report",
+  "question",
+  "office",
+] as const satisfies readonly LinkPurpose[];
+
 /** Why an emailed link was revoked. Shown to a recipient who still opens it. */
 export const LinkVoidReason = z.enum([
   "resent",

@@ -67,6 +67,7 @@ export const MailKind = z.enum([
   "pledge-admitted",
   "earlier-award-asked",
   "earlier-award-answered",
+  "link-resent",
 ]);
 export type MailKind = z.infer<typeof MailKind>;
 

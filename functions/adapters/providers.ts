@@ -28,6 +28,7 @@ import { dynamoSubmissions } from "./dynamodb/dynamo-submissions.ts";
 import { dynamoWebSessions } from "./dynamodb/dynamo-web-sessions.ts";
 import { dynamoReportSums } from "./dynamodb/report-sums.ts";
 import { dynamoWaitingCounts } from "./dynamodb/desk/dynamo-waiting-counts.ts";
+import { dynamoTaskSources } from "./dynamodb/desk/dynamo-task-sources.ts";
 import { dynamoStalls } from "./dynamodb/desk/dynamo-stalls.ts";
 import { inspectFile } from "./inspection/inspect-file.ts";
 import { sha256Hex } from "./dynamodb/keys.ts";
@@ -119,6 +120,10 @@ export const nominations = /* @__PURE__ */ provide("nominations", () =>
 );
 /** Provides the store of stalled nominations. */
 export const stalls = /* @__PURE__ */ provide("stalls", () => dynamoStalls(workTable()));
+/** Provides the reads behind a person's list of tasks. */
+export const taskSources = /* @__PURE__ */ provide("taskSources", () =>
+  dynamoTaskSources(workTable(), systemClock),
+);
 /** Provides the store for counts of waiting nominations. */
 export const waitingCounts = /* @__PURE__ */ provide("waitingCounts", () =>
   dynamoWaitingCounts(workTable()),

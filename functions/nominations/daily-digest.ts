@@ -8,12 +8,20 @@ import type { Deps } from "../ports/deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./daily.mails.ts";
 import { selectDigestNews } from "./waiting/digest.rules.ts";
 import { excludeFrozen } from "./waiting/waiting.rules.ts";
+import { loadTasks } from "./load-tasks.ts";
 import { loadDigestTasks, loadPendingWork } from "./pending-work.ts";
 
 /** Dependencies for sending the daily digest of pending work. */
 export type DailyDigestDeps = Pick<
   Deps,
-  "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry" | "sessions"
+  | "clock"
+  | "mailer"
+  | "mailRecords"
+  | "nominations"
+  | "publicUrl"
+  | "registry"
+  | "sessions"
+  | "taskSources"
 >;
 
 /** How far back to look for the previous digest. Longer than the longest holiday, Tết. */
@@ -105,7 +113,8 @@ const sendDigest = async (
   const held = takeWithinSizeLimit(allHeld);
   const id =
     dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
-  const mail = buildDailyDigestMail({ id, to, publicUrl, waiting, news, now }, held);
+  const taskCount = news.hasNews ? (await loadTasks(deps)({ person: to, seats })).tasks.length : 0;
+  const mail = buildDailyDigestMail({ id, to, publicUrl, waiting, news, taskCount, now }, held);
   if (mail) await mailer.sendDigest(held, mail);
   return mail !== undefined;
 };

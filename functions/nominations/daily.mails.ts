@@ -4,6 +4,7 @@ import type { Person } from "../../schemas/registry.ts";
 import { type MailBlock, renderMailBody, combineMailBodies } from "../platform/mails/mail-body.ts";
 import { addSeconds, toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { awardName, paragraph } from "./nomination.mails.ts";
+import { taskMessages } from "./tasks/tasks.messages.ts";
 import type { DigestNews, DigestTask } from "./waiting/digest.rules.ts";
 import {
   pendingDueDate,
@@ -28,6 +29,8 @@ type DigestInput = {
   readonly publicUrl: string;
   readonly waiting: PendingWork;
   readonly news: DigestNews;
+  /** The number of rows on the person's home page. */
+  readonly taskCount: number;
   readonly now: Instant;
 };
 
@@ -77,7 +80,7 @@ export const buildDailyDigestMail = (
  * it.
  */
 const buildPendingWorkMail = (facts: DigestInput): Mail => {
-  const { id, to, publicUrl, waiting, news, now } = facts;
+  const { id, to, publicUrl, waiting, news, taskCount, now } = facts;
   const { tasks } = news;
   const { reviews, returned, more } = waiting;
   const count = `${more ? "hơn " : ""}${reviews.length}`;
@@ -88,6 +91,9 @@ const buildPendingWorkMail = (facts: DigestInput): Mail => {
     subject: digestSubject(facts, count).slice(0, 200),
     ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
+      ...(taskCount === 0
+        ? []
+        : [paragraph(`Trang “Việc của tôi” có ${taskMessages.vi.title(taskCount)}.`)]),
       ...(reviews.length === 0
         ? []
         : [
@@ -107,9 +113,7 @@ const buildPendingWorkMail = (facts: DigestInput): Mail => {
             paragraph("Việc làm sau khi đăng nhập:"),
             { kind: "list", items: tasks.map(({ title }) => title) } as const,
           ]),
-      reviews.length > 0
-        ? listButton(publicUrl)
-        : signedInButton(publicUrl + (returned.length > 0 ? "/nominations" : commonPath(tasks))),
+      reviews.length > 0 ? listButton(publicUrl) : signedInButton(`${publicUrl}/`),
       paragraph(
         `${reviews.length === 0 ? "" : personalLinkNote}Thư này chỉ đến khi có việc mới hoặc đến ngày nhắc, nhiều nhất mỗi ngày một thư. Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`,
       ),

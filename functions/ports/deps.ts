@@ -47,6 +47,7 @@ import type { ReportSumStore } from "./reports.ts";
 import type { RegistrySheetStore, SeatChangeStore } from "./seat-changes.ts";
 import type { SessionStore } from "./sessions.ts";
 import type { SignedCopyChecker, SubmissionStore } from "./submissions.ts";
+import type { TaskSources } from "./task-sources.ts";
 import type { Clock, Hasher, Random } from "./system.ts";
 import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
 import type { WorkflowClient } from "./workflows.ts";
@@ -119,6 +120,7 @@ export type Deps = {
   readonly sessions: SessionStore;
   readonly stalls: StallStore;
   readonly submissions: SubmissionStore;
+  readonly taskSources: TaskSources;
   readonly waitingCounts: WaitingCountStore;
   readonly sign: DecisionSigner;
   readonly signingKey: SigningKeyFingerprintLoader;

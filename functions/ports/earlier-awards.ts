@@ -7,7 +7,7 @@ export type EarlierAwardStore = {
   readonly find: (id: Id) => Promise<EarlierAward | undefined>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
   /** Lists the entries of all organisations, oldest first, from an index that may lag. */
-  readonly listByState: (state: "waiting" | "confirmed") => Promise<EarlierAward[]>;
+  readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Promise<EarlierAward[]>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log
    * in the same transaction. Throws `StaleWrite` on a conflict.

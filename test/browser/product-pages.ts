@@ -14,6 +14,17 @@ export type ProductPage = {
   readonly act?: (page: Page) => Promise<void>;
 };
 
+/** One user of each role that has a home page of its own kind. */
+export const homeUsers = {
+  officer: officerOf("htx-van-tai-dien-hong"),
+  reviewer: demoUsers.reviewerIn["Gia Lai"],
+  leader: demoUsers.voters["Gia Lai"],
+  voter: demoUsers.voters["Kon Tum"],
+  desk: demoUsers.desk,
+  chairman: demoUsers.chairman,
+  administrator: "quantri@lmhtxvn.example",
+} as const;
+
 /** Lists every page of the product in each visually distinct state. */
 export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   const { nominations, links, sessions, decision } = stage;
@@ -27,6 +38,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   const draft = officerOf("htx-van-tai-dien-hong");
   return [
     { name: "home", path: "/" },
+    ...Object.entries(homeUsers).map(([role, as]) => ({ name: `home-${role}`, path: "/", as })),
     { name: "verify", path: "/verify" },
     { name: "decision-unknown", path: "/verify/99/2022" },
     { name: "decision-verified", path: decision },

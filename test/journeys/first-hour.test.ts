@@ -120,7 +120,7 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
         const who = { name: "Rơ Châm Lập", email: officer };
         await admin.send(await admin.open(people), postsTo(people), who);
       }
-      page = await admin.open("/");
+      page = await admin.open("/registry");
       lists.push(page.text);
     }
     expect(lists.join("\n")).toContain("Còn thiếu 2 người. Chủ tịch Hội đồng");
@@ -166,7 +166,7 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const review = await reading.open(waits?.href ?? "");
     const agreed = await reading.send(review, postsTo(pathOf(review)), { answer: "approve" });
     expect(agreed.text).toContain("Đã ghi ý kiến của ông/bà");
-    expect(agreed.title).toContain("Không còn hồ sơ nào chờ ông/bà");
+    expect(agreed.text).not.toContain("Thẩm định: ");
   } finally {
     await host.close();
   }

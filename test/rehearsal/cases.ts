@@ -10,7 +10,7 @@ import {
   type SimulatedBrowser,
 } from "../../infra/local/demo/browser.ts";
 import { demoUsers } from "../../infra/local/demo/demo-users.ts";
-import { fetchEmailsTo } from "../../infra/local/demo/mailbox.ts";
+import { fetchEmailsTo, waitForEmailedLink } from "../../infra/local/demo/mailbox.ts";
 import { uploadAndWaitForChecks } from "../../infra/local/demo/nominate.ts";
 import { readSampleDossier } from "../../infra/local/demo/sample-documents.ts";
 import { officerOf } from "../browser/cooperatives.ts";
@@ -141,6 +141,15 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
     const voter = await signedInBrowser(url, voters["Gia Lai"]);
     const page = await voter.open(`/sessions/${sessions.open}`);
     accepted(await voter.send(page, ({ action }) => action.endsWith("/link")));
+  },
+
+  "ask for new links on the home page": async ({ url }) => {
+    const isResend = ({ action }: { readonly action: string }) => action.endsWith("/resend");
+    const email = reviewerIn["Đắk Nông"];
+    const reviewer = await signedInBrowser(url, email);
+    const link = await waitForEmailedLink(url, email, "review", "");
+    for (const path of ["/", link])
+      accepted(await reviewer.send(await reviewer.open(path), isResend, { task: "scores" }));
   },
 
   "ask an office whose address bounces": ({ url, nominations }) =>

@@ -20,6 +20,7 @@ import { createRegistryImporter } from "../../functions/adapters/dynamodb/regist
 import { dynamoSeating } from "../../functions/adapters/dynamodb/ballots/dynamo-seating.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWaitingCounts } from "../../functions/adapters/dynamodb/desk/dynamo-waiting-counts.ts";
+import { dynamoTaskSources } from "../../functions/adapters/dynamodb/desk/dynamo-task-sources.ts";
 import { dynamoStalls } from "../../functions/adapters/dynamodb/desk/dynamo-stalls.ts";
 import { dynamoWebSessions } from "../../functions/adapters/dynamodb/dynamo-web-sessions.ts";
 import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
@@ -174,6 +175,7 @@ export const realStores = (clock: Clock) => {
     reportSums: dynamoReportSums(table),
     seatChanges: dynamoSeatChanges(table),
     stalls: dynamoStalls(table),
+    taskSources: dynamoTaskSources(table, clock),
     waitingCounts: dynamoWaitingCounts(table),
     passkeys: webauthnPasskeys(table, clock, "https://suyton.example", {
       ...access,

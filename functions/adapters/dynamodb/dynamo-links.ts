@@ -4,6 +4,7 @@ import { Digest } from "../../../schemas/primitives.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { LinkStore } from "../../ports/auth.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { buildRecipientKeys } from "./desk/task-keys.ts";
 import { sha256Hex, keys } from "./keys.ts";
 import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import type { TableWrite } from "./table-writes.ts";
@@ -85,7 +86,12 @@ export const issueMailLink = async (
       },
     },
     {
-      put: { ...keys.link(hash), ...newLink, stamp: await stamp(signedFields(newLink)) },
+      put: {
+        ...keys.link(hash),
+        ...buildRecipientKeys(newLink),
+        ...newLink,
+        stamp: await stamp(signedFields(newLink)),
+      },
       when: "absent",
     },
   ]);

@@ -13,6 +13,7 @@ import { chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { awaitsVote } from "../../../schemas/rules/cluster.rules.ts";
 import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
 import type { NominationStore } from "../../ports/nominations.ts";
+import { awaitedSeat, buildAppraisalKeys, draftPartition } from "./desk/task-keys.ts";
 import { buildChangeFeedKeys } from "./dynamo-changes.ts";
 import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
 import { sha256Hex, keys, indexPartitions } from "./keys.ts";
@@ -40,16 +41,18 @@ export const buildIndexKeys = (nomination: Nomination) => ({
   placeSK: `${nomination.createdAt}#${nomination.id}`,
   ...(nomination.state !== "closed" &&
     nomination.holder && {
-      holderPK: indexPartitions.holderOfSeat(nomination.holder, awaitsVote(nomination)),
+      holderPK: indexPartitions.holderOfSeat(
+        awaitedSeat(nomination, nomination.holder),
+        awaitsVote(nomination),
+      ),
       holderSK: `${nomination.due ?? "9999"}#${nomination.id}`,
       duePK: indexPartitions.dueOfNomination(nomination.id),
       dueSK: buildDueSortKey(nomination),
     }),
-  ...(nomination.state === "draft" &&
-    nomination.writing && {
-      holderPK: indexPartitions.holderOfDrafts(nomination.writing.personId),
-      holderSK: `${nomination.createdAt}#${nomination.id}`,
-    }),
+  ...(nomination.state === "draft" && {
+    holderPK: draftPartition(nomination),
+    holderSK: `${nomination.createdAt}#${nomination.id}`,
+  }),
   ...((nomination.state === "in-stage" || nomination.state === "draft") && {
     queuePK: getQueuePartition(nomination),
     queueSK: `${nomination.since}#${nomination.id}`,
@@ -66,7 +69,12 @@ const getQueuePartition = ({ seasonId, state, route, current, clusterId }: Nomin
 };
 
 const buildStageWrite = (stage: StageRecord): TableWrite => ({
-  put: { ...keys.stage(stage.nominationId, stage.visit), ...stage, version: stage.version + 1 },
+  put: {
+    ...keys.stage(stage.nominationId, stage.visit),
+    ...buildAppraisalKeys(stage),
+    ...stage,
+    version: stage.version + 1,
+  },
   when: stage.version === 0 ? "absent" : { version: stage.version },
 });
 

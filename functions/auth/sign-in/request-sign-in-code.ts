@@ -7,8 +7,9 @@ import {
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
-import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { htmlReply, seeOther, type Reply } from "../../platform/reply.ts";
 import { sendOneTimeCode, checkCodeLimits } from "../one-time-code.ts";
+import { resendGuestLinks } from "./resend-guest-links.ts";
 import { notRegisteredMail, signInCodeMail } from "./sign-in.mails.ts";
 import { RequestCodePage, EnterCodePage } from "./sign-in.page.tsx";
 import { publicMailLimits, signInTtlSeconds } from "./sign-in.rules.ts";
@@ -21,11 +22,13 @@ import { signInMessages } from "./sign-in.messages.ts";
 const dependencies = [
   providers.clock,
   providers.digester,
+  providers.links,
   providers.mailer,
   providers.pause,
   providers.publicUrl,
   providers.random,
   providers.registry,
+  providers.taskSources,
   providers.webSessions,
 ];
 
@@ -46,6 +49,7 @@ export const requestSignInCode =
     const { pageContext, method, query, form, cookies, network } = request;
     const returnTo = sameSitePath((method === "GET" ? query : form).get("to"));
     if (method === "GET") {
+      if (pageContext.viewer) return seeOther(returnTo);
       const reply = await htmlReply(RequestCodePage({ pageContext, returnTo }));
       return withBrowserCookie({ cookies }, deps.random, reply);
     }
@@ -109,7 +113,11 @@ const sendSignInMail = async (
   }
   if (!person) {
     const id = `sign-in-${digester(random.token()).slice(0, 16)}`;
-    return mailer.sendSecret(notRegisteredMail(id, email, publicUrl), "");
+    const [isSent] = await Promise.all([
+      mailer.sendSecret(notRegisteredMail(id, email, publicUrl), ""),
+      resendGuestLinks(deps, email),
+    ]);
+    return isSent;
   }
   return sendOneTimeCode(deps)(browser, {
     grant: { email: person.email, returnTo },

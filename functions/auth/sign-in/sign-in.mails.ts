@@ -1,3 +1,4 @@
+import type { LinkPurpose } from "../../../schemas/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry.ts";
@@ -23,7 +24,7 @@ const notRegisteredMessages = {
   subject: "Địa chỉ này chưa có trong danh bạ Suy Tôn",
   hello: "Kính gửi ông/bà,",
   intro:
-    "Có người, có lẽ chính là ông/bà, vừa muốn đăng nhập Suy Tôn bằng địa chỉ thư này. Địa chỉ chưa có trong danh bạ, nên thư này không có mã đăng nhập.",
+    "Có người, có lẽ chính là ông/bà, vừa muốn đăng nhập Suy Tôn bằng địa chỉ thư này. Địa chỉ chưa có trong danh bạ, nên thư này không có mã đăng nhập. Nếu ông/bà đang được nhờ xác nhận báo cáo, cho ý kiến hoặc bỏ phiếu thay, đường dẫn được gửi lại trong một thư riêng.",
   next: "Xin thử địa chỉ khác của ông/bà, hoặc nhờ Liên minh hợp tác xã tỉnh ghi tên vào danh bạ. Hợp tác xã chưa có trong danh sách thì tự đăng ký ở đây:",
   button: "Đăng ký hợp tác xã",
   ifUnexpected: "Nếu không phải ông/bà, xin bỏ qua thư này.",
@@ -81,3 +82,10 @@ export const signInCodeMail = (
     { kind: "paragraph", text: messages.ifUnexpected },
   ]),
 });
+
+/** The tasks that a person without an account can be asked to do. */
+export const guestTaskTitles: Readonly<Partial<Record<LinkPurpose, string>>> = {
+  report: "Xác nhận báo cáo thành tích",
+  office: "Cho ý kiến hiệp y",
+  ballot: "Bỏ phiếu thay",
+};

@@ -33,6 +33,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.sessions,
+  providers.taskSources,
   providers.stalls,
 ];
 

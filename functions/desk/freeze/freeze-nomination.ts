@@ -40,6 +40,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.sessions,
+  providers.taskSources,
 ];
 
 /**

@@ -58,6 +58,7 @@ export const handler = page({
       providers.publicUrl,
       providers.registry,
       providers.sessions,
+      providers.taskSources,
     ],
     reassignStage,
   ),

@@ -9,7 +9,7 @@ import { dueAfterWorkingDays, isWorkingHour } from "../../../schemas/values/work
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { isInvolvedInEntry } from "../earlier-award-conflict.rules.ts";
+import { isInvolvedInEntry } from "../../platform/pure/entry-involvement.ts";
 import { earlierAwardReminderMail } from "./earlier-award-reminders.mails.ts";
 import { sendNewMails } from "./send-new-mails.ts";
 import type { SweepSteps } from "./sweep-steps.ts";

@@ -57,6 +57,7 @@ const dependencies = [
   providers.registrySheets,
   providers.seatChanges,
   providers.sessions,
+  providers.taskSources,
   providers.stalls,
   providers.waitingCounts,
 ];

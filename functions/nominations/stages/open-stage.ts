@@ -27,6 +27,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.sessions,
+  providers.taskSources,
 ];
 
 /**

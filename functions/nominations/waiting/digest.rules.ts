@@ -84,7 +84,7 @@ export type VoteConditions = {
  * or else the council, has enough voters for a secret ballot.
  */
 export const isReadyForVote = (
-  { published }: Pick<ListedNomination, "published">,
+  nomination: Pick<ListedNomination, "published">,
   cluster: Cluster | undefined,
   { campaign, seats, now }: VoteConditions,
 ): boolean => {
@@ -94,9 +94,17 @@ export const isReadyForVote = (
       : role === "council-member" || role === "council-chair",
   );
   return (
-    (published === undefined || published.until < now) &&
-    campaign !== undefined &&
-    isInForce(campaign, toLocalDate(now)) &&
+    isInVotingPeriod(nomination, campaign, now) &&
     new Set(voters.map(({ personId }) => personId)).size >= sessionRules.minVotersForSecrecy
   );
 };
+
+/** Whether a nomination's publication has ended and its campaign is running. */
+export const isInVotingPeriod = (
+  { published }: Pick<ListedNomination, "published">,
+  campaign: VoteConditions["campaign"],
+  now: Instant,
+): boolean =>
+  (published === undefined || published.until < now) &&
+  campaign !== undefined &&
+  isInForce(campaign, toLocalDate(now));

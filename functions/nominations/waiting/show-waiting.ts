@@ -14,21 +14,14 @@ import {
   reviewPathOfLink,
 } from "./waiting.rules.ts";
 import { PendingReviewsPage } from "./waiting.page.tsx";
-import { loadReviewingSeats, loadPendingWork } from "../pending-work.ts";
+import { homeDependencies, loadHome, loadLinkRecipient } from "./load-home.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token: string };
 
-const dependencies = [
-  providers.clock,
-  providers.links,
-  providers.mailer,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-];
+const dependencies = [...homeDependencies, providers.links, providers.mailer, providers.publicUrl];
 
 /**
- * Shows the page that a reviewer's emailed link opens: all their pending reviews. A single-dossier
+ * Shows the page that a reviewer's emailed link opens: their home page. A single-dossier
  * link redirects to its review.
  */
 export const showPendingReviews =
@@ -45,32 +38,19 @@ export const showPendingReviews =
       if (hasPage) return seeOther(`${pagePathname(pageContext)}/${reviewPath}`);
     }
     if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
-    const { registry, clock } = deps;
-    const seats = await loadReviewingSeats(deps)(resolved.link.personId);
-    const organisationIds = seats.map(({ organisationId }) => organisationId);
-    const { reviews, more } = await loadPendingWork(deps)(seats);
+    const viewer = await loadLinkRecipient(deps, resolved.link.personId);
+    const { pending, ...view } = await loadHome(deps, viewer, pageContext.language, query);
+    const { reviews, more } = pending;
     const skipped = reviews.find(({ nomination }) => nomination.id === query.get("past"));
     const next = skipped && nextReviewPath(reviews, skipped.nomination);
     if (next !== undefined) return seeOther(`${pagePathname(pageContext)}/${next}`);
-    const ownerIds = reviews.map(({ nomination }) => nomination.ownerId);
-    const [person, organisations] = await Promise.all([
-      registry.findPerson(resolved.link.personId),
-      registry.findOrganisations([...ownerIds, ...organisationIds]),
-    ]);
-    const names = new Map(organisations.map(({ id, name }) => [id, name]));
     const previousPath = query.get("after") ?? "";
     return htmlReply(
       PendingReviewsPage({
         pageContext,
         reviews,
         more,
-        now: clock.now(),
-        owners: names,
-        reviewerLabel: [person?.name, ...new Set(organisationIds.map((id) => names.get(id)))]
-          .filter((name) => name !== undefined)
-          .join(", "),
-        isProvince: seats.some(({ role }) => role === "reviewer"),
-        isDesk: seats.some(({ role }) => role === "desk"),
+        view,
         done:
           parseReviewPath(...previousPath.split("/")) &&
           `${pagePathname(pageContext)}/${previousPath}`,

@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.8b2ee00ece2a.css",
+  stylesheet: "/assets/stylesheet.dde0edf70302.css",
   upload: "/assets/upload.f2712e5f0069.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.df855bb974ce.js",

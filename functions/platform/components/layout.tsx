@@ -101,10 +101,10 @@ const SiteFooter = ({ pageContext }: { readonly pageContext: PageContext }) => {
   );
 };
 
-/** The header: the product name, navigation for the viewer's seats, and sign-out. */
+/** The header. On a phone a signed-in person's menu opens by `:target`, so it needs no script. */
 const SiteHeader = ({ pageContext }: { readonly pageContext: PageContext }) => {
-  const messages = uiMessages[pageContext.language];
-  const destinations = navigationItemsFor(pageContext.viewer);
+  const { language, viewer, path } = pageContext;
+  const messages = uiMessages[language];
   return (
     <header class="site">
       <div class="bar">
@@ -112,31 +112,39 @@ const SiteHeader = ({ pageContext }: { readonly pageContext: PageContext }) => {
           <strong>{messages.product}</strong>
           <span>{messages.purpose}</span>
         </a>
-        <div class="visitor">
-          {pageContext.viewer && (
-            <>
-              <a href="/passkeys">{pageContext.viewer.person.name}</a>
+        {viewer ? (
+          <a class="to-menu" href="#menu">
+            {messages.mainMenu}
+          </a>
+        ) : (
+          <div class="visitor">
+            <LanguageSwitch pageContext={pageContext} />
+          </div>
+        )}
+      </div>
+      {viewer && (
+        <nav id="menu" aria-label={messages.mainMenu}>
+          <ul>
+            {navigationItemsFor(viewer).map(({ labelKey, href }) => (
+              <li>
+                <a href={href} aria-current={ariaCurrent(path, href)}>
+                  {messages.nav[labelKey]}
+                </a>
+              </li>
+            ))}
+            <li class="visitor">
+              <a href="/passkeys">{viewer.person.name}</a>
               <form method="post" action="/sign-out">
                 <CsrfField pageContext={pageContext} />
                 <button class="plain" type="submit">
                   {messages.signOut}
                 </button>
               </form>
-            </>
-          )}
-          <LanguageSwitch pageContext={pageContext} />
-        </div>
-      </div>
-      {destinations.length > 0 && (
-        <nav aria-label={messages.mainMenu}>
-          <ul>
-            {destinations.map(({ labelKey, href }) => (
-              <li>
-                <a href={href} aria-current={ariaCurrent(pageContext.path, href)}>
-                  {messages.nav[labelKey]}
-                </a>
-              </li>
-            ))}
+              <LanguageSwitch pageContext={pageContext} />
+            </li>
+            <li class="close-menu">
+              <a href="#main">{messages.closeMenu}</a>
+            </li>
           </ul>
         </nav>
       )}

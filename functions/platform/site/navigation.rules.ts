@@ -4,6 +4,7 @@ import { findDeskSeat, findReportSeat, findViewerSeat } from "../pure/permission
 /** A link in the main navigation. */
 type NavigationItem = {
   readonly labelKey:
+    | "home"
     | "mine"
     | "alliance"
     | "campaigns"
@@ -17,9 +18,11 @@ type NavigationItem = {
   readonly href: string;
 };
 
-/** Returns the navigation links for the viewer's seats. The first is the viewer's landing page. */
-export const navigationItemsFor = (viewer: Viewer | undefined): readonly NavigationItem[] => {
-  if (viewer === undefined) return [];
+/** Returns the navigation links: the home page, then the sections for the viewer's seats. */
+export const navigationItemsFor = (viewer: Viewer | undefined): readonly NavigationItem[] =>
+  viewer === undefined ? [] : [{ labelKey: "home", href: "/" }, ...sectionsFor(viewer)];
+
+const sectionsFor = (viewer: Viewer): readonly NavigationItem[] => {
   const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
   const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
   const isDesk = findDeskSeat(viewer) !== undefined;
@@ -33,7 +36,7 @@ export const navigationItemsFor = (viewer: Viewer | undefined): readonly Navigat
   const campaigns = { labelKey: "campaigns", href: "/campaigns" } as const;
   if (isDesk) {
     const registry = { labelKey: "registry", href: "/registry" } as const;
-    // An administrator without a desk seat starts at the registry.
+    // An administrator without a desk seat works mostly in the registry.
     const isAdministratorOnly = findViewerSeat(viewer, ["desk"]) === undefined;
     return [
       ...toSign,

@@ -157,6 +157,7 @@ export const handler = page({
       providers.seatChanges,
       providers.seating,
       providers.sessions,
+      providers.taskSources,
     ],
     answerProposal,
   ),

@@ -36,6 +36,7 @@ export type ProposalAnswerDeps = Pick<
   | "seatChanges"
   | "seating"
   | "sessions"
+  | "taskSources"
 >;
 
 const proposedHolder = ({ to }: SeatProposal): Person => ({

@@ -34,6 +34,7 @@ const dependencies = [
   providers.registry,
   providers.seatChanges,
   providers.sessions,
+  providers.taskSources,
 ];
 
 type AppointDeps = DepsFrom<typeof dependencies>;

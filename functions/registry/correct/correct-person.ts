@@ -32,6 +32,7 @@ const dependencies = [
   providers.registry,
   providers.seatChanges,
   providers.sessions,
+  providers.taskSources,
 ];
 
 type CorrectPersonDeps = DepsFrom<typeof dependencies>;

@@ -1,4 +1,4 @@
-import { isInvolvedInEntry } from "../../desk/earlier-award-conflict.rules.ts";
+import { isInvolvedInEntry } from "../../platform/pure/entry-involvement.ts";
 import { awardCodes, getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import { listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";

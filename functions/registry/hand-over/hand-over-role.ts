@@ -32,6 +32,7 @@ const dependencies = [
   providers.seatChanges,
   providers.seating,
   providers.sessions,
+  providers.taskSources,
 ];
 
 type HandOverDeps = DepsFrom<typeof dependencies>;

@@ -38,6 +38,7 @@ const dependencies = [
   providers.registry,
   providers.seatChanges,
   providers.sessions,
+  providers.taskSources,
 ];
 
 type StandInDeps = DepsFrom<typeof dependencies>;

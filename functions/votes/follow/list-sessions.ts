@@ -4,6 +4,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { selectCurrentLinks } from "../../nominations/tasks/linked-tasks.rules.ts";
 import { listVisibleSessions } from "../find-session.ts";
 import { listOpenableBodies } from "../session-body.rules.ts";
 import { hasWaitingNominations } from "../session-nominations.ts";
@@ -16,6 +17,7 @@ const dependencies = [
   providers.operation,
   providers.registry,
   providers.sessions,
+  providers.taskSources,
 ];
 
 /**
@@ -30,10 +32,11 @@ export const listSessions =
     query,
   }: Pick<SignedInRequest, "pageContext" | "viewer" | "query">): Promise<Reply> => {
     const now = deps.clock.now();
-    const [{ items, next }, clusters, { silentVotes }] = await Promise.all([
+    const [{ items, next }, clusters, { silentVotes }, links] = await Promise.all([
       listVisibleSessions(deps)(viewer, query.get("after") ?? undefined),
       deps.registry.listClusters(Number(toLocalDate(now).slice(0, 4))),
       deps.operation.load(),
+      deps.taskSources.listLinksSentTo(viewer.person.email, now),
     ]);
     const seasons = await Promise.all(
       items.map(async ({ season, clusters, sessions: visible }): Promise<SeasonSessions> => {
@@ -48,11 +51,21 @@ export const listSessions =
         return { season, sessions: visible, openable: await Promise.all(openable) };
       }),
     );
+    const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
+      ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
+    );
+    const ownVotes = items
+      .flatMap(({ sessions }) => sessions)
+      .filter(({ state, closesAt }) => state === "open" && closesAt > now)
+      .filter(({ id, round }) =>
+        ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round),
+      );
     return htmlReply(
       SessionsPage({
         pageContext,
         seasons: seasons.filter((entry) => entry.sessions.length > 0 || entry.openable.length > 0),
         now,
+        ownVotes,
         silentVotes: silentVotes.filter(({ sessionId }) =>
           items.some(({ sessions }) => sessions.some(({ id }) => id === sessionId)),
         ),

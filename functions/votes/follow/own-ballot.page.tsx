@@ -17,14 +17,30 @@ export const OwnBallot = ({ pageContext, session, isSent }: Props) => {
   const person = pageContext.viewer?.person;
   const voters = roundVoters(withCurrentHolders(session), session.round);
   if (!person || !voters.some(({ personId }) => personId === person.id)) return null;
+  const sentTo = isSent ? person.email : undefined;
+  return <OwnBallotForm pageContext={pageContext} sessionId={session.id} sentTo={sentTo} />;
+};
+
+type FormProps = {
+  readonly pageContext: PageContext;
+  readonly sessionId: string;
+  /** The session's title, on a page that lists several. */
+  readonly title?: string;
+  /** The address to which a link has just been sent. */
+  readonly sentTo?: string | undefined;
+};
+
+/** Renders the form that emails the viewer a new link to their ballot. */
+export const OwnBallotForm = ({ pageContext, sessionId, title, sentTo }: FormProps) => {
   const messages = ownBallotMessages[pageContext.language];
+  const id = `own-ballot-${sessionId}`;
   return (
-    <section aria-labelledby="own-ballot">
-      <h2 id="own-ballot">{messages.title}</h2>
-      {isSent && <Notice kind="done" title={messages.sent(person.email)} />}
+    <section aria-labelledby={id}>
+      <h2 id={id}>{title === undefined ? messages.title : `${messages.title}: ${title}`}</h2>
+      {sentTo !== undefined && <Notice kind="done" title={messages.sent(sentTo)} />}
       <ConfirmStep
         pageContext={pageContext}
-        action={`/sessions/${session.id}/link`}
+        action={`/sessions/${sessionId}/link`}
         submitLabel={messages.act}
       >
         <p>{messages.lead}</p>

@@ -11,6 +11,7 @@ import {
   sessionDisplayState,
   type SessionDisplayState,
 } from "../../../schemas/rules/rounds.rules.ts";
+import { OwnBallotForm } from "./own-ballot.page.tsx";
 import { sessionMessages } from "./sessions.messages.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 import { SilentVoteNotices } from "../silence.page.tsx";
@@ -30,6 +31,8 @@ type Props = {
   readonly pageContext: PageContext;
   readonly seasons: readonly SeasonSessions[];
   readonly now: Instant;
+  /** The open sessions in which the viewer has a ballot. */
+  readonly ownVotes?: readonly SessionSummary[];
   readonly silentVotes?: readonly SilentVote[];
   /** This year's clusters that the viewer leads, and whose scoring scale the viewer sets. */
   readonly ledClusters: readonly Cluster[];
@@ -54,22 +57,29 @@ export const SessionsPage = ({
   now,
   ledClusters,
   earlierUrl,
+  ownVotes = [],
   silentVotes = [],
 }: Props) => {
   const { language } = pageContext;
   const messages = sessionMessages[language];
+  const isOnlyPage = earlierUrl === undefined && !pageContext.path.includes("after=");
   return (
     <Layout pageContext={pageContext} title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       <SilentVoteNotices language={language} votes={silentVotes} />
-      {seasons.length === 0 && <p class="empty">{messages.none}</p>}
+      {ownVotes.map((session) => (
+        <OwnBallotForm pageContext={pageContext} sessionId={session.id} title={session.title} />
+      ))}
+      {seasons.length === 0 && (
+        <p class="empty">{isOnlyPage ? messages.none : messages.noneOnPage}</p>
+      )}
       {seasons.map(({ season, sessions, openable }) => (
         <section aria-labelledby={season.id}>
           <h2 id={season.id}>{season.name}</h2>
           <DataTable
             caption={season.name}
             captionHidden
-            empty={messages.none}
+            empty={messages.noneInSeason}
             columns={[
               { key: "title", title: messages.columns.title },
               { key: "body", title: messages.columns.body },

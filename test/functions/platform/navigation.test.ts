@@ -23,8 +23,8 @@ describe("the main navigation", () => {
       ["reviewer", "desk", "cluster-voter"],
       ["/nominations", ...desk],
     ],
-  ])("for roles %j is %j", (roles, hrefs) => {
-    expect(navigationItemsFor(aViewer(...roles)).map(({ href }) => href)).toEqual(hrefs);
+  ])("for roles %j is the home page and %j", (roles, hrefs) => {
+    expect(navigationItemsFor(aViewer(...roles)).map(({ href }) => href)).toEqual(["/", ...hrefs]);
   });
 
   it("is empty when signed out", () => {

@@ -29,11 +29,15 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
     const { PK: partition, SK: prefix } = entryKeys.earlierAward(organisationId, "");
     return table.queryAll(EarlierAward, { partition, prefix });
   },
-  listByState: (state) =>
-    table.queryAll(EarlierAward, {
-      index: "byQueue",
-      partition: entryKeys.queueOfEarlierAwards(state),
-    }),
+  listByState: (state, limit) =>
+    table.queryAll(
+      EarlierAward,
+      {
+        index: "byQueue",
+        partition: entryKeys.queueOfEarlierAwards(state),
+      },
+      limit,
+    ),
   save: async (entry, logged) => {
     if (!logged) {
       await table.write(buildWrites(entry));

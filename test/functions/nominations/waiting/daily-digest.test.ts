@@ -99,8 +99,6 @@ describe("the daily digest", () => {
 });
 
 describe("the list of pending reviews", () => {
-  const submissionHeading = "Tờ trình của Liên minh HTX tỉnh";
-
   it("redirects from each answer to the next review, and finally back to the list", async () => {
     await nominate(1, 2, 3);
     const [, , , next] = (await approve(2)).split("/");
@@ -111,8 +109,8 @@ describe("the list of pending reviews", () => {
     const page = await openList(end.split("?")[1]);
     expect(page.headings).toEqual([
       "Đã ghi ý kiến của ông/bà",
-      "Không còn hồ sơ nào chờ ông/bà",
-      submissionHeading,
+      "Không có việc nào chờ ông/bà",
+      "Đã xong phần ông/bà",
     ]);
   });
 
@@ -131,13 +129,14 @@ describe("the list of pending reviews", () => {
     await freezeAsDesk(deps, anId("n", 2));
     expect((await skip(3)).status).toBe(200);
     expect((await openList()).headings).toEqual([
-      "1 hồ sơ chờ ý kiến của ông/bà",
-      submissionHeading,
+      "1 việc chờ ông/bà",
+      "Thẩm định: HTX Số 3",
+      "Đã xong phần ông/bà",
     ]);
     await approve(3);
     expect((await openList()).headings).toEqual([
-      "Không còn hồ sơ nào chờ ông/bà",
-      submissionHeading,
+      "Không có việc nào chờ ông/bà",
+      "Đã xong phần ông/bà",
     ]);
   });
 

@@ -28,8 +28,8 @@ describe("every page", () => {
     const atDesk = html(
       <Layout pageContext={{ ...pageContext, path: "/desk?season=x" }} title="x" />,
     );
-    expect(atDesk).toContain('<a href="/desk" aria-current="page">Ban Tổ chức cán bộ</a>');
-    expect(atDesk).toContain('<a href="/registry">Danh bạ và vai trò</a>');
+    expect(atDesk).toContain('<a href="/desk" aria-current="page">Hồ sơ đang xét</a>');
+    expect(atDesk).toContain('<a href="/registry">Danh bạ</a>');
     expect(atDesk.match(/aria-current/g)).toHaveLength(1);
   });
 

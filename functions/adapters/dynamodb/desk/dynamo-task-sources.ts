@@ -1,0 +1,63 @@
+import { Link } from "../../../../schemas/link.ts";
+import {
+  ListedNomination,
+  listedNominationAttributes,
+  Nomination,
+} from "../../../../schemas/nomination.ts";
+import { Session, SessionSummary } from "../../../../schemas/session.ts";
+import { StageRecord } from "../../../../schemas/stage.ts";
+import type { Clock } from "../../../ports/system.ts";
+import type { TaskSources } from "../../../ports/task-sources.ts";
+import { dynamoDecisions } from "../dynamo-decisions.ts";
+import { indexPartitions, keys } from "../keys.ts";
+import { dynamoEarlierAwards } from "../registry/dynamo-earlier-awards.ts";
+import { dynamoSeatChanges } from "../registry/dynamo-seat-changes.ts";
+import type { WorkTable } from "../work-table.ts";
+import { dynamoStalls } from "./dynamo-stalls.ts";
+import { taskPartitions } from "./task-keys.ts";
+
+const maxRows = { links: 100, queue: 60, appraised: 40, drafts: 50 };
+
+/** Creates the DynamoDB reads behind a person's list of tasks. */
+export const dynamoTaskSources = (table: WorkTable, clock: Clock): TaskSources => {
+  const { chairDecision, chairWait } = Session.shape;
+  const SessionHead = SessionSummary.extend({ chairDecision, chairWait });
+  const AnswerRow = StageRecord.pick({ nominationId: true });
+  return {
+    listLinksSentTo: async (email, now) => {
+      const partition = taskPartitions.links(email);
+      const query = { partition, prefix: now, throughPrefix: "9", newestFirst: true };
+      const links = await table.queryAll(Link, { index: "byHolder", ...query }, maxRows.links);
+      return links.filter((link) => link.void === undefined);
+    },
+    listQueue: (seat, votes) =>
+      table.queryAll(
+        ListedNomination,
+        {
+          index: "byHolder",
+          partition: indexPartitions.holderOfSeat(seat, votes),
+          projection: listedNominationAttributes(),
+        },
+        maxRows.queue,
+      ),
+    listOwnDrafts: (ownerId) => {
+      const query = { partition: taskPartitions.ownDrafts(ownerId), newestFirst: true };
+      return table.queryAll(Nomination, { index: "byHolder", ...query }, maxRows.drafts);
+    },
+    listAppraisedIds: async (allianceId) => {
+      const partition = taskPartitions.appraisals(allianceId);
+      const query = { partition, newestFirst: true, projection: ["nominationId"] };
+      const rows = await table.queryAll(
+        AnswerRow,
+        { index: "byHolder", ...query },
+        maxRows.appraised,
+      );
+      return rows.map(({ nominationId }) => nominationId);
+    },
+    findSessionHead: (id) => table.get(SessionHead, keys.session(id)),
+    findProposal: dynamoSeatChanges(table).find,
+    listEarlierAwards: dynamoEarlierAwards(table, clock).listByState,
+    listStalls: dynamoStalls(table).listBySeverity,
+    listUnfinishedDecisions: dynamoDecisions(table, clock).listUnfinished,
+  };
+};

@@ -1,0 +1,41 @@
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import { type Link, linkedTaskKinds } from "../../../../schemas/link.ts";
+import type { Nomination } from "../../../../schemas/nomination.ts";
+import type { Seat } from "../../../../schemas/registry.ts";
+import type { StageRecord } from "../../../../schemas/stage.ts";
+import { indexPartitions, sha256Hex } from "../keys.ts";
+
+/** The partitions of the `byHolder` index in which a home page finds its tasks. */
+export const taskPartitions = {
+  /** The drafts that a unit is writing itself. */
+  ownDrafts: (ownerId: string) => `DRAFTS#${ownerId}`,
+  /** The links for tasks that were emailed to an address, by expiry. */
+  links: (email: string) => `LINKS-TO#${sha256Hex(email.toLowerCase())}`,
+  /** The stages that a province's reviewers have answered. */
+  appraisals: (allianceId: string) => `APPRAISED#${allianceId}`,
+};
+
+/** Lists a draft with whoever is writing it. */
+export const draftPartition = ({ writing, ownerId }: Nomination): string =>
+  writing ? indexPartitions.holderOfDrafts(writing.personId) : taskPartitions.ownDrafts(ownerId);
+
+/** A cluster's vote that has passed on is listed for the desk, although its leader can still open it. */
+export const awaitedSeat = ({ wait }: Nomination, holder: Seat): Seat =>
+  holder.role === "cluster-voter" && wait?.passedOn
+    ? { role: "desk", organisationId: nationalAllianceId }
+    : holder;
+
+/** Indexes a link that stands for a task under its address. */
+export const buildRecipientKeys = ({ purpose, email, expires, hash }: Link) =>
+  linkedTaskKinds.some((kind) => kind === purpose) && {
+    holderPK: taskPartitions.links(email),
+    holderSK: `${expires}#${hash}`,
+  };
+
+/** Indexes a stage that a reviewer has answered under the province. */
+export const buildAppraisalKeys = (stage: StageRecord) =>
+  stage.holder.role === "reviewer" &&
+  stage.answeredBy?.kind === "person" && {
+    holderPK: taskPartitions.appraisals(stage.holder.organisationId),
+    holderSK: `${stage.answeredAt ?? stage.openedAt}#${stage.nominationId}`,
+  };

@@ -1,0 +1,48 @@
+import type { Link } from "../../schemas/link.ts";
+import { linkTokenPlaceholder, type Mail } from "../../schemas/mail.ts";
+import type { Instant } from "../../schemas/primitives.ts";
+import { formatDateTime } from "../../schemas/values/dates.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
+
+type ResentLink = {
+  readonly id: string;
+  readonly publicUrl: string;
+  /** The recipient's name, if it is in the registry. */
+  readonly name?: string;
+  /** The task that the link opens. */
+  readonly title: string;
+  readonly due?: Instant | undefined;
+};
+
+const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
+
+/**
+ * Builds the email with a new link that has the rights of an earlier one. It is listed with no
+ * record, because a session's page must not show who asked for a ballot.
+ */
+export const resentLinkMail = (
+  { id, publicUrl, name, title, due }: ResentLink,
+  { hash: _hash, issuedAt: _issuedAt, void: _void, stamp: _stamp, ...link }: Link,
+): Mail => ({
+  id,
+  kind: "link-resent",
+  to: { personId: link.personId, name: name ?? link.email, email: link.email },
+  subject: `Đường dẫn ông/bà yêu cầu – ${title}`.slice(0, 200),
+  ...renderMailBody([
+    paragraph(name === undefined ? "Kính gửi ông/bà," : `Kính gửi ông/bà ${name},`),
+    paragraph(`Đây là đường dẫn cho việc sau. ${title}.`),
+    ...(due === undefined ? [] : [paragraph(`Hạn: ${formatDateTime(due, "vi")}.`)]),
+    {
+      kind: "button",
+      label: "Mở để làm tiếp",
+      url: `${publicUrl}/${link.purpose}/${linkTokenPlaceholder}`,
+    },
+    paragraph(
+      "Đường dẫn này chỉ dành riêng cho ông/bà và không cần đăng nhập. Việc đã làm xong thì không cần làm lại.",
+    ),
+  ]),
+  about: [],
+  link,
+  // A mail scanner or a stranger can cause this email, which must not cost a working link.
+  keepsLinks: true,
+});

@@ -1,0 +1,116 @@
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { ListedNomination } from "../../../schemas/nomination.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import type { SessionSummary } from "../../../schemas/session.ts";
+import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { isFrozen } from "../freeze.rules.ts";
+import type { Task, TaskItem } from "./task.rules.ts";
+import { taskLabels, taskMessages } from "./tasks.messages.ts";
+
+const maxNames = 3;
+const maxNameChars = 120;
+
+const shorten = (name: string): string =>
+  name.length > maxNameChars ? `${name.slice(0, maxNameChars).toWellFormed()}…` : name;
+
+const subjectName = ({ name, role }: TaskItem, language: Language): string =>
+  role === undefined ? name : `${name} (${taskMessages[language].roles[role]})`;
+
+/** Returns a row's heading: the act with its one subject, or with the number of them. */
+export const taskTitle = (task: Task, language: Language): string => {
+  const { kind, items, hasMore } = task;
+  const name = subjectName(task, language);
+  const [title, noun] = taskLabels[language][kind];
+  if (items.length === 1 && !hasMore) return name === "" ? title : `${title}: ${shorten(name)}`;
+  return `${title}: ${hasMore ? `${taskMessages[language].atLeast} ` : ""}${items.length} ${noun}`;
+};
+
+/** Says what a row's heading leaves out: the award of one subject, or the first names. */
+export const taskSubjects = ({ items, hasMore, award }: Task, language: Language): string => {
+  if (items.length === 1 && !hasMore)
+    return award === undefined ? "" : `${getAward(award).name[language]}.`;
+  const names = [...new Set(items.map((item) => subjectName(item, language)))].filter(
+    (name) => name !== "",
+  );
+  const rest = names.length - maxNames;
+  if (names.length === 0) return "";
+  const shown = names.slice(0, maxNames).map(shorten).join(", ");
+  return rest > 0 ? `${shown} ${taskMessages[language].others(rest)}.` : `${shown}.`;
+};
+
+/** Something that a person has sent on, and where it is now. */
+export type SentRow = {
+  readonly title: string;
+  readonly href: string;
+  readonly status: string;
+};
+
+const maxSentRows = 8;
+
+/** Describes the dossiers that a person has sent: open ones first, then the latest to end. */
+export const describeSentDossiers = (
+  nominations: readonly ListedNomination[],
+  now: Instant,
+  language: Language,
+): SentRow[] =>
+  [...new Map(nominations.map((nomination) => [nomination.id, nomination])).values()]
+    .toSorted(
+      (a, b) =>
+        Number(a.state === "closed") - Number(b.state === "closed") ||
+        b.updatedAt.localeCompare(a.updatedAt),
+    )
+    .slice(0, maxSentRows)
+    .map((nomination) => ({
+      title: `${getAward(nomination.award).name[language]}: ${nomination.nominee.name}`,
+      href: `/nominations/${nomination.id}`,
+      status: describeProgress(nomination, now, language),
+    }));
+
+const describeProgress = (nomination: ListedNomination, now: Instant, language: Language) => {
+  const messages = taskMessages[language];
+  const { ending, state, route, current } = nomination;
+  if (ending !== undefined) return messages.endings[ending];
+  if (isFrozen(nomination)) return messages.onHold;
+  const stage = route[current]?.name;
+  const place =
+    state === "returned" || stage === undefined
+      ? messages.returned
+      : messages.at(getStageRule(stage).title[language]);
+  const deadline = nominationDeadline(nomination, now);
+  if (!deadline) return place;
+  const day = formatLongDate(toLocalDate(deadline.due), language);
+  return `${place} ${deadline.isOverdue ? messages.missed : messages.due} ${day}.`;
+};
+
+/** Describes the decisions that have been signed. */
+export const describeSigned = (decisions: readonly Decision[], language: Language): SentRow[] =>
+  decisions
+    .filter(({ state }) => state !== "waiting" && state !== "cancelled")
+    .map(({ award, awardees, state, number, date }) => {
+      const names = awardees.map(({ nominee }) => nominee.name).join(", ");
+      const isIssued = state === "published" && date !== undefined;
+      const messages = taskMessages[language];
+      return {
+        title: `${getAward(award).name[language]}: ${shorten(names)}`,
+        href: isIssued ? `/verify/${String(number)}/${date.slice(0, 4)}` : "/sign",
+        status: isIssued ? messages.signed(formatLongDate(date, language)) : messages.issuing,
+      };
+    });
+
+/** Describes the running sessions that a person has opened. */
+export const describeOpened = (
+  sessions: readonly SessionSummary[],
+  now: Instant,
+  language: Language,
+): SentRow[] =>
+  sessions.slice(0, maxSentRows).map(({ id, title, state, closesAt }) => ({
+    title,
+    href: `/sessions/${id}`,
+    status:
+      state === "open" && closesAt > now
+        ? taskMessages[language].voting(formatDateTime(closesAt, language))
+        : taskMessages[language].counting,
+  }));

@@ -1,0 +1,108 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { listSessions } from "../../../../functions/votes/follow/list-sessions.ts";
+import { showSession } from "../../../../functions/votes/follow/show-session.ts";
+import { resendBallotLink } from "../../../../functions/votes/run/resend-ballot-link.ts";
+import { RegistryFile } from "../../../../schemas/registry-file.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { provinces, sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { startSessionWorkflow } from "../../votes/session-machine.ts";
+import { agreeTo } from "../../votes/vote-fixture.ts";
+import { homeFixture } from "./home-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof homeFixture>>;
+beforeEach(async () => {
+  deps = await homeFixture();
+});
+afterEach(() => deps.close());
+
+const id = anId("s", 1);
+const member = "council-3";
+const ballotRow = "Bỏ phiếu kín: Bình xét Cờ thi đua 2022";
+
+const startCouncilVote = async () => {
+  const holder = { role: "desk", organisationId: "lien-minh-htx-viet-nam" } as const;
+  const route = [{ name: "council-vote", secondsToAnswer: 1000 }] as const;
+  await deps.nominate(1, "kon-tum", { award: "MERIT_CHAIR", route: [...route], holder });
+  await deps.startVote(1, "council");
+};
+const addNewerSeasons = () =>
+  deps.importRegistryFile(
+    RegistryFile.parse({
+      seasons: [2, 3, 4].map((month) => ({
+        ...sampleRegistry.seasons[1],
+        id: `dot-xuat-${month}`,
+        year: 2023,
+        opens: `2022-0${month}-01`,
+        closes: "2023-12-31",
+      })),
+    }),
+  );
+const request = () => aSignedInRequest(signedInAs(member), { params: { id } });
+const memberPages = async () => [
+  await deps.home(member),
+  parsePage(await listSessions(deps)(request())),
+  parsePage(await showSession(deps)(request())),
+];
+
+it("a council member who lost her email can have her link resent from three pages", async () => {
+  await startCouncilVote();
+  await addNewerSeasons();
+  for (const { forms, text } of await memberPages()) {
+    expect(forms.map((form) => form.getAttribute("action"))).toContain(`/sessions/${id}/link`);
+    expect(text).not.toContain("Chưa có phiên nào");
+  }
+  await resendBallotLink(deps)(request());
+  expect(deps.mailedTokens("ballot", member)).toHaveLength(2);
+  expect((await deps.cast(member, agreeTo(1))).status).toBeLessThan(400);
+  expect(await deps.rows("an-kon-tum")).toEqual([]);
+});
+
+it("the list does not deny a past session that is on its next page", async () => {
+  await startCouncilVote();
+  await deps.sessions.save({ ...(await deps.loadSession(1)), state: "cancelled" });
+  await addNewerSeasons();
+  const [, list] = await memberPages();
+  expect(list?.text).toContain("Các đợt xét ở trang này không có phiên");
+});
+
+it("the home page and the list are the same before and after voting", async () => {
+  await startCouncilVote();
+  const html = async () => (await memberPages()).slice(0, 2).map((page) => page.html);
+  const before = await html();
+  await deps.cast(member, agreeTo(1));
+  expect(await deps.ballotBoxes.find(id, 1)).toMatchObject({ cast: 1 });
+  expect(await html()).toEqual(before);
+  deps.setNow("2022-10-16T10:00:01.000Z");
+  expect(await deps.rows(member)).toEqual([]);
+});
+
+it("an open vote is listed for a member who has no valid link", async () => {
+  await startCouncilVote();
+  await deps.links.revoke(id, "superseded");
+  expect(await deps.rows(member)).toEqual([ballotRow]);
+});
+
+it("the chair finds a tie to break", async () => {
+  const members = Object.keys(provinces);
+  for (const [index, province] of members.entries()) await deps.nominate(index + 1, province);
+  await deps.open(1);
+  const run = await startSessionWorkflow(deps, 1);
+  try {
+    for (let round = 1; round <= 2; round += 1) {
+      expect(await deps.rows("an-lam-dong")).toEqual([ballotRow]);
+      for (const [index, province] of members.entries()) {
+        const others = [1, 2, 3, 4, 5].filter((number) => number !== index + 1);
+        await deps.cast(`an-${province}`, agreeTo(...others));
+      }
+      await run.resume();
+    }
+    expect(await deps.rows("council-1")).toEqual([
+      "Quyết định khi bằng phiếu: Bình xét Cờ thi đua 2022",
+    ]);
+    expect(await deps.rows("council-2")).toEqual([]);
+  } finally {
+    await run.close();
+  }
+});
