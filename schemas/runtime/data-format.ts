@@ -2,7 +2,7 @@ import * as z from "zod";
 import { PositiveInt, NonEmptyString } from "../primitives.ts";
 
 /** The format of stored data that this release writes. */
-export const currentDataFormat = 3;
+export const currentDataFormat = 4;
 
 /**
  * Every migration, oldest first. Append only: stored markers refer to these names. `to` is the format that a
@@ -21,6 +21,7 @@ export const migrations = [
   { name: "index-sessions", to: 2, scope: "table" },
   { name: "sum-stages", to: 2, scope: "table" },
   { name: "mark-issued-awards", to: 2, scope: "table" },
+  { name: "index-tasks", to: 4, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

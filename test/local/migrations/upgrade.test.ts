@@ -176,6 +176,19 @@ describe.each<FixtureName>(["format-1-open-vote", "format-1-played", "format-2-o
       }
     });
 
+    it("finds the open vote by its old links, and shows it on a voter's home page", async () => {
+      const { after, folder, host } = upgraded;
+      const ballots = after.filter((row) => row.SK === "LINK" && row["purpose"] === "ballot");
+      const live = ballots.filter((link) => link["void"] === undefined);
+      expect(live.length).toBeGreaterThanOrEqual(5);
+      for (const { holderPK } of live) expect(holderPK).toMatch(/^LINKS-TO#/u);
+      const voter = await signedInBrowser(host.url, demoUsers.voters["Kon Tum"]);
+      const [sessionId] = Object.keys(folder.facts().sessions);
+      expect((await voter.open("/")).forms.map(({ action }) => action)).toContain(
+        `${host.url}/sessions/${sessionId}/link`,
+      );
+    });
+
     it("answers every emailed link as its release did, without sending email", async () => {
       const { host, folder } = upgraded;
       const mails = () => readRows(folder.data).filter(({ SK }) => SK === "MAIL").length;

@@ -17,6 +17,7 @@ import {
   signLegacyLinks,
   sumStages,
 } from "./to-format-2.ts";
+import { indexTasks } from "./to-format-4.ts";
 
 const implementations: Readonly<
   Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
@@ -29,6 +30,7 @@ const implementations: Readonly<
   "index-sessions": indexSessions,
   "sum-stages": sumStages,
   "mark-issued-awards": markIssuedAwards,
+  "index-tasks": indexTasks,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -1,0 +1,28 @@
+import { Link } from "../../../../schemas/link.ts";
+import { StageRecord } from "../../../../schemas/stage.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { buildAppraisalKeys, buildRecipientKeys } from "../desk/task-keys.ts";
+import { keys } from "../keys.ts";
+import { indexNominations, type MigrationContext } from "./to-format-2.ts";
+
+/**
+ * Adds the index keys by which a home page finds emailed links, answered appraisals, drafts and
+ * the votes that have passed to the desk.
+ */
+export const indexTasks = async (context: MigrationContext): Promise<void> => {
+  const { table, scanner } = context;
+  for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {
+    await mapInBatches(links, async (link) => {
+      const set = link.void === undefined && buildRecipientKeys(link);
+      if (set) await table.write([{ at: keys.link(link.hash), set, when: "present" }]);
+    });
+  }
+  for await (const stages of scanner.pages(StageRecord, { PK: "NOMINATION#", SK: "STAGE#" })) {
+    await mapInBatches(stages, async (stage) => {
+      const set = buildAppraisalKeys(stage);
+      const at = keys.stage(stage.nominationId, stage.visit);
+      if (set) await table.write([{ at, set, when: "present" }]);
+    });
+  }
+  await indexNominations(context);
+};
