@@ -3,6 +3,7 @@ import { measureBallots } from "./ballots.ts";
 import { measureBallotsOverHttp } from "./ballots-over-http.ts";
 import { measureBundles } from "./bundles.ts";
 import { isWithinTarget, type Figure } from "./figure.ts";
+import { measureHomePages } from "./home-pages.ts";
 import { measureHostStart } from "./host-start.ts";
 import { measureRegistryImport } from "./lists.ts";
 import { measurePageReads } from "./pages-at-any-size.ts";
@@ -23,6 +24,7 @@ const subjects = {
   tables: measureTableReading,
   lists: measureRegistryImport,
   pagesAtAnySize: measurePageReads,
+  home: measureHomePages,
   statesEngine: measureStatesEngine,
   bundles: measureBundles,
 } as const;

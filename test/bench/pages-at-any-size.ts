@@ -1,5 +1,3 @@
-import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { manifest } from "../../functions/manifest.ts";
 import { demoUsers } from "../../infra/local/demo/demo-users.ts";
 import {
@@ -9,11 +7,9 @@ import {
 } from "../../infra/local/demo/browser.ts";
 import { createRouter, parsePathSegments } from "../../infra/local/gateway/route-table.ts";
 import { productPages, type ProductPage } from "../browser/product-pages.ts";
-import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
-import { startSeasonHost } from "../journeys/season-host.ts";
-import { cloneRecords } from "../support/many-records.ts";
-import { startReadMeter, type ReadMetrics } from "../support/read-meter.ts";
+import type { ReadMetrics } from "../support/read-meter.ts";
 import type { Figure } from "./figure.ts";
+import { startMeteredSeason } from "./metered-season.ts";
 
 /** Database read budget of one page, regardless of table size. */
 const targets: Partial<ReadMetrics> = {
@@ -30,34 +26,16 @@ const labels: Readonly<Record<keyof ReadMetrics, string>> = {
 
 /** Measures each page's database reads with 1,000 and 100,000 nominations stored. */
 export const measurePageReads = async (): Promise<Figure[]> => {
-  // Leaves out the background jobs, which would read every copied nomination.
-  const { SweepDeadlines: _sweep, SealRecords: _seal, ...functions } = manifest;
-  const meters: Awaited<ReturnType<typeof startReadMeter>>[] = [];
-  // Closed even when a measurement fails: a listening meter keeps the bench from exiting.
-  await using openMeters = new AsyncDisposableStack();
-  await using season = await startSeasonHost({
-    functions,
-    overrideEndpoints: async (endpoints) => {
-      const meter = await startReadMeter(endpoints.dynamodb);
-      meters.push(meter);
-      openMeters.defer(() => meter.close());
-      return { ...endpoints, dynamodb: meter.url };
-    },
-  });
-  const [meter] = meters;
-  if (!meter) throw new Error("nothing is measured");
-  const stage = await seedBrowserSeason(season);
+  await using metered = await startMeteredSeason();
+  const { season, meter, stage, storeNominations } = metered;
   const pages = [
     ...productPages(stage).filter(({ act, path }) => !act && !path.startsWith("/_local")),
     ...[...searches, ...apiPaths].map((path) => ({ name: path, path, as: demoUsers.desk })),
   ];
   const others = newRouteFinder(pages);
-  const file = join(season.folder, "dynamodb/tables.sqlite");
   const figures: Figure[] = [];
   for (const stored of [1_000, 100_000]) {
-    cloneRecords(file, stored);
-    // The bulk insert blocked the event loop. Let it notice connections that closed meanwhile.
-    await pause(2_000);
+    await storeNominations(stored);
     // `pages` grows during the loop as links are discovered.
     for (const { name, path, as } of pages) {
       const who =

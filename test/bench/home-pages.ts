@@ -1,0 +1,29 @@
+import { gzipSync } from "node:zlib";
+import { signedInBrowser } from "../../infra/local/demo/browser.ts";
+import { demoUsers } from "../../infra/local/demo/demo-users.ts";
+import { homeUsers } from "../browser/product-pages.ts";
+import type { Figure } from "./figure.ts";
+import { startMeteredSeason } from "./metered-season.ts";
+
+/** Measures each role's home page, with its session lookup, at 1,000 and 100,000 nominations. */
+export const measureHomePages = async (): Promise<Figure[]> => {
+  await using metered = await startMeteredSeason();
+  const { season, meter, storeNominations } = metered;
+  const users = { ...homeUsers, "council chair": demoUsers.council[0] ?? "" };
+  const figures: Figure[] = [];
+  for (const stored of [1_000, 100_000]) {
+    await storeNominations(stored);
+    for (const [role, email] of Object.entries(users)) {
+      const browser = await signedInBrowser(season.url, email);
+      const { status, html } = await browser.open("/");
+      if (status !== 200) throw new Error(`The home page of the ${role} returned ${status}`);
+      const { requests } = await meter.measure(() => browser.open("/"));
+      const subject = `home page, ${role}, ${stored.toLocaleString("en")} nominations`;
+      figures.push(
+        { subject, figure: "table requests", value: requests, aim: 12, unit: "count" },
+        { subject, figure: "gzipped", value: gzipSync(html).length / 1024, aim: 14, unit: "KB" },
+      );
+    }
+  }
+  return figures;
+};
