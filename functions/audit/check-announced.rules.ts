@@ -2,7 +2,7 @@ import type { EventKind } from "../../schemas/event.ts";
 import type { CandidateResult, Session } from "../../schemas/session.ts";
 import type { VerificationCheck } from "../../schemas/verification.ts";
 import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../nominations/freeze.rules.ts";
-import { buildAnnouncement } from "../votes/announce/announcement.rules.ts";
+import { buildAnnouncement, isResultOfSession } from "../votes/announce/announcement.rules.ts";
 import { finalResults, unredactedResults } from "../votes/results.rules.ts";
 import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
@@ -68,7 +68,7 @@ const diffAnnouncedResult = (
   { events }: NominationRecord,
 ): string[] => {
   const expected = buildAnnouncement(session, result)?.event;
-  const sessionEvents = events.filter(({ facts }) => facts["session"] === session.id);
+  const sessionEvents = events.filter((event) => isResultOfSession(event, session.id));
   const [first, ...duplicates] = sessionEvents;
   if (!expected) {
     return first ? [`${result.name}: the chain records a result, but none was decided`] : [];

@@ -23,7 +23,7 @@ import { withCountedElectorate } from "../seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import type { SessionMailRecipient } from "../session.mails.ts";
 import { notifyDeferredNominations } from "../notify-deferred.ts";
-import { buildAnnouncement } from "./announcement.rules.ts";
+import { buildAnnouncement, isResultOfSession } from "./announcement.rules.ts";
 import {
   buildVoterResultMail,
   buildOpenerResultMail,
@@ -178,7 +178,8 @@ const recordUndecided = async (
 ): Promise<void> => {
   const { clock, nominations } = deps;
   const events = await nominations.listEvents(nomination.id);
-  const isRecorded = events.some(({ facts }) => facts["session"] === event.facts["session"]);
+  const sessionId = event.facts["session"] ?? "";
+  const isRecorded = events.some((earlier) => isResultOfSession(earlier, sessionId));
   if (isRecorded || nomination.state !== "in-stage") return;
   const at = clock.now();
   const stage = await nominations.findStage(nomination.id, nomination.visit);
@@ -192,7 +193,7 @@ const recordUndecided = async (
     after: { ...extended, updatedAt: at },
     events: [{ ...event, at }],
     mails: await buildMailsForOfficers(deps)(extended, (context) =>
-      undecidedMail(context, event.facts["session"] ?? ""),
+      undecidedMail(context, sessionId),
     ),
     ...(stage && due !== undefined && { stage: { ...stage, due } }),
   });

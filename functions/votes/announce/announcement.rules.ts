@@ -14,6 +14,12 @@ type Announcement = {
   readonly event: Pick<NewEvent, "kind" | "facts">;
 };
 
+/** Returns whether an event records a session's result. An extension names its session too. */
+export const isResultOfSession = (
+  { kind, facts }: Pick<NewEvent, "kind" | "facts">,
+  sessionId: string,
+): boolean => facts["session"] === sessionId && kind !== "vote-extended";
+
 /**
  * Maps a nominee's vote result to a stage outcome and a timeline event. Returns undefined if the
  * nominee is frozen, withdrawn or in a second round.

@@ -71,6 +71,19 @@ describe("checkAnnounced", () => {
     expect(differences([submitted, resultEvent])).toEqual([]);
   });
 
+  it("does not take an extension for downtime for the result", () => {
+    const extended: NewEvent = {
+      kind: "vote-extended",
+      at: session.closesAt,
+      actor: { kind: "system" },
+      facts: { session: session.id, lostSeconds: "2400" },
+    };
+    expect(differences([submitted, extended, resultEvent])).toEqual([]);
+    expect(differences([submitted, extended])).toEqual([
+      expect.stringContaining("the result is missing from the chain"),
+    ]);
+  });
+
   it.each([
     [
       "a figure",

@@ -51,6 +51,17 @@ const quietCheckAt = (now: string) => {
 };
 
 describe("downtime", () => {
+  it("does not keep an extended vote without a quorum from being recorded as undecided", async () => {
+    await checkAt("2022-10-15T10:00:00.000Z");
+    await run.advanceTo("2022-10-17T01:00:00.000Z");
+    const to = "2022-10-18T01:00:00.000Z";
+    await quietCheckAt("2022-10-17T01:00:00.000Z");
+    await quietCheckAt(to);
+    await run.advanceTo(to);
+    const events = await deps.nominations.listEvents(anId("n", 1));
+    expect(events.slice(-2).map(({ kind }) => kind)).toEqual(["vote-extended", "undecided"]);
+  });
+
   it("extends a vote whose closing time passed before any check saw the outage", async () => {
     await deps.cast("an-gia-lai", agreeTo(1));
     const earlierLink = deps.ballotToken("an-kon-tum");
