@@ -1,4 +1,4 @@
-import { GetObjectCommand, HeadObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
+import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { createHash } from "node:crypto";
 import { createS3Client } from "./s3-client.ts";
 import type { IssuedFile } from "../../../schemas/decision.ts";
@@ -13,13 +13,15 @@ import { listFirstVersions } from "./s3-versions.ts";
 export const s3DecisionArchive = (Bucket: string): DecisionArchive => {
   const client = createS3Client();
 
+  // Not HeadObject: its errors have no body, so a temporary one could not be told from a refusal.
   const describeExisting = async (key: string): Promise<IssuedFile> => {
-    const head = await callAws(client.send(new HeadObjectCommand({ Bucket, Key: key })));
+    const stored = await callAws(client.send(new GetObjectCommand({ Bucket, Key: key })));
+    if (stored.Body) await callAws(stored.Body.transformToByteArray()); // Frees the connection.
     return {
       key,
-      versionId: head.VersionId ?? "null",
-      sha256: head.Metadata?.["sha256"] ?? "",
-      size: head.ContentLength ?? 0,
+      versionId: stored.VersionId ?? "null",
+      sha256: stored.Metadata?.["sha256"] ?? "",
+      size: stored.ContentLength ?? 0,
     };
   };
 

@@ -13,6 +13,7 @@ import timers from "node:timers/promises";
 import { callAws } from "../../../functions/adapters/aws-errors.ts";
 import { createBatchReader } from "../../../functions/adapters/dynamodb/batch-reader.ts";
 import { createS3Client } from "../../../functions/adapters/s3/s3-client.ts";
+import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
 import { kmsSigner } from "../../../functions/adapters/signature/kms-signer.ts";
 import { Unavailable } from "../../../functions/platform/pure/errors.ts";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
@@ -59,6 +60,19 @@ describe("an S3 error", () => {
     await put();
     await expect(put()).rejects.toBeInstanceOf(Unavailable);
     expect(requests).toHaveLength(5);
+  });
+
+  it.each([
+    [400, "RequestTimeout"],
+    [403, "RequestTimeTooSkewed"],
+  ])("%i %s stays temporary when a retried step looks up its signed file", async (status, code) => {
+    await serve((response, _body, count) => {
+      if (count === 1) refuse(response, 412, "PreconditionFailed");
+      else refuse(response, status, code);
+    });
+    await expect(
+      s3DecisionArchive("b-1").saveIfAbsent("a.pdf", new Uint8Array(1), "2032-01-01T00:00:00Z"),
+    ).rejects.toBeInstanceOf(Unavailable);
   });
 
   it("that is permanent is not retried", async () => {
