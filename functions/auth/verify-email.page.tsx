@@ -1,7 +1,8 @@
 import { Button } from "../platform/components/button.tsx";
-import { ErrorSummary, TextField } from "../platform/components/field.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
 import type { PageContext } from "../platform/pure/page-context.ts";
+import { FormFields, FormProblems } from "../platform/forms/form.page.tsx";
+import { codeForm } from "./code-form.rules.ts";
 import { verifyEmailMessages } from "./verify-email.messages.ts";
 
 type Props = {
@@ -18,26 +19,16 @@ type Props = {
 export const VerifyEmailPage = ({ pageContext, paths, formInput, code = "", refused }: Props) => {
   const { language } = pageContext;
   const messages = verifyEmailMessages[language];
-  const errors = refused ? [{ field: "code", message: messages.errors[refused] }] : [];
+  const form = codeForm(language, messages, code, refused && messages.errors[refused]);
   const { email = "" } = formInput;
   const lead = email === "" ? messages.linkLead : messages.codeLead(email);
   return (
     <Layout pageContext={pageContext} title={messages.codeTitle}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       <PageHead title={messages.codeTitle} lead={lead} />
       <form method="post" action={paths.code} data-draft-of={paths.form}>
         <PreservedInput formInput={formInput} />
-        <TextField
-          language={language}
-          errors={errors}
-          name="code"
-          label={messages.code}
-          hint={messages.codeHint}
-          value={code}
-          inputmode="numeric"
-          autocomplete="one-time-code"
-          width="medium"
-        />
+        <FormFields form={form} />
         <Button>{messages.send}</Button>
       </form>
       <section aria-labelledby="no-mail">

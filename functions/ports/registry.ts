@@ -123,11 +123,12 @@ export type Registry = PledgeStore & {
   readonly listScales: (year: number) => Promise<ScoringScale[]>;
   /**
    * Saves a scoring scale and logs the event. Throws `IllegalMove` if the existing scale has
-   * already been used for scoring.
+   * already been used for scoring, or its version is not `shownVersion` (0 for no scale).
    */
   readonly saveScale: (
     scale: Pick<ScoringScale, "clusterId" | "year" | "criteria">,
     context: SeatChangeContext,
+    shownVersion?: number,
   ) => Promise<void>;
   /**
    * Marks a scale as used for scoring, which locks it. Throws `StaleWrite` if it has been replaced

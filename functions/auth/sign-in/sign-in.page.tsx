@@ -1,6 +1,6 @@
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
-import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
+import { ErrorSummary } from "../../platform/components/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -10,11 +10,12 @@ import type { Consent } from "../../platform/pure/consent.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { homeMessages } from "../../platform/site/home.messages.ts";
 import { passkeyMessages } from "../../platform/messages/passkey.messages.ts";
+import { codeForm } from "../code-form.rules.ts";
 import { isLongSecret } from "./sign-in.rules.ts";
 import { signInMessages } from "./sign-in.messages.ts";
 import { CarriedFields } from "../../platform/components/kept-input.tsx";
 import { formMessages } from "../../platform/forms/form.messages.ts";
-import { FormProblems } from "../../platform/forms/form.page.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { KeptInput } from "../../platform/forms/kept-input.rules.ts";
 
@@ -64,7 +65,13 @@ export const EnterCodePage = (props: CodeProps) => {
     return <OtherBrowserPage pageContext={pageContext} code={formInput} />;
   }
   const message = refused === "tooOften" ? messages.errors.codesTooOften : messages.errors.code;
-  const errors = refused ? [{ field: "code", message }] : consentErrors(consent, language);
+  const form = codeForm(
+    language,
+    messages,
+    isLongSecret(formInput) ? "" : formInput,
+    refused && message,
+  );
+  const errors = refused ? form.errors : consentErrors(consent, language);
   const sent = props.isCrowded ? messages.crowded : messages.sent;
   const lead = byLink ? messages.linkLead : email === "" ? messages.codeLead : sent(email);
   return (
@@ -79,17 +86,7 @@ export const EnterCodePage = (props: CodeProps) => {
             <ConsentField language={language} label={messages.consent} consent={consent} />
           </>
         ) : (
-          <TextField
-            language={language}
-            name="code"
-            label={messages.code}
-            hint={messages.codeHint}
-            value={isLongSecret(formInput) ? "" : formInput}
-            errors={errors}
-            inputmode="numeric"
-            autocomplete="one-time-code"
-            width="medium"
-          />
+          <FormFields form={form} />
         )}
         <Button>{messages.signIn}</Button>
       </form>

@@ -32,7 +32,7 @@ export const isLongSecret = (input: string): boolean => /^[\w-]{43}$/.test(input
 
 /**
  * Converts an entered code or link secret into the secret to look up. An eight-digit code
- * (separators ignored) is bound to the requesting browser and marked `guessable`, so it must be
+ * (other characters ignored) is bound to the requesting browser and marked `guessable`, so it must be
  * rate limited.
  */
 export const parseCode = (
@@ -41,7 +41,8 @@ export const parseCode = (
 ):
   | { readonly secret: string; readonly guessable: boolean }
   | { readonly refused: "code" | "elsewhere" } => {
-  const code = input.replaceAll(/[\s.–-]/gu, "");
+  // A pasted code may have words around it, and some phone keyboards type full-width digits.
+  const code = isLongSecret(input) ? "" : input.normalize("NFKC").replaceAll(/\D/gu, "");
   if (!/^\d{8}$/.test(code)) {
     return isLongSecret(input) ? { secret: input, guessable: false } : { refused: "code" };
   }

@@ -12,7 +12,10 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { lateAdmissionMail } from "../pledge.mails.ts";
-import { type LateAdmissionError, LateAdmissionPage } from "./late.page.tsx";
+import { type FormState, withErrors } from "../../platform/forms/form.rules.ts";
+import { lateAdmissionMessages } from "./late.messages.ts";
+import { lateAdmissionForm } from "./late.rules.ts";
+import { LateAdmissionPage } from "./late.page.tsx";
 
 const dependencies = [providers.clock, providers.mailer, providers.publicUrl, providers.registry];
 
@@ -35,30 +38,25 @@ export const admitLate =
     const { found } = searchResult;
     const year = years.find(({ id }) => id === params["campaign"]);
     if (!year) throw new NotFound("Campaign year was not found");
-    if (method === "GET")
-      return htmlReply(LateAdmissionPage({ pageContext, year, search, ...searchResult }));
-
-    const formInput = {
-      unit: form.get("unit") ?? "",
-      reason: Line.parse(form.get("reason") ?? ""),
-    };
-    const refuse = (errors: readonly LateAdmissionError[]) =>
+    const definition = lateAdmissionForm(pageContext.language, found);
+    const show = (state: FormState, status = 200) =>
       htmlReply(
-        LateAdmissionPage({ pageContext, year, search, ...searchResult, formInput, errors }),
-        422,
+        LateAdmissionPage({ pageContext, year, search, ...searchResult, form: state }),
+        status,
       );
-    const unit = found.find(({ id }) => id === formInput.unit);
+    if (method === "GET")
+      return show(definition.blank({ unit: found.length === 1 ? found[0]?.id : undefined }));
+
+    const parsed = definition.parse(form);
+    if (!parsed.values) return show(parsed, 422);
+    const { errors } = lateAdmissionMessages[pageContext.language];
+    const unit = found.find(({ id }) => id === parsed.values?.unit);
     const responsibleAlliance = unit && (await findResponsibleAlliance(deps)(unit));
-    const hasReason = formInput.reason !== "" && formInput.reason.length <= 500;
-    if (!unit || !responsibleAlliance || !hasReason)
-      return refuse([
-        ...(unit && responsibleAlliance ? [] : [{ field: "unit", problem: "unit" } as const]),
-        ...(hasReason ? [] : [{ field: "reason", problem: "reason" } as const]),
-      ]);
+    if (!unit || !responsibleAlliance) return show(withErrors(parsed, { unit: errors.unit }), 422);
     const [existing] = await registry.findPledges(year, [unit.id]);
-    if (existing?.signed) return refuse([{ field: "unit", problem: "signed" }]);
+    if (existing?.signed) return show(withErrors(parsed, { unit: errors.signed }), 422);
     const late = existing?.late ?? {
-      reason: formInput.reason,
+      reason: parsed.values.reason,
       by: viewer.person.name,
       at: clock.now(),
     };

@@ -1,133 +1,215 @@
-import { type AwardCode, awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
+import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { scoreRules } from "../../../schemas/catalogue/score-rules.ts";
-import { Line } from "../../../schemas/primitives.ts";
 import type { Pledge, PledgeTarget } from "../../../schemas/pledge.ts";
+import { type Language, Line } from "../../../schemas/primitives.ts";
+import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
 import {
-  fieldForUnit,
-  formatFigureForInput,
-  parseNumber,
-} from "../../platform/pure/number-input.ts";
+  defineForm,
+  type FieldInput,
+  type FormState,
+  type ParsedForm,
+  toFormInput,
+  type Values,
+} from "../../platform/forms/form.rules.ts";
+import { fieldForUnit, formatFigureForInput } from "../../platform/pure/number-input.ts";
+import { registerMessages } from "./register.messages.ts";
 
 /** A target offered on the pledge form. `target` is the level that the cluster expects, if any. */
 export type PredefinedTarget = Omit<PledgeTarget, "figure"> & {
   readonly target?: string | undefined;
 };
 
-/** Raw input of one target row on the pledge form. */
-export type TargetInput = Readonly<Record<"figure" | "name" | "unit", string>>;
-
-/** Raw input of the pledge form. */
-export type PledgeForm = {
-  readonly titles: readonly string[];
-  readonly targets: readonly TargetInput[];
-  readonly position: string;
-};
-
-/** Validation error of the pledge form. Field names of targets end in their row index. */
-export type PledgeFormError = {
-  readonly field: string;
-  readonly problem: "figure" | "name" | "position" | "targets" | "titles";
+/** The fields of the pledge form. Those of a target end in the index of its row. */
+export type PledgeFields = {
+  readonly titles: FieldDefinition<readonly string[]>;
+  readonly [name: `${"name" | "unit"}-${number}`]: FieldDefinition<string | undefined>;
+  readonly [name: `figure-${number}`]: FieldDefinition<number | undefined>;
+  readonly position: FieldDefinition<string>;
+  readonly consent: FieldDefinition<true>;
 };
 
 /** Number of empty rows offered for the unit's own targets. */
 const blankTargetRows = 2;
-const maxTargets = scoreRules.maxCriteria * 2;
+const possibleRows = Array.from({ length: scoreRules.maxCriteria * 2 }, (_, index) => index);
+const rowParts = ["name", "unit", "figure"] as const;
 
-/** Award codes of the titles that require a pledge. */
-export const pledgedTitles: readonly AwardCode[] = awardCodes.filter(
-  (code) => getAward(code).pledged,
-);
+/** Returns the indexes of the form's target rows. */
+export const listTargetRows = ({ fields }: FormState): number[] =>
+  possibleRows.filter((row) => `figure-${row}` in fields);
 
-/**
- * Returns the pledge form prefilled from a unit's existing pledge, with the predefined targets
- * first.
- */
-export const toPledgeForm = (
+/** Converts a unit's pledge to form input: the predefined targets, its own, and empty rows. */
+const toPledgeInput = (
   pledge: Pledge | undefined,
   predefined: readonly PredefinedTarget[],
-): PledgeForm => {
-  const pledgedTargets = pledge?.targets ?? [];
-  const isSame = (candidate: Omit<PledgeTarget, "figure">, other: Omit<PledgeTarget, "figure">) =>
-    candidate.name === other.name && candidate.unit === other.unit;
-  const figureOf = (target: Omit<PledgeTarget, "figure">) => {
-    const figure = pledgedTargets.find((candidate) => isSame(candidate, target))?.figure;
-    return figure === undefined ? "" : formatFigureForInput(figure, fieldForUnit(target.unit));
-  };
-  const customTargets = pledgedTargets.filter(
-    (target) => !predefined.some((candidate) => isSame(candidate, target)),
-  );
+): FieldInput => {
+  const pledged = pledge?.targets ?? [];
+  const isSame = (a: PredefinedTarget, b: PredefinedTarget) =>
+    a.name === b.name && a.unit === b.unit;
+  const custom = pledged.filter((target) => !predefined.some((other) => isSame(other, target)));
+  const blank = Array.from({ length: blankTargetRows }, () => ({ name: "", unit: "" }));
+  const rows = [...predefined, ...custom, ...blank].flatMap((target, row): [string, string][] => {
+    const figure = pledged.find((other) => isSame(other, target))?.figure;
+    return [
+      [`name-${row}`, target.name],
+      [`unit-${row}`, target.unit],
+      [
+        `figure-${row}`,
+        figure === undefined ? "" : formatFigureForInput(figure, fieldForUnit(target.unit)),
+      ],
+    ];
+  });
   return {
-    titles: pledge?.titles ?? [],
-    targets: [
-      ...[...predefined, ...customTargets].map(({ name, unit }) => ({
-        name,
+    titles: pledge?.titles,
+    ...Object.fromEntries(rows),
+    position: pledge?.signed?.position,
+  };
+};
+
+/** The label does not say "optional", because one of the targets is required. */
+const mayBeEmpty = <Value>(definition: FieldDefinition<Value | undefined>) =>
+  field.ifEmpty(undefined, definition);
+
+/** The fields of one target. A predefined one is labelled with its name and unit. */
+const targetFields = (
+  language: Language,
+  row: number,
+  shown: PredefinedTarget | undefined,
+): [string, FieldDefinition][] => {
+  const messages = registerMessages[language];
+  const section = shown ? {} : { section: messages.other };
+  const figure = (unit: string) =>
+    mayBeEmpty(
+      field.number({
+        ...section,
+        label: shown ? messages.target(shown.name, shown.unit) : messages.figure,
+        hint: shown?.target === undefined ? undefined : messages.expected(shown.target),
+        error: messages.errors.figure,
+        of: fieldForUnit(unit),
         unit,
-        figure: figureOf({ name, unit }),
-      })),
-      ...Array.from({ length: blankTargetRows }, () => ({ name: "", unit: "", figure: "" })),
+        min: 0,
+        width: "medium",
+      }),
+    );
+  const text = { ...section, maxChars: 300 };
+  return [
+    [
+      `name-${row}`,
+      mayBeEmpty(field.note({ ...text, label: messages.name, hint: messages.nameHint })),
     ],
-    position: pledge?.signed?.position ?? "",
-  };
-};
-
-/** Reads the pledge fields from a posted form, without validating them. */
-export const readPledgeForm = (form: URLSearchParams): PledgeForm => {
-  const rows = Array.from({ length: maxTargets }, (_, index) => index).filter((index) =>
-    form.has(`figure-${index}`),
-  );
-  const text = (name: string, index: number) => form.get(`${name}-${index}`) ?? "";
-  return {
-    titles: form.getAll("titles"),
-    targets: rows.map((index) => ({
-      name: text("name", index),
-      unit: text("unit", index),
-      figure: text("figure", index),
-    })),
-    position: form.get("position") ?? "",
-  };
-};
-
-type PledgeParseResult =
-  | {
-      readonly outcome: "complete";
-      readonly registered: Pick<Pledge, "targets" | "titles">;
-      readonly position: string;
-    }
-  | { readonly outcome: "incomplete"; readonly errors: readonly PledgeFormError[] };
-
-/** Validates the pledge form. Targets with an empty figure are omitted. */
-export const parsePledgeForm = (formInput: PledgeForm): PledgeParseResult => {
-  const titles = pledgedTitles.filter((code) => formInput.titles.includes(code));
-  const position = Line.parse(formInput.position);
-  const rows = formInput.targets.map((target, index) => ({ at: index, ...parseTarget(target) }));
-  const targets = rows.flatMap(({ target }) => target ?? []);
-  const errors: PledgeFormError[] = [
-    ...(titles.length === 0 ? [{ field: "titles", problem: "titles" } as const] : []),
-    ...rows.flatMap(({ at: index, problem }) =>
-      problem === undefined ? [] : [{ field: `${problem}-${index}`, problem }],
-    ),
-    ...(targets.length === 0 && rows.every(({ problem }) => problem === undefined)
-      ? [{ field: "figure-0", problem: "targets" } as const]
-      : []),
-    ...(position === "" || position.length > 200
-      ? [{ field: "position", problem: "position" } as const]
-      : []),
+    [
+      `figure-${row}`,
+      {
+        control: figure("").control,
+        // The row's unit decides how its figure is read.
+        read: (input, name) =>
+          figure(Line.parse(input.get(`unit-${row}`) ?? "")).read(input, name, language),
+      },
+    ],
+    [`unit-${row}`, mayBeEmpty(field.note({ ...text, label: messages.unit, width: "medium" }))],
   ];
-  return errors.length > 0
-    ? { outcome: "incomplete", errors }
-    : { outcome: "complete", registered: { titles, targets }, position };
 };
 
-const parseTarget = (
-  formInput: TargetInput,
-): { readonly target?: PledgeTarget; readonly problem?: "figure" | "name" } => {
-  const [name, unit] = [
-    Line.parse(formInput.name).slice(0, 300),
-    Line.parse(formInput.unit).slice(0, 300),
-  ];
-  const parsed = parseNumber(formInput.figure, fieldForUnit(unit));
-  if (parsed.kind === "empty") return {};
-  if (parsed.kind !== "number" || parsed.value < 0) return { problem: "figure" };
-  const figure = parsed.value;
-  return name === "" ? { problem: "name" } : { target: { name, unit, figure } };
+/** Defines the pledge form with the rows that any of the inputs has, labelled from the first. */
+const pledgeForm = (
+  language: Language,
+  predefined: readonly PredefinedTarget[],
+  ...inputs: readonly URLSearchParams[]
+) => {
+  const messages = registerMessages[language];
+  const { errors } = messages;
+  const rows = possibleRows.filter((row) => inputs.some((input) => input.has(`figure-${row}`)));
+  const describe = (row: number): PredefinedTarget | undefined => {
+    const text = (part: string) =>
+      inputs.find((input) => input.has(`figure-${row}`))?.get(`${part}-${row}`) ?? "";
+    const target = predefined[row];
+    return target && { ...target, name: text("name"), unit: text("unit") };
+  };
+  const fields: PledgeFields = {
+    titles: field.checkboxes({
+      label: messages.titles,
+      hint: messages.titlesHint,
+      error: errors.titles,
+      options: awardCodes
+        .filter((code) => getAward(code).pledged)
+        .map((value) => ({ value, label: getAward(value).name[language] })),
+    }),
+    ...Object.fromEntries(rows.flatMap((row) => targetFields(language, row, describe(row)))),
+    position: field.note({
+      label: messages.position,
+      hint: messages.positionHint,
+      error: errors.position,
+      maxChars: 200,
+    }),
+    consent: field.consent({ label: messages.choice }),
+  };
+  return defineForm(language, fields, (values) => {
+    const hasFigure = (row: number) => values[`figure-${row}`] !== undefined;
+    // An invalid figure is missing from `values`, and has its own error.
+    if (rows.every((row) => `figure-${row}` in values && !hasFigure(row)))
+      return { "figure-0": errors.targets };
+    const unnamed = rows.filter((row) => hasFigure(row) && values[`name-${row}`] === undefined);
+    return Object.fromEntries(unnamed.map((row) => [`name-${row}`, errors.name]));
+  });
 };
+
+/** Returns the pledge form prefilled from a unit's pledge, if it has one. */
+export const editPledgeForm = (
+  language: Language,
+  predefined: readonly PredefinedTarget[],
+  pledge: Pledge | undefined,
+): FormState<PledgeFields> => {
+  const stored = toPledgeInput(pledge, predefined);
+  return pledgeForm(language, predefined, toFormInput(stored)).edit(stored);
+};
+
+/**
+ * Parses a posted pledge form. `own` ignores the stored pledge, which lets the caller recognise a
+ * resubmission; `compared` detects a concurrent edit.
+ */
+export const parsePledgeForm = (
+  language: Language,
+  predefined: readonly PredefinedTarget[],
+  pledge: Pledge | undefined,
+  posted: URLSearchParams,
+): Readonly<Record<"compared" | "own", ParsedForm<PledgeFields>>> => {
+  const stored = toPledgeInput(pledge, predefined);
+  const storedInput = toFormInput(stored);
+  const definition = pledgeForm(language, predefined, posted, storedInput);
+  const [own, compared] = [definition.parse(posted), definition.parse(posted, stored)];
+  if (compared.status !== 409) return { own, compared };
+  const input = keepRowsWhole(compared.input, posted, storedInput);
+  const { fields } = pledgeForm(language, predefined, input, storedInput).blank();
+  return { own, compared: { ...compared, fields, input } };
+};
+
+/** Restores the posted row wherever merging put a figure under another target's name. */
+const keepRowsWhole = (
+  merged: URLSearchParams,
+  posted: URLSearchParams,
+  stored: URLSearchParams,
+): URLSearchParams => {
+  const input = new URLSearchParams(merged);
+  for (const row of possibleRows.filter((index) => posted.has(`figure-${index}`))) {
+    const names = rowParts.map((part) => `${part}-${row}`);
+    const isStored = names.every((name) => (merged.get(name) ?? "") === (stored.get(name) ?? ""));
+    const source = isStored ? stored : posted;
+    for (const name of names) input.set(name, source.get(name) ?? "");
+  }
+  return input;
+};
+
+/** Returns what a valid form registers. Targets without a figure are omitted. */
+export const toRegistration = (
+  values: Values<PledgeFields>,
+): Pick<Pledge, "targets" | "titles"> => ({
+  titles: [...values.titles],
+  targets: possibleRows.flatMap((row) => {
+    const [name, unit = "", figure] = [
+      values[`name-${row}`],
+      values[`unit-${row}`],
+      values[`figure-${row}`],
+    ] as const;
+    return name === undefined || figure === undefined ? [] : [{ name, unit, figure }];
+  }),
+});

@@ -3,7 +3,6 @@ import type { CampaignYear, Pledge } from "../../../schemas/pledge.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { type Consent, readConsent } from "../../platform/pure/consent.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
@@ -13,15 +12,15 @@ import { clusterSeat } from "../../../schemas/rules/cluster.rules.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import { registrationState } from "../pledge.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { PledgeFormPage } from "./register.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import {
-  type PredefinedTarget,
-  toPledgeForm,
+  editPledgeForm,
   parsePledgeForm,
-  type PledgeFormError,
-  type PledgeForm,
-  readPledgeForm,
+  type PledgeFields,
+  type PredefinedTarget,
+  toRegistration,
 } from "./register.rules.ts";
+import { PledgeFormPage } from "./register.page.tsx";
 import { PledgeStatusPage } from "./registration.page.tsx";
 
 /** The campaign year, the unit being registered and its signer. */
@@ -33,11 +32,12 @@ type PledgeContext = {
 
 /**
  * Shows the pledge form on GET and stores the signed pledge on POST. Until the deadline a unit may
- * sign again, and the latest version counts. Resubmitting the same form changes nothing.
+ * sign again. A version that was signed after the form was opened is shown before it is replaced.
+ * Resubmitting the same form changes nothing.
  */
 export const signPledge =
   (deps: Pick<Deps, "clock" | "registry">) =>
-  async (
+  (
     {
       pageContext,
       method,
@@ -45,70 +45,59 @@ export const signPledge =
       query,
     }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
     { year, unit, person }: PledgeContext,
-  ): Promise<Reply> => {
-    const { registry, clock } = deps;
-    const loadPledge = async () => (await registry.findPledges(year, [unit.id])).at(0);
-    const responsibleAlliance = await findResponsibleAlliance(deps)(unit);
-    if (!responsibleAlliance)
-      throw new NotFound(`No alliance is responsible for organisation ${unit.id}`);
-    const [pledge, predefined] = await Promise.all([
-      loadPledge(),
-      loadPredefinedTargets(deps, year, unit, responsibleAlliance),
-    ]);
-    const open = registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
-    const showForm = (
-      formInput: PledgeForm,
-      consent: Consent,
-      errors: readonly PledgeFormError[] = [],
-    ) =>
-      htmlReply(
-        PledgeFormPage({
-          pageContext,
-          year,
-          unit,
-          person,
-          pledge,
-          errors,
-          consent,
-          form: formInput,
-          predefined,
-        }),
-        errors.length > 0 || consent === "missing" ? 422 : 200,
-      );
-    if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
-      return htmlReply(
-        PledgeStatusPage({ pageContext, year, unit, pledge, open }),
-        method === "POST" && !pledge?.signed ? 409 : 200,
-      );
-    if (method === "GET") {
-      const prefilled = toPledgeForm(pledge, predefined);
-      return showForm(prefilled, prefilled.titles.length > 0 ? "asked" : "not-asked");
-    }
+  ): Promise<Reply> =>
+    retryOnConflict(async () => {
+      const { registry, clock } = deps;
+      const { language } = pageContext;
+      const responsibleAlliance = await findResponsibleAlliance(deps)(unit);
+      if (!responsibleAlliance)
+        throw new NotFound(`No alliance is responsible for organisation ${unit.id}`);
+      const [[pledge], predefined] = await Promise.all([
+        registry.findPledges(year, [unit.id]),
+        loadPredefinedTargets(deps, year, unit, responsibleAlliance),
+      ]);
+      const open = registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
+      if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
+        return htmlReply(
+          PledgeStatusPage({ pageContext, year, unit, pledge, open }),
+          method === "POST" && !pledge?.signed ? 409 : 200,
+        );
+      const pageProps = {
+        pageContext,
+        year,
+        unit,
+        person,
+        pledge,
+        predefinedCount: predefined.length,
+      };
+      const showForm = (state: FormState<PledgeFields>, asksConsent: boolean, status = 200) =>
+        htmlReply(PledgeFormPage({ ...pageProps, form: state, asksConsent }), status);
+      if (method === "GET")
+        return showForm(editPledgeForm(language, predefined, pledge), pledge?.signed !== undefined);
 
-    const formInput = readPledgeForm(form);
-    const parsed = parsePledgeForm(formInput);
-    const consent = readConsent(form);
-    if (parsed.outcome === "incomplete") return showForm(formInput, consent, parsed.errors);
-    if (consent === "missing") return showForm(formInput, consent);
-    const signer = { personId: person.id, name: person.name, position: parsed.position };
-    await retryOnConflict(async (attempt) => {
-      const existing = attempt === 1 ? pledge : await loadPledge();
-      if (existing && isSamePledge(existing, { ...parsed.registered, signed: signer })) return;
+      const { own, compared } = parsePledgeForm(language, predefined, pledge, form);
+      const refuse = () =>
+        showForm(compared, compared.status === 409 || form.has("consentAsked"), compared.status);
+      if (!own.values) return refuse();
+      const registration = toRegistration(own.values);
+      const signer = { personId: person.id, name: person.name, position: own.values.position };
+      const redirect = seeOther(pagePathname(pageContext));
+      if (pledge && isSamePledge(pledge, { ...registration, signed: signer })) return redirect;
+      if (!compared.values) return refuse();
       const next: Pledge = {
         campaignId: year.campaignId,
         year: year.year,
         organisationId: unit.id,
         name: unit.name,
         version: 0,
-        allianceId: existing?.allianceId ?? responsibleAlliance.allianceId,
-        ...(existing?.late && { late: existing.late }),
-        ...parsed.registered,
+        allianceId: pledge?.allianceId ?? responsibleAlliance.allianceId,
+        ...(pledge?.late && { late: pledge.late }),
+        ...registration,
         signed: { ...signer, at: clock.now() },
       };
-      await registry.savePledge(next, existing);
+      await registry.savePledge(next, pledge);
+      return redirect;
     });
-    return seeOther(pagePathname(pageContext));
-  };
 
 /**
  * Loads the targets to offer a unit: the criteria of its cluster's scoring scale if there is one,

@@ -8,7 +8,10 @@ type ChoiceOptions<Value extends string> = FieldTexts & {
 };
 
 export const choice = <const Value extends string>(
-  options: ChoiceOptions<Value> & { readonly as?: "radios" | "inline" | "select" },
+  options: ChoiceOptions<Value> & {
+    readonly as?: "radios" | "inline" | "select";
+    readonly required?: boolean;
+  },
 ): FieldDefinition<Value> => ({
   control: { ...options, kind: "choice" },
   read: (input, name, language) => {

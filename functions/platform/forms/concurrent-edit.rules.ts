@@ -74,8 +74,5 @@ export const mergeEdits = (
       changes.push({ field, saved });
     } else changes.push({ field, saved, yours: textsOf(posted, field) });
   }
-  // Consent was given to other values than the merged ones.
-  for (const [field, { control }] of Object.entries(form.fields))
-    if (control.kind === "consent" && changes.length > 0) input.delete(field);
   return { input, changes };
 };

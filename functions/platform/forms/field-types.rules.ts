@@ -32,6 +32,8 @@ export type Control = FieldTexts & { readonly optional?: boolean } & (
         readonly kind: "choice";
         readonly options: readonly Option[];
         readonly as?: "radios" | "inline" | "select";
+        /** The browser asks for a choice before it submits the form. */
+        readonly required?: boolean;
       }
     | { readonly kind: "checkboxes"; readonly options: readonly Option[] }
     | { readonly kind: "checkbox" }

@@ -75,13 +75,14 @@ type NumberOptions = FieldTexts & {
   readonly unit?: string;
   readonly min?: number;
   readonly max?: number;
+  readonly width?: "short" | "medium";
 };
 
 const number = (options: NumberOptions): FieldDefinition<number> => {
   const { label, error, of = { kind: "count" }, unit = "", min, max } = options;
   const inputmode = of.kind === "count" ? "numeric" : "decimal";
   return {
-    control: { ...options, kind: "text", width: "short", inputmode },
+    control: { width: "short", ...options, kind: "text", inputmode },
     read: readText(options, normaliseNumberInput, (text, language) => {
       const messages = formMessages[language];
       const parsed = parseNumber(text, of);

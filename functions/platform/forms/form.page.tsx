@@ -117,6 +117,7 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
           {...props}
           value={value}
           inline={control.as === "inline"}
+          required={control.required === true}
           options={offered.map((option) => ({ ...option, more: more?.[option.value] }))}
         />
       );

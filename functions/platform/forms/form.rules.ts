@@ -93,7 +93,8 @@ export const defineForm = <F extends Fields>(
   const parse = (posted: URLSearchParams, stored?: FieldInput): ParsedForm<F> => {
     const state = stored ? edit(stored) : blank();
     const merged = stored && mergeEdits(state, posted, state.input);
-    if (merged && merged.changes.length > 0) return { ...state, ...merged, status: 409 };
+    if (merged && merged.changes.length > 0)
+      return { ...withoutConsent({ ...state, ...merged }), status: 409 };
 
     const values: Record<string, unknown> = {};
     const fieldMessages = new Map<string, string>();
@@ -120,6 +121,14 @@ export const carryInput = ({ fields, input }: FormState): Readonly<Record<string
 /** Like `carryInput`, for a form that has groups of checkboxes. */
 export const carryAllInput = ({ fields, input }: FormState): Readonly<Record<string, string[]>> =>
   Object.fromEntries(Object.keys(fields).map((name) => [name, input.getAll(name)]));
+
+/** Unticks the consent boxes, because what the user consented to has changed. */
+export const withoutConsent = <F extends Fields>(form: FormState<F>): FormState<F> => {
+  const input = new URLSearchParams(form.input);
+  for (const [name, { control }] of Object.entries(form.fields))
+    if (control.kind === "consent") input.delete(name);
+  return { ...form, input };
+};
 
 /** Adds errors that the handler found, such as a name that is already taken. */
 export const withErrors = <F extends Fields>(

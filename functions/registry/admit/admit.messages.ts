@@ -43,7 +43,6 @@ export const admitMessages = defineMessages({
     errors: {
       name: "Ghi tên hợp tác xã, từ 3 đến 200 ký tự",
       registrationNumber: "Ghi mã số như trên giấy đăng ký, ví dụ: 5900 123 456, hoặc để trống",
-      place: "Địa chỉ dài quá 200 ký tự",
       reason: "Ghi lý do để người đăng ký biết phải làm gì, từ 5 đến 500 ký tự",
       alliance: "Tên này là của một Liên minh, không phải của hợp tác xã; hãy sửa tên hoặc từ chối",
     },
@@ -92,7 +91,6 @@ export const admitMessages = defineMessages({
       name: "Enter a name of 3 to 200 characters",
       registrationNumber:
         "Enter the number as registered, for example 5900 123 456, or leave it empty",
-      place: "The address is longer than 200 characters",
       reason: "Enter a reason of 5 to 500 characters, so that the applicant knows what to do",
       alliance: "This is the name of an alliance, not of a cooperative; correct it or refuse",
     },

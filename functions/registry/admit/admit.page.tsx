@@ -1,21 +1,15 @@
 import type { JoinRecord } from "../../../schemas/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { untickedError } from "../../platform/components/consent.tsx";
-import {
-  CheckboxField,
-  ErrorSummary,
-  CsrfField,
-  TextField,
-} from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import type { AdmitError, AdmitForm } from "./admit.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState, StateOf } from "../../platform/forms/form.rules.ts";
+import type { confirmJoinForm } from "./admit.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
-import { explainUnprintable } from "../../platform/messages/unprintable.messages.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 /** Data shown for a cooperative's request to join the registry. */
@@ -32,14 +26,12 @@ type Props = JoinRequestView & {
    * only if that has not changed.
    */
   readonly seenState: string;
-  readonly form: AdmitForm;
+  readonly form: StateOf<typeof confirmJoinForm>;
+  readonly refusalForm: FormState;
   /** The existing unit that the request duplicates, if any; `officers` names its officers. */
   readonly duplicate: Organisation | undefined;
   readonly officers: readonly string[];
-  readonly errors?: readonly AdmitError[];
   readonly changed?: boolean;
-  /** The form was submitted without ticking the confirmation box. */
-  readonly unticked?: boolean;
 };
 
 /**
@@ -47,31 +39,14 @@ type Props = JoinRequestView & {
  * refuse it with a reason.
  */
 export const JoinRequestPage = (props: Props) => {
-  const { pageContext, joining, form, duplicate, errors = [], changed } = props;
+  const { pageContext, joining, form, refusalForm, duplicate, changed } = props;
   const { language } = pageContext;
   const messages = admitMessages[language];
-  const fieldErrors = [
-    ...explainUnprintable(
-      errors.map((error) => ({
-        field: error === "alliance" ? "name" : error,
-        message: messages.errors[error],
-      })),
-      form,
-      pageContext.language,
-    ),
-    ...(props.unticked === true ? [untickedError("answer", language)] : []),
-  ];
   const formatDay = (instant: string) => formatLongDate(toLocalDate(instant), language);
-  const field = (name: keyof AdmitForm) => ({
-    language,
-    name,
-    label: messages[name],
-    value: form[name],
-    errors: fieldErrors,
-  });
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={fieldErrors} />
+      <FormProblems form={form} />
+      <FormProblems form={refusalForm} />
       {changed === true && (
         <Notice kind="warning" title={messages.changedTitle}>
           <p>{messages.changed}</p>
@@ -82,37 +57,27 @@ export const JoinRequestPage = (props: Props) => {
         lead={messages.lead(formatDay(joining.at), formatDeadline(joining.due, pageContext))}
       />
       <ApplicantDetails {...props} />
-      <form class="confirm" method="post" action={pagePathname(pageContext)}>
-        <CsrfField pageContext={pageContext} />
+      <Form class="confirm" pageContext={pageContext} form={form}>
         <input type="hidden" name="seen" value={props.seenState} />
         <h2>{messages.check}</h2>
-        <TextField {...field("name")} maxlength={200} />
-        <TextField {...field("registrationNumber")} maxlength={30} width="medium" optional />
-        <TextField {...field("place")} maxlength={200} optional />
+        <FormFields form={form} names={["name", "registrationNumber", "place"]} />
         {duplicate && <DuplicateNotice {...props} duplicate={duplicate} />}
         <p>{messages.consequence}</p>
-        <CheckboxField
-          language={language}
-          name="answer"
-          value="confirmed"
-          label={messages.choice}
-          errors={fieldErrors}
-        />
+        <FormField form={form} name="answer" />
         <div class="acts">
           <Button kind="agree">{duplicate ? messages.confirmOfficer : messages.confirm}</Button>
         </div>
-      </form>
+      </Form>
       {/* A separate form, so that pressing Enter in the reason field cannot confirm the request. */}
-      <form class="confirm" method="post" action={pagePathname(pageContext)}>
-        <CsrfField pageContext={pageContext} />
+      <Form class="confirm" pageContext={pageContext} form={refusalForm}>
         <h2>{messages.refuseTitle}</h2>
-        <TextField {...field("reason")} hint={messages.reasonHint} maxlength={500} />
+        <FormFields form={refusalForm} />
         <div class="acts">
           <Button kind="secondary" name="answer" value="refused">
             {messages.refuse}
           </Button>
         </div>
-      </form>
+      </Form>
       <BackLink pageContext={pageContext} />
     </Layout>
   );

@@ -1,68 +1,47 @@
-import { Line } from "../../../schemas/primitives.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { isRegistrationNumber } from "../../../schemas/rules/duplicate-unit.rules.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
+import { admitMessages } from "./admit.messages.ts";
 
-const fields = ["name", "registrationNumber", "place", "reason"] as const;
-
-/**
- * Input of the form that answers a join request: the unit's details, which the approver may
- * correct, and the reason for a refusal.
- */
-export type AdmitForm = Readonly<Record<(typeof fields)[number], string>>;
-
-/**
- * An invalid field of the join-request answer form, or `alliance` if the entered name belongs to an
- * alliance.
- */
-export type AdmitError = (typeof fields)[number] | "alliance";
-
-/** Reads the fields of a join request's answer from a posted form, without validating them. */
-export const readAdmitForm = (form: URLSearchParams): AdmitForm => {
-  const text = (field: string) => Line.parse(form.get(field) ?? "");
-  return {
-    name: text("name"),
-    registrationNumber: text("registrationNumber"),
-    place: text("place"),
-    reason: text("reason"),
-  };
+/** The form that confirms a join request, with the unit's details as the approver corrects them. */
+export const confirmJoinForm = (language: Language) => {
+  const messages = admitMessages[language];
+  const { errors } = messages;
+  return defineForm(language, {
+    name: field.line({ label: messages.name, error: errors.name, minChars: 3, maxChars: 200 }),
+    registrationNumber: field.optional(
+      field.line({
+        label: messages.registrationNumber,
+        error: errors.registrationNumber,
+        maxChars: 200,
+        width: "medium",
+        schema: { safeParse: (text) => ({ success: isRegistrationNumber(text) }) },
+      }),
+    ),
+    place: field.optional(field.line({ label: messages.place, maxChars: 200 })),
+    answer: field.consent({ label: messages.choice, value: "confirmed" }),
+  });
 };
 
-/** Returns the join-request answer form prefilled with the unit's details as submitted. */
-export const toAdmitForm = ({ name, registrationNumber, place }: Organisation): AdmitForm => ({
-  name,
-  registrationNumber: registrationNumber ?? "",
-  place: place ?? "",
-  reason: "",
-});
-
-/**
- * Validates the answer to a join request. A refusal needs only the reason; a confirmation checks
- * every other field.
- */
-export const validateAdmitForm = (
-  verdict: "confirmed" | "refused",
-  { name, registrationNumber, place, reason }: AdmitForm,
-): readonly AdmitError[] => {
-  if (verdict === "refused") return hasLengthBetween(reason, 5, 500) ? [] : ["reason"];
-  const invalidFields: readonly (AdmitError | false)[] = [
-    (!hasLengthBetween(name, 3, 200) || !isPrintable(name)) && "name",
-    registrationNumber !== "" && !isRegistrationNumber(registrationNumber) && "registrationNumber",
-    (!hasLengthBetween(place, 0, 200) || !isPrintable(place)) && "place",
-  ];
-  return invalidFields.filter((error) => error !== false);
+/** The form that refuses a join request. */
+export const refuseJoinForm = (language: Language) => {
+  const { reason: label, reasonHint: hint, errors } = admitMessages[language];
+  return defineForm(language, { reason: reasonField({ label, hint, error: errors.reason }) });
 };
 
-const hasLengthBetween = (text: string, min: number, max: number) =>
-  text.length >= min && text.length <= max;
+/** The details of a unit that the approver may correct. */
+export type UnitDetails = Pick<Organisation, "name" | "place" | "registrationNumber">;
 
 /** Returns the unit with the approver's corrections applied. */
 export const applyUnitCorrections = (
   { place: _place, registrationNumber: _number, ...unit }: Organisation,
-  { name, registrationNumber, place }: AdmitForm,
+  { name, registrationNumber, place }: UnitDetails,
 ): Organisation => ({
   ...unit,
   name,
-  ...(place !== "" && { place }),
-  ...(registrationNumber !== "" && { registrationNumber }),
+  ...(place !== undefined && { place }),
+  ...(registrationNumber !== undefined && { registrationNumber }),
 });

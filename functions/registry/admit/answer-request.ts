@@ -11,15 +11,15 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
-import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
+import { toFormInput, withErrors, withoutConsent } from "../../platform/forms/form.rules.ts";
+import { admitMessages } from "./admit.messages.ts";
 import {
-  validateAdmitForm,
-  type AdmitError,
-  type AdmitForm,
   applyUnitCorrections,
-  toAdmitForm,
-  readAdmitForm,
+  confirmJoinForm,
+  refuseJoinForm,
+  type UnitDetails,
 } from "./admit.rules.ts";
+import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
 
 type AnswerJoinRequestDeps = Pick<
   Deps,
@@ -51,47 +51,52 @@ export const answerJoinRequest =
     if (unit.joining.answer || !manager || mayBeSamePerson(applicant, manager.person)) {
       return method === "POST" ? redirect : htmlReply(JoinRequestOutcomePage(view));
     }
+    const { language } = pageContext;
     const verdict = form.getAll("answer").join();
-    const submitted = toAdmitForm(unit);
-    const unticked = method === "POST" && verdict === "";
-    const formInput =
-      verdict === "confirmed" || (unticked && form.has("name"))
-        ? readAdmitForm(form)
-        : { ...submitted, reason: readAdmitForm(form).reason };
+    if (!["", "confirmed", "refused"].includes(verdict))
+      throw new InvalidInput("Field `answer` must be `confirmed` or `refused`");
+    const stored = {
+      name: unit.name,
+      registrationNumber: unit.registrationNumber,
+      place: unit.place,
+    };
+    const isConfirming = method === "POST" && verdict !== "refused";
+    // The refusal form, submitted without its button, has none of the unit's details.
+    const posted = verdict === "" && !form.has("name") ? toFormInput(stored) : form;
+    const confirmation = isConfirming ? confirmJoinForm(language).parse(posted, stored) : undefined;
+    const refusal = verdict === "refused" ? refuseJoinForm(language).parse(form) : undefined;
+    const details = confirmation?.values;
     const { duplicate, officers } = await findDuplicate(
       deps,
-      applyUnitCorrections(unit, formInput),
+      applyUnitCorrections(unit, details ?? stored),
     );
     const { version } = unit.joining;
     const seenState = `${version} ${duplicate?.id ?? ""}`;
     const pageProps = {
       ...view,
       seenState,
-      form: formInput,
+      form: confirmation ?? confirmJoinForm(language).edit(stored),
+      refusalForm: refusal ?? refuseJoinForm(language).blank({ reason: form.get("reason") ?? "" }),
       duplicate,
       officers: officers.map(({ name }) => name),
     };
-    if (method === "GET") return htmlReply(JoinRequestPage(pageProps));
-
-    if (unticked) return htmlReply(JoinRequestPage({ ...pageProps, unticked }), 422);
-    if (verdict !== "confirmed" && verdict !== "refused")
-      throw new InvalidInput("Field `answer` must be `confirmed` or `refused`");
-    const allianceErrors: readonly AdmitError[] =
-      verdict === "confirmed" && duplicate && !isEditableOrganisation(duplicate)
-        ? ["alliance"]
-        : [];
-    const errors = [...validateAdmitForm(verdict, formInput), ...allianceErrors];
-    if (errors.length > 0) return htmlReply(JoinRequestPage({ ...pageProps, errors }), 422);
+    if (!details && !refusal?.values)
+      return htmlReply(JoinRequestPage(pageProps), (confirmation ?? refusal)?.status ?? 200);
+    if (details && duplicate && !isEditableOrganisation(duplicate)) {
+      const refused = withErrors(pageProps.form, { name: admitMessages[language].errors.alliance });
+      return htmlReply(JoinRequestPage({ ...pageProps, form: refused }), 422);
+    }
     // The page invites the manager to change the name, after which the duplicate it showed no
     // longer matches. That is not a conflict.
     const shownDuplicate = duplicate ?? (await findDuplicate(deps, unit)).duplicate;
     const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
-    if (verdict === "confirmed" && !acceptedStates.includes(form.get("seen") ?? "")) {
-      return htmlReply(JoinRequestPage({ ...pageProps, changed: true }), 409);
+    if (details && !acceptedStates.includes(form.get("seen") ?? "")) {
+      const unticked = withoutConsent(pageProps.form);
+      return htmlReply(JoinRequestPage({ ...pageProps, form: unticked, changed: true }), 409);
     }
     try {
-      if (verdict === "refused") await refuseRequest(deps, view, formInput, manager);
-      else await confirmRequest(deps, view, formInput, { manager, duplicate, officers });
+      if (refusal?.values) await refuseRequest(deps, view, refusal.values.reason, manager);
+      if (details) await confirmRequest(deps, view, details, { manager, duplicate, officers });
     } catch (error) {
       // Another manager answered concurrently; the redirect shows the recorded answer.
       if (!(error instanceof StaleWrite)) throw error;
@@ -131,7 +136,7 @@ const withAnswer = (
 const refuseRequest = async (
   deps: AnswerJoinRequestDeps,
   view: JoinRequestView,
-  { reason }: AdmitForm,
+  reason: string,
   manager: Manager,
 ) => {
   const answer = { given: "refused", reason, settled: true } as const;
@@ -150,7 +155,7 @@ type ConfirmOptions = {
 const confirmRequest = async (
   deps: AnswerJoinRequestDeps,
   view: JoinRequestView,
-  formInput: AdmitForm,
+  details: UnitDetails,
   { manager, duplicate, officers }: ConfirmOptions,
 ) => {
   const at = deps.clock.now();
@@ -162,7 +167,7 @@ const confirmRequest = async (
   } as const;
   const corrected = {
     ...view,
-    unit: duplicate ? view.unit : applyUnitCorrections(view.unit, formInput),
+    unit: duplicate ? view.unit : applyUnitCorrections(view.unit, details),
   };
   const answeredRequest = withAnswer(corrected, answer, manager, at);
   const admitted = { ...answeredRequest, unit: duplicate ?? answeredRequest.unit };

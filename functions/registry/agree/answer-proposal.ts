@@ -16,6 +16,8 @@ import { regulationRefusedMail } from "../regulation.mails.ts";
 import { simulateRegulation } from "../simulate-regulation.ts";
 import { seatRefusedMail } from "../seat-changes.mails.ts";
 import { findSecondApprovers } from "../second-approval.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { proposalForm } from "./proposal-form.rules.ts";
 import {
   type ProposalAnswerDeps,
   applyProposal,
@@ -85,7 +87,7 @@ export const answerProposal =
     };
     const { regulates } = proposal;
     const renderProposal = async (
-      problem: { readonly passkeyFailed?: true; readonly unanswered?: true } = {},
+      problem: { readonly passkeyFailed?: true; readonly form?: FormState } = {},
     ) => {
       const simulation =
         regulates && (await simulateRegulation(deps)(regulates, query.get("after") ?? ""));
@@ -93,10 +95,11 @@ export const answerProposal =
     };
     if (method === "GET") return htmlReply(await renderProposal());
 
-    const verdict = form.getAll("answer").join();
-    if (verdict === "") return htmlReply(await renderProposal({ unanswered: true }), 422);
-    if (verdict !== "agreed" && verdict !== "refused")
-      throw new InvalidInput("Field `answer` must be `agreed` or `refused`");
+    const parsed = proposalForm(pageContext.language, proposal).parse(form);
+    if (form.getAll("answer").join() === "")
+      return htmlReply(await renderProposal({ form: parsed }), 422);
+    if (!parsed.values) throw new InvalidInput("Field `answer` must be `agreed` or `refused`");
+    const verdict = parsed.values.answer;
     const passkeyResponse = form.getAll("proof").join();
     if (
       verdict === "agreed" &&

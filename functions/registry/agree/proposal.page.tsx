@@ -3,8 +3,7 @@ import { decisionSigningCapacities } from "../../../schemas/catalogue/signing-ca
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { RadioGroup } from "../../platform/components/choices.tsx";
-import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -26,6 +25,9 @@ import { RegulationDetails, SimulationResults } from "../rule-simulation.page.ts
 import type { RuleSimulation } from "../rule-simulation.rules.ts";
 import type { ProposalState } from "../second-approval.rules.ts";
 import { registryMessages } from "../show/registry.messages.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { changeKind, proposalForm } from "./proposal-form.rules.ts";
 import { approvalMessages } from "./agree.messages.ts";
 
 type Props = {
@@ -44,8 +46,8 @@ type Props = {
    */
   readonly proof?: PasskeyRequest;
   readonly passkeyFailed?: boolean;
-  /** The form was submitted with neither answer chosen. */
-  readonly unanswered?: boolean;
+  /** The form, if it was submitted with neither answer chosen. */
+  readonly form?: FormState;
 };
 
 /**
@@ -87,15 +89,14 @@ export const ProposalPage = (props: Props) => {
       </Layout>
     );
   }
-  const errors =
-    props.unanswered === true ? [{ field: "answer", message: messages.unanswered }] : [];
+  const { form = proposalForm(language, proposal).blank() } = props;
   return (
     <Layout
       pageContext={pageContext}
       title={changeMessages.title}
       {...(proof && { script: "passkey" })}
     >
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       {props.passkeyFailed === true && <PasskeyRejectedNotice language={language} />}
       <PageHead
         title={changeMessages.title}
@@ -129,17 +130,7 @@ export const ProposalPage = (props: Props) => {
         <h2>{messages.actTitle}</h2>
         <p>{nonSeatMessages?.check ?? messages.check}</p>
         <p>{changeMessages.consequence}</p>
-        <RadioGroup
-          language={language}
-          name="answer"
-          label={messages.choose}
-          required
-          errors={errors}
-          options={[
-            { value: "agreed", label: changeMessages.agree },
-            { value: "refused", label: messages.refuse },
-          ]}
-        />
+        <FormFields form={form} />
         {proof && <PasskeyFields language={language} proof={proof} />}
         <CsrfField pageContext={pageContext} />
         <div class="acts">
@@ -148,13 +139,6 @@ export const ProposalPage = (props: Props) => {
       </form>
     </Layout>
   );
-};
-
-const changeKind = ({ corrects, merges, regulates, removes, from, ends }: SeatProposal) => {
-  if (ends !== undefined) return "ended";
-  if (regulates) return "regulation";
-  if (merges) return merges.undone ? "unmerger" : "merger";
-  return corrects ? "record" : (removes ?? (from === undefined ? "added" : "holder"));
 };
 
 const usesProposersMailbox = ({ by, to }: SeatProposal): boolean =>

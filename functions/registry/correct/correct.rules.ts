@@ -1,6 +1,7 @@
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
 
 /** The form that corrects a person's name or email address. */
@@ -15,12 +16,10 @@ export const correctionForm = (language: Language) => {
       autocomplete: "off",
     }),
     email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
-    reason: field.note({
+    reason: reasonField({
       label: messages.reason,
       hint: messages.reasonHint,
       error: messages.errors.reason,
-      minChars: 5,
-      maxChars: 500,
     }),
   });
 };

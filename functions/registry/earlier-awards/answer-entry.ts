@@ -18,7 +18,7 @@ import {
   type UnitScope,
 } from "./earlier-award.rules.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
-import { reasonForm } from "./entry-form.rules.ts";
+import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { findRecordedDuplicate, loadEntry } from "./load-entries.ts";
 
@@ -56,6 +56,10 @@ export const answerEntry =
           return htmlReply(EntryPage({ ...props, problem: "changed" }), 409);
         await removePage(deps, entry, form.get("remove"));
         return seeOther(path);
+      }
+      if (!form.has("action") && actions.includes("confirm")) {
+        const confirmation = confirmForm(pageContext.language).parse(form);
+        return htmlReply(EntryPage({ ...props, confirmation }), 422);
       }
       const move = moves.find(({ action }) => action === form.get("action"));
       if (!move)

@@ -74,6 +74,7 @@ export const earlierAwardMessages = defineMessages({
       "Liên minh HTX tỉnh hoặc Ban Tổ chức cán bộ sẽ đối chiếu với bản chụp. Người khai báo và người được khen thưởng không tự xác nhận.",
     confirmHint:
       "Xin đối chiếu tên, danh hiệu, năm, số, ngày và thẩm quyền của người ký với bản chụp.",
+    compared: "Tôi đã đối chiếu với bản chụp quyết định",
     confirm: "Xác nhận đúng với quyết định",
     refuse: "Không xác nhận",
     withdraw: "Rút khai báo này",
@@ -157,6 +158,7 @@ export const earlierAwardMessages = defineMessages({
       "The provincial alliance or the appraisal desk will compare it with the scan. Neither the person who entered it nor the awardee can confirm it.",
     confirmHint:
       "Compare the name, award, year, number, date and the signer’s competence with the scan.",
+    compared: "I have compared it with the scan of the decision",
     confirm: "Confirm that it matches the decision",
     refuse: "Refuse",
     withdraw: "Withdraw this entry",

@@ -15,6 +15,7 @@ import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import type { EntryAction } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
+import { confirmForm } from "./entry-form.rules.ts";
 import { EntryStateTag } from "./entry-lists.page.tsx";
 
 type Props = {
@@ -24,6 +25,8 @@ type Props = {
   readonly actions: readonly EntryAction[];
   /** The form for the reason of a refusal or a withdrawal. */
   readonly form: FormState;
+  /** The form that confirms, if it was submitted unticked. */
+  readonly confirmation?: FormState;
   readonly upload?: PresignedUploadForm | undefined;
   /** The URL to reload while an upload is being checked. */
   readonly refresh?: string | undefined;
@@ -46,7 +49,7 @@ export const EntryPage = (props: Props) => {
       {...(upload && { script: "upload" as const })}
       {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
     >
-      <FormProblems form={form} />
+      <FormProblems form={props.confirmation ?? form} />
       {problem && <Notice kind="problem" title={messages[problem]} />}
       {refresh !== undefined && <Notice kind="info" title={messages.checking} />}
       <PageHead title={title} caption={messages.title} />
@@ -150,7 +153,9 @@ const Scan = ({ pageContext, entry, form, upload }: Props) => {
   );
 };
 
-const Actions = ({ pageContext, entry, actions, form }: Props) => {
+const Actions = (props: Props) => {
+  const { pageContext, entry, actions, form } = props;
+  const { confirmation = confirmForm(pageContext.language).blank() } = props;
   const messages = earlierAwardMessages[pageContext.language];
   const renderForm = (action: EntryAction, kind: ButtonKind, needsReason = false) => (
     <Form pageContext={pageContext} form={form}>
@@ -169,7 +174,14 @@ const Actions = ({ pageContext, entry, actions, form }: Props) => {
       {entry.state === "waiting" && (
         <p>{actions.includes("confirm") ? messages.confirmHint : messages.waitingNext}</p>
       )}
-      {actions.includes("confirm") && renderForm("confirm", "primary")}
+      {actions.includes("confirm") && (
+        <Form pageContext={pageContext} form={confirmation}>
+          <FormFields form={confirmation} />
+          <div class="acts">
+            <Button>{messages.confirm}</Button>
+          </div>
+        </Form>
+      )}
       {actions.includes("refuse") && (
         <details open={hasErrors}>
           <summary>{messages.refuse}</summary>

@@ -4,6 +4,7 @@ import type { Person, PersonRole, RoleName } from "../../../schemas/registry.ts"
 import { dayBefore } from "../../../schemas/values/dates.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
 
 const maxNoticeMs = 366 * 86_400_000;
@@ -20,12 +21,10 @@ export const endRoleForm = (language: Language, holders: readonly Person[], toda
         options: holders.map(({ id, name }) => ({ value: id, label: name })),
       }),
       until: field.date({ label: messages.until, hint: messages.untilHint }),
-      reason: field.note({
+      reason: reasonField({
         label: messages.reason,
         hint: messages.reasonHint,
         error: messages.errors.reason,
-        minChars: 5,
-        maxChars: 500,
       }),
     },
     ({ until = today }) => ({

@@ -6,6 +6,7 @@ import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { registryMessages } from "../show/registry.messages.ts";
+import { reasonField } from "../reason-field.rules.ts";
 
 /** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
 export const isSigningRole = (role: RoleName): boolean => role === "chairman";
@@ -46,12 +47,10 @@ export const handOverForm = (
         needsReason,
         field.ifAbsent(
           legacyFormReason,
-          field.note({
+          reasonField({
             label: messages.reason,
             hint: messages.reasonHint,
             error: messages.errors.reason,
-            minChars: 5,
-            maxChars: 500,
           }),
         ),
       ),

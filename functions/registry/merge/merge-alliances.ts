@@ -2,23 +2,19 @@ import type { Organisation } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/merger.rules.ts";
 import { proposeChange } from "../propose-change.ts";
+import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
+import { mergeMessages } from "./merge.messages.ts";
+import { isResultOf, listUnmergeable, mergeForm, toSuccessor } from "./merge.rules.ts";
 import { findLastActivityDay, previewMergeEffects } from "./merge-effects.ts";
 import { MergePage } from "./merge.page.tsx";
 import { PreviewMergePage } from "./preview-merge.page.tsx";
-import {
-  type MergeError,
-  type MergeForm,
-  mergeableAlliances,
-  parseMergeForm,
-  readMergeForm,
-} from "./merge.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -45,28 +41,35 @@ export const mergeAlliances =
     if (!administrator) throw new Forbidden("Only an administrator may merge alliances");
     const today = toLocalDate(clock.now());
     const alliances = await registry.listAlliances();
-    const formInput = readMergeForm(form);
-    const showForm = (errors: readonly MergeError[], status?: number) =>
+    const definition = mergeForm(pageContext.language, alliances, today);
+    const showForm = (state: StateOf<typeof mergeForm>, status?: number) =>
       htmlReply(
         MergePage({
           pageContext,
-          alliances: mergeableAlliances(alliances, today),
-          form: formInput,
-          errors,
+          form: state,
+          unmergeable: listUnmergeable(alliances, today),
           planned: alliances.filter((alliance) => isPendingMerger(alliance, today)),
         }),
         status,
       );
+    if (method === "GET") return showForm(definition.blank());
     const step = form.getAll("step").join();
-    if (method === "GET" || step === "edit") return showForm([]);
+    const parsed = definition.parse(form);
+    if (step === "edit") return showForm({ ...parsed, errors: [] });
+    if (step === "merge" && alliances.some((alliance) => isResultOf(alliance, parsed))) return seeOther("/registry/log");
+    if (!parsed.values) return showForm(parsed, 422);
 
-    const parsed = parseMergeForm(formInput, {
-      alliances,
-      today,
-      lastActivityDay: await lastActivityIfBackdated(deps, formInput, today),
-    });
-    if (parsed.outcome === "incomplete") return showForm(parsed.errors, 422);
-    const { heir: successor, reason } = parsed;
+    const { members, from, reason } = parsed.values;
+    const lastActivityDay =
+      from < today ? await findLastActivityDay(deps)(members, from) : undefined;
+    if (lastActivityDay !== undefined && from <= lastActivityDay) {
+      const { contradicted } = mergeMessages[pageContext.language].errors;
+      return showForm(
+        withErrors(parsed, { from: contradicted(formatShortDate(lastActivityDay)) }),
+        422,
+      );
+    }
+    const successor = toSuccessor(parsed.values, alliances);
     const predecessors = successor.predecessors.flatMap(
       (id) => alliances.find((alliance) => alliance.id === id) ?? [],
     );
@@ -79,7 +82,7 @@ export const mergeAlliances =
       successor,
       predecessors,
       effects,
-      form: formInput,
+      form: parsed,
       formVersion: String(version),
     };
     if (step !== "merge") return htmlReply(PreviewMergePage(previewProps));
@@ -107,12 +110,6 @@ export const mergeAlliances =
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
       : htmlReply(PreviewMergePage({ ...previewProps, noApprover: true }), 409);
   };
-
-const lastActivityIfBackdated = async (
-  deps: Pick<Deps, "registry" | "sessions">,
-  { members, from }: MergeForm,
-  today: string,
-) => (from < today ? findLastActivityDay(deps)(members, from) : undefined);
 
 /** Stores a merger, treating a resubmitted form as success. */
 const saveMerger = async (

@@ -11,7 +11,6 @@ export const mergeMessages = defineMessages({
     leader: "Ai bỏ phiếu trong cụm cho liên minh mới",
     leaderHint:
       "Liên minh mới có một phiếu. Người bỏ phiếu của liên minh được chọn tiếp tục; của các liên minh khác thì thôi. Người thẩm định của tất cả đều tiếp tục.",
-    choose: "",
     name: "Tên liên minh mới",
     nameHint:
       "Ví dụ: Liên minh HTX tỉnh Gia Lai. Dùng lại tên của một liên minh sáp nhập cũng được.",
@@ -67,21 +66,19 @@ export const mergeMessages = defineMessages({
       aloneNext: `Cần một quản trị khác, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
     },
     errors: {
-      members: () => "Chọn ít nhất hai liên minh",
+      members: "Chọn ít nhất hai liên minh",
       circle: (names: string) =>
         `Không thể sáp nhập một liên minh với liên minh đã thay nó: ${names}`,
       merged: (names: string) => `Đã sáp nhập hoặc đã có ngày kết thúc: ${names}`,
-      lead: () => "Chọn một trong các liên minh sáp nhập",
-      name: () => "Ghi tên liên minh mới, từ 2 đến 200 ký tự",
-      taken: () => "Đã có liên minh khác mang tên này",
-      province: () => "Ghi tên tỉnh, thành phố, từ 2 đến 40 ký tự",
-      provinceTaken: () =>
-        "Tỉnh này đã có liên minh khác; nếu cũng sáp nhập, hãy chọn cả liên minh đó",
-      from: () =>
-        "Ghi ngày đúng dạng, sau ngày thành lập của các liên minh cũ và trong vòng một năm tới",
-      contradicted: (_names: string, day: string) =>
+      lead: "Chọn một trong các liên minh sáp nhập",
+      name: "Ghi tên liên minh mới, từ 2 đến 200 ký tự",
+      taken: "Đã có liên minh khác mang tên này",
+      province: "Ghi tên tỉnh, thành phố, từ 2 đến 40 ký tự",
+      provinceTaken: "Tỉnh này đã có liên minh khác; nếu cũng sáp nhập, hãy chọn cả liên minh đó",
+      from: "Ghi ngày đúng dạng, sau ngày thành lập của các liên minh cũ và trong vòng một năm tới",
+      contradicted: (day: string) =>
         `Đến ngày ${day} liên minh cũ vẫn còn nhận người giữ vai trò hoặc bỏ phiếu; hãy chọn một ngày sau đó`,
-      reason: () => "Ghi lý do, từ 5 đến 500 ký tự",
+      reason: "Ghi lý do, từ 5 đến 500 ký tự",
     },
   },
   en: {
@@ -92,7 +89,6 @@ export const mergeMessages = defineMessages({
     leader: "Who votes in the cluster for the new alliance",
     leaderHint:
       "The new alliance has one vote. The voter of the alliance chosen here keeps the role; the other voters lose it. All reviewers keep their roles.",
-    choose: "",
     name: "Name of the new alliance",
     nameHint:
       "For example: Liên minh HTX tỉnh Gia Lai. You may reuse the name of one of the merging alliances.",
@@ -148,19 +144,18 @@ export const mergeMessages = defineMessages({
       aloneNext: `Another administrator, the chairman or the chair of the council must agree. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. Nothing has changed.`,
     },
     errors: {
-      members: () => "Choose at least two alliances",
+      members: "Choose at least two alliances",
       circle: (names: string) => `An alliance cannot merge with its own successor: ${names}`,
       merged: (names: string) => `Already merged or ended: ${names}`,
-      lead: () => "Choose one of the merging alliances",
-      name: () => "Enter a name of 2 to 200 characters for the new alliance",
-      taken: () => "Another alliance has this name",
-      province: () => "Enter a province of 2 to 40 characters",
-      provinceTaken: () =>
-        "This province has another alliance; if it is also merging, select it too",
-      from: () => "Enter a date after the old alliances began and at most a year from now",
-      contradicted: (_names: string, day: string) =>
+      lead: "Choose one of the merging alliances",
+      name: "Enter a name of 2 to 200 characters for the new alliance",
+      taken: "Another alliance has this name",
+      province: "Enter a province of 2 to 40 characters",
+      provinceTaken: "This province has another alliance; if it is also merging, select it too",
+      from: "Enter a date after the old alliances began and at most a year from now",
+      contradicted: (day: string) =>
         `The old alliances assigned roles or voted as late as ${day}; choose a later date`,
-      reason: () => "Enter a reason of 5 to 500 characters",
+      reason: "Enter a reason of 5 to 500 characters",
     },
   },
 });

@@ -1,38 +1,29 @@
 import type { Organisation } from "../../../schemas/registry.ts";
-import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, SelectField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import type { MergeError, MergeForm } from "./merge.rules.ts";
+import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { mergeForm } from "./merge.rules.ts";
 import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
-  readonly alliances: readonly Organisation[];
-  readonly form: MergeForm;
-  readonly errors: readonly MergeError[];
+  readonly form: StateOf<typeof mergeForm>;
+  /** Ids of the alliances that are not offered. */
+  readonly unmergeable: readonly string[];
   /** Successor alliances of mergers that have not taken effect yet. */
   readonly planned: readonly Organisation[];
 };
 
 /** Renders the merger form: the alliances to merge, the successor's name and the effective date. */
-export const MergePage = ({ pageContext, alliances, form, errors, planned }: Props) => {
+export const MergePage = ({ pageContext, form, unmergeable, planned }: Props) => {
   const { language } = pageContext;
   const messages = mergeMessages[language];
-  const fieldErrors = errors.map(({ field, problem, names = [], day }) => ({
-    field,
-    message: messages.errors[problem](
-      names.join("; "),
-      day === undefined ? "" : formatShortDate(day),
-    ),
-  }));
-  const shared = { language, errors: fieldErrors };
-  const options = alliances.map(({ id, name }) => ({ value: id, label: name }));
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary {...shared} />
+      <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
@@ -40,54 +31,9 @@ export const MergePage = ({ pageContext, alliances, form, errors, planned }: Pro
         submitLabel={messages.previewButton}
         back={{ href: "/registry", label: messages.back }}
       >
-        <CheckboxGroup
-          {...shared}
-          name="members"
-          label={messages.members}
-          values={form.members}
-          options={options}
-        />
-        <SelectField
-          {...shared}
-          name="lead"
-          label={messages.leader}
-          hint={messages.leaderHint}
-          value={form.lead}
-          options={[{ value: "", label: messages.choose }, ...options]}
-        />
-        <TextField
-          {...shared}
-          name="name"
-          label={messages.name}
-          hint={messages.nameHint}
-          value={form.name}
-          maxlength={200}
-        />
-        <TextField
-          {...shared}
-          name="province"
-          label={messages.province}
-          hint={messages.provinceHint}
-          value={form.province}
-          maxlength={40}
-        />
-        <TextField
-          {...shared}
-          name="from"
-          label={messages.from}
-          hint={messages.fromHint}
-          type="date"
-          width="medium"
-          value={form.from}
-        />
-        <TextField
-          {...shared}
-          name="reason"
-          label={messages.reason}
-          hint={messages.reasonHint}
-          value={form.reason}
-          maxlength={500}
-        />
+        <FormField form={form} name="members" omit={unmergeable} />
+        <FormField form={form} name="lead" omit={unmergeable} />
+        <FormFields form={form} names={["name", "province", "from", "reason"]} />
       </ConfirmStep>
       {planned.length > 0 && (
         <section aria-labelledby="planned">

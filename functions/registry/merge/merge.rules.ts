@@ -1,124 +1,82 @@
-import { Line, LocalDate } from "../../../schemas/primitives.ts";
+import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type FormState, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
+import { mergeMessages } from "./merge.messages.ts";
 
-const textFields = ["lead", "name", "province", "from", "reason"] as const;
-type Field = (typeof textFields)[number] | "members";
-
-/** Raw input of the merger form. `members` and `lead` are alliance ids. */
-export type MergeForm = Readonly<Record<(typeof textFields)[number], string>> & {
-  readonly members: readonly string[];
-};
-
-/**
- * Validation error of the merger form. `names` and `day` fill in its message. `circle`: an alliance
- * was chosen together with its own successor. `contradicted`: a backdated merger conflicts with
- * later activity.
- */
-export type MergeError = {
-  readonly field: Field;
-  readonly problem: Field | "circle" | "contradicted" | "merged" | "provinceTaken" | "taken";
-  readonly names?: readonly string[];
-  readonly day?: LocalDate;
-};
-
-type MergeParseResult =
-  | { readonly outcome: "complete"; readonly heir: Organisation; readonly reason: string }
-  | { readonly outcome: "incomplete"; readonly errors: readonly MergeError[] };
-
-/** What the merger form is validated against. */
-type MergeContext = {
-  /** All alliances: past, current and future. */
-  readonly alliances: readonly Organisation[];
-  readonly today: LocalDate;
-  /** The latest day on which a seat began or a vote opened at one of the chosen alliances. */
-  readonly lastActivityDay: LocalDate | undefined;
-};
-
-/** Reads the merger fields from a posted form, without validating them. */
-export const readMergeForm = (form: URLSearchParams): MergeForm => {
-  const [lead = "", name = "", province = "", from = "", reason = ""] = textFields.map(
-    (field) => form.get(field) ?? "",
-  );
-  return { lead, name, province, from, reason, members: form.getAll("members") };
-};
-
-/**
- * Returns the alliances that can be merged, sorted by name: those in force on `day` with no end
- * date.
- */
-export const mergeableAlliances = (
-  alliances: readonly Organisation[],
-  day: LocalDate,
-): Organisation[] =>
+/** Returns the ids of the alliances that the form does not offer: those not in force, or ending. */
+export const listUnmergeable = (alliances: readonly Organisation[], day: LocalDate): string[] =>
   alliances
-    .filter((alliance) => isInForce(alliance, day) && alliance.until === undefined)
-    .toSorted((a, b) => a.name.localeCompare(b.name, "vi"));
+    .filter((alliance) => !isInForce(alliance, day) || alliance.until !== undefined)
+    .map(({ id }) => id);
+
+const maxNoticeMs = 366 * 86_400_000;
 
 /**
- * Validates the merger form and builds the successor alliance. It needs at least two alliances with
- * no end date, and a name and province that no other alliance has.
+ * The merger form. It needs at least two alliances with no end date, and a name and province that
+ * no other alliance has. `alliances` are all of them: past, current and future.
  */
-export const parseMergeForm = (formInput: MergeForm, context: MergeContext): MergeParseResult => {
-  const { alliances, today, lastActivityDay } = context;
-  const chosen = alliances.filter(({ id }) => formInput.members.includes(id));
-  const [name = "", province = "", reason = ""] = [
-    formInput.name,
-    formInput.province,
-    formInput.reason,
-  ].map((text) => Line.parse(text));
-  const { data: from } = LocalDate.safeParse(formInput.from);
-  const errors: MergeError[] = [
-    ...validateMembers(chosen, alliances),
-    ...(chosen.some(({ id }) => id === formInput.lead) ? [] : [fieldError("lead")]),
-    ...(hasValidLength(name, 200) ? [] : [fieldError("name")]),
-    ...(hasValidLength(province, 40) ? [] : [fieldError("province")]),
-    ...(from === undefined
-      ? [fieldError("from")]
-      : validateMergeDate(from, chosen, today, lastActivityDay)),
-    ...(hasValidLength(reason, 500, 5) ? [] : [fieldError("reason")]),
-  ];
-  const others = alliances.filter(
-    (alliance) => !chosen.includes(alliance) && isInForce(alliance, from ?? today),
-  );
-  if (others.some((alliance) => normaliseForSearch(alliance.name) === normaliseForSearch(name)))
-    errors.push({ field: "name", problem: "taken" });
-  if (
-    others.some(
-      (alliance) => normaliseForSearch(alliance.province) === normaliseForSearch(province),
-    )
-  )
-    errors.push({ field: "province", problem: "provinceTaken" });
-  if (from === undefined || errors.length > 0) return { outcome: "incomplete", errors };
-  const otherIds = chosen.map(({ id }) => id).filter((id) => id !== formInput.lead);
-  return {
-    outcome: "complete",
-    reason,
-    heir: {
-      id: slugify(`lien minh htx ${province} ${from}`),
-      kind: "provincial-alliance",
-      name,
-      province,
-      from,
-      sample: false,
-      // The first predecessor's cluster voter becomes the successor's voter.
-      predecessors: [formInput.lead, ...otherIds],
-    },
+export const mergeForm = (
+  language: Language,
+  alliances: readonly Organisation[],
+  today: LocalDate,
+) => {
+  const messages = mergeMessages[language];
+  const { errors } = messages;
+  const options = alliances
+    .toSorted((a, b) => a.name.localeCompare(b.name, "vi"))
+    .map(({ id, name }) => ({ value: id, label: name }));
+  const texts = (name: "from" | "name" | "province" | "reason") => ({
+    label: messages[name],
+    hint: messages[`${name}Hint`],
+    error: errors[name],
+  });
+  const fields = {
+    members: field.checkboxes({ label: messages.members, error: errors.members, options }),
+    lead: field.choice({
+      label: messages.leader,
+      hint: messages.leaderHint,
+      error: errors.lead,
+      as: "select",
+      options,
+    }),
+    name: field.line({ ...texts("name"), minChars: 2, maxChars: 200 }),
+    province: field.line({ ...texts("province"), minChars: 2, maxChars: 40 }),
+    from: field.date(texts("from")),
+    reason: reasonField(texts("reason")),
   };
+  return defineForm(language, fields, (values) => {
+    const { members = [], lead = "", from = today } = values;
+    const chosen = alliances.filter(({ id }) => members.includes(id));
+    const isTaken = (name: "name" | "province") =>
+      alliances.some(
+        (other) =>
+          !chosen.includes(other) &&
+          isInForce(other, from) &&
+          normaliseForSearch(other[name]) === normaliseForSearch(values[name] ?? ""),
+      );
+    const isTooFar = Date.parse(from) - Date.parse(today) > maxNoticeMs;
+    return {
+      members: checkMembers(language, chosen, alliances),
+      lead: !members.includes(lead) && errors.lead,
+      name: isTaken("name") && errors.taken,
+      province: isTaken("province") && errors.provinceTaken,
+      from: (isTooFar || chosen.some((alliance) => from <= alliance.from)) && errors.from,
+    };
+  });
 };
 
-const fieldError = (field: Field): MergeError => ({ field, problem: field });
-
-const hasValidLength = (text: string, max: number, min = 2) =>
-  text.length >= min && text.length <= max;
-
-const validateMembers = (
+const checkMembers = (
+  language: Language,
   chosen: readonly Organisation[],
   alliances: readonly Organisation[],
-): MergeError[] => {
-  if (chosen.length < 2) return [fieldError("members")];
+): string | false => {
+  const { errors } = mergeMessages[language];
+  if (chosen.length < 2) return errors.members;
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
   const ancestors = chosen.filter((alliance) =>
     chosen.some(
@@ -126,27 +84,48 @@ const validateMembers = (
         other !== alliance && organisationLineage(other.id, alliancesById).includes(alliance),
     ),
   );
-  if (ancestors.length > 0)
-    return [{ ...fieldError("members"), problem: "circle", names: namesOf(ancestors) }];
+  if (ancestors.length > 0) return errors.circle(listNames(ancestors));
   const alreadyEnded = chosen.filter(({ until }) => until !== undefined);
-  return alreadyEnded.length > 0
-    ? [{ ...fieldError("members"), problem: "merged", names: namesOf(alreadyEnded) }]
-    : [];
+  return alreadyEnded.length > 0 && errors.merged(listNames(alreadyEnded));
 };
 
-const namesOf = (alliances: readonly Organisation[]) => alliances.map(({ name }) => name);
+const listNames = (alliances: readonly Organisation[]): string =>
+  alliances.map(({ name }) => name).join("; ");
 
-const maxNoticeMs = 366 * 86_400_000;
+/** Builds the successor alliance that a valid form describes. */
+export const toSuccessor = (
+  { members, lead, name, province, from }: ValuesOf<typeof mergeForm>,
+  alliances: readonly Organisation[],
+): Organisation => ({
+  id: slugify(`lien minh htx ${province} ${from}`),
+  kind: "provincial-alliance",
+  name,
+  province,
+  from,
+  sample: false,
+  // The first predecessor's cluster voter becomes the successor's voter.
+  predecessors: [
+    lead,
+    ...alliances.map(({ id }) => id).filter((id) => id !== lead && members.includes(id)),
+  ],
+});
 
-const validateMergeDate = (
-  from: LocalDate,
-  chosen: readonly Organisation[],
-  today: LocalDate,
-  lastRecord: LocalDate | undefined,
-): MergeError[] => {
-  const tooFar = Date.parse(from) - Date.parse(today) > maxNoticeMs;
-  if (tooFar || chosen.some((alliance) => from <= alliance.from)) return [fieldError("from")];
-  return from < today && lastRecord !== undefined && from <= lastRecord
-    ? [{ field: "from", problem: "contradicted", day: lastRecord }]
-    : [];
+/** Returns whether an alliance was created by this very input, which was therefore sent twice. */
+export const isResultOf = (
+  { name, province, from, until, predecessors }: Organisation,
+  { fields, input, language }: FormState,
+): boolean =>
+  until === undefined &&
+  predecessors.toSorted().join() === input.getAll("members").toSorted().join() &&
+  Object.entries({ name, province, from, lead: predecessors[0] }).every(([key, value]) => {
+    const result = fields[key]?.read(input, key, language);
+    return result !== undefined && "value" in result && result.value === value;
+  });
+
+/** The form that cancels a merger before it takes effect. */
+export const undoMergerForm = (language: Language) => {
+  const { reason: label, undo } = mergeMessages[language];
+  return defineForm(language, {
+    reason: reasonField({ label, hint: undo.reasonHint, error: undo.reasonError }),
+  });
 };

@@ -7,8 +7,8 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { registryMessages } from "../show/registry.messages.ts";
+import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
-import type { MergeForm } from "./merge.rules.ts";
 import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
@@ -16,7 +16,7 @@ type Props = {
   readonly successor: Organisation;
   readonly predecessors: readonly Organisation[];
   readonly effects: MergeEffects;
-  readonly form: MergeForm;
+  readonly form: FormState;
   /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
   readonly formVersion: string;
   /** True if no second approver is available. */
@@ -122,7 +122,7 @@ const ConfirmMergeForm = ({ pageContext, effects, form, formVersion }: Props) =>
       action={pagePathname(pageContext)}
       submitLabel={needsApproval ? messages.propose : messages.merge}
       preview={{ step: "merge", edit: messages.edit }}
-      values={{ ...form, shown: formVersion }}
+      values={{ ...carryAllInput(form), shown: formVersion }}
     >
       <p>{messages.consequence}</p>
       {needsApproval && <p>{messages.approvalNote}</p>}

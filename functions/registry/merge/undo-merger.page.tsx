@@ -1,11 +1,12 @@
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import type { Merger } from "../../../schemas/rules/merger.rules.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
@@ -13,10 +14,10 @@ type Props = {
   readonly merges: Merger;
   /** True if one of the alliances has a cluster voter, so that a second approval is needed. */
   readonly needsApproval: boolean;
-  readonly reason: string;
+  readonly form: FormState;
   /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
   readonly formVersion: string;
-  readonly problem?: "alone" | "reason";
+  readonly noApprover?: boolean;
 };
 
 /** Renders a merger that has not taken effect yet, with the form that cancels it. */
@@ -24,19 +25,18 @@ export const UndoMergerPage = ({
   pageContext,
   merges,
   needsApproval,
-  reason,
+  form,
   formVersion,
-  problem,
+  noApprover = false,
 }: Props) => {
   const { language } = pageContext;
   const messages = mergeMessages[language];
   const { preview, undo } = messages;
-  const errors = problem === "reason" ? [{ field: "reason", message: undo.reasonError }] : [];
   const { heir: successor, before: predecessorNames } = merges;
   return (
     <Layout pageContext={pageContext} title={undo.title}>
-      <ErrorSummary language={language} errors={errors} />
-      {problem === "alone" && (
+      <FormProblems form={form} />
+      {noApprover && (
         <Notice kind="problem" title={preview.alone}>
           <p>{preview.aloneNext}</p>
         </Notice>
@@ -57,15 +57,7 @@ export const UndoMergerPage = ({
         back={{ href: "/registry/mergers/new", label: messages.title }}
       >
         <input type="hidden" name="shown" value={formVersion} />
-        <TextField
-          language={language}
-          name="reason"
-          label={messages.reason}
-          hint={undo.reasonHint}
-          value={reason}
-          errors={errors}
-          maxlength={500}
-        />
+        <FormFields form={form} />
         {needsApproval && <p>{preview.approvalNote}</p>}
       </ConfirmStep>
     </Layout>

@@ -1,4 +1,3 @@
-import { Line } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -9,6 +8,7 @@ import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.t
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/merger.rules.ts";
 import { proposeChange } from "../propose-change.ts";
+import { undoMergerForm } from "./merge.rules.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
 
 const dependencies = [
@@ -51,17 +51,18 @@ export const undoMerger =
       before: predecessors.map(({ name }) => name),
       undone: true,
     } as const;
-    const reason = Line.parse(form.get("reason") ?? "");
+    const definition = undoMergerForm(pageContext.language);
+    const parsed = definition.parse(form);
     const pageProps = {
       pageContext,
       merges,
       needsApproval,
-      reason,
+      form: method === "GET" ? definition.blank() : parsed,
       formVersion: form.get("shown") ?? String(version),
     };
     if (method === "GET") return htmlReply(UndoMergerPage(pageProps));
-    if (reason.length < 5 || reason.length > 500)
-      return htmlReply(UndoMergerPage({ ...pageProps, problem: "reason" }), 422);
+    if (!parsed.values) return htmlReply(UndoMergerPage(pageProps), 422);
+    const { reason } = parsed.values;
     if (!needsApproval) {
       const audit = { actor: actorFromSeat(administrator), facts: mergerLogFacts(merges, reason) };
       await registry.cancelMerger(successor.id, audit).catch((error: unknown) => {
@@ -83,7 +84,7 @@ export const undoMerger =
     });
     return proposed.outcome === "proposed"
       ? seeOther(`/registry?proposed=${proposed.proposal.id}#proposals`)
-      : htmlReply(UndoMergerPage({ ...pageProps, problem: "alone" }), 409);
+      : htmlReply(UndoMergerPage({ ...pageProps, noApprover: true }), 409);
   };
 
 export const handler = page({

@@ -4,6 +4,7 @@ import type { Language } from "../../../schemas/primitives.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { registryMessages } from "../show/registry.messages.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 
 /**
@@ -99,12 +100,10 @@ export const organisationForm = (
       ),
       reason: field.when(
         !isNew,
-        field.note({
+        reasonField({
           label: messages.reason,
           hint: messages.reasonHint,
           error: messages.errors.reason,
-          minChars: 5,
-          maxChars: 500,
         }),
       ),
     },

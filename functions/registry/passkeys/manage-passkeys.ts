@@ -1,5 +1,4 @@
 import type { Passkey } from "../../../schemas/passkey.ts";
-import { Line } from "../../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -12,6 +11,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
 import { firstPasskeyMail, passkeyAddedMail, passkeysRemovedMail } from "../passkey.mails.ts";
 import { isDecidingRole } from "../../../schemas/rules/seat-log.rules.ts";
+import { addPasskeyForm, lostPasskeysForm } from "./passkeys.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";
 
 const dependencies = [
@@ -43,24 +43,36 @@ export const managePasskeys =
     // or removal.
     const passkeyIds = ownPasskeys.map(({ id }) => id);
     const challenge = derivePasskeyChallenge(deps.digester, cookies["session"] ?? "", passkeyIds);
-    const pageProps = { pageContext, passkeys: ownPasskeys, challenge };
+    const [add, lost] = [
+      addPasskeyForm(pageContext.language),
+      lostPasskeysForm(pageContext.language),
+    ];
+    const pageProps = {
+      pageContext,
+      passkeys: ownPasskeys,
+      challenge,
+      addForm: add.blank(),
+      lostForm: lost.blank(),
+    };
     if (method === "GET") {
       const notice = (["added", "removed", "asked"] as const).find(
         (value) => value === query.get("said"),
       );
       return htmlReply(PasskeysPage({ ...pageProps, notice }));
     }
-    const refuse = (refused: PasskeyRefusal) =>
-      htmlReply(
-        PasskeysPage({ ...pageProps, refused, formInput: Object.fromEntries(form) }),
-        refused === "name" || refused === "reason" ? 422 : 409,
-      );
     const action = form.getAll("act").join();
-    if (action === "add") return addPasskey(deps, request, { ownPasskeys, challenge, refuse });
-    if (action === "remove")
-      return removePasskey(deps, request, { ownPasskeys, challenge, refuse });
+    const [addForm, lostForm] = [add.parse(form), lost.parse(form)];
+    const posted = { ...(action === "add" && { addForm }), ...(action === "ask" && { lostForm }) };
+    const refuse = (refused?: PasskeyRefusal) =>
+      htmlReply(PasskeysPage({ ...pageProps, ...posted, refused }), refused ? 409 : 422);
+    const context = { ownPasskeys, challenge, refuse };
+    if (action === "add")
+      return addForm.values ? addPasskey(deps, request, context, addForm.values.name) : refuse();
+    if (action === "remove") return removePasskey(deps, request, context);
     if (action === "ask")
-      return requestPasskeyRemoval(deps, request, { ownPasskeys, challenge, refuse });
+      return lostForm.values
+        ? requestPasskeyRemoval(deps, request, context, lostForm.values.reason)
+        : refuse();
     throw new InvalidInput("Field `act` must be `add`, `remove` or `ask`");
   };
 
@@ -74,9 +86,8 @@ const addPasskey = async (
   { passkeys, mailer, registry, clock, publicUrl }: PasskeyDeps,
   { viewer: { person }, form }: SignedInRequest,
   { ownPasskeys, challenge, refuse }: PasskeyActionContext,
+  name: string,
 ): Promise<Reply> => {
-  const name = Line.parse(form.get("name") ?? "");
-  if (name === "" || name.length > 60) return refuse("name");
   const proof = form.get("proof") ?? "";
   if (ownPasskeys.length > 0 && !(await passkeys.verify(person.id, proof, challenge)))
     return refuse("proof");
@@ -129,11 +140,10 @@ const removePasskey = async (
 
 const requestPasskeyRemoval = async (
   deps: PasskeyDeps,
-  { viewer: { person, seats }, form }: SignedInRequest,
+  { viewer: { person, seats } }: SignedInRequest,
   { challenge, refuse }: PasskeyActionContext,
+  reason: string,
 ): Promise<Reply> => {
-  const reason = Line.parse(form.get("reason") ?? "");
-  if (reason.length < 5 || reason.length > 500) return refuse("reason");
   // If the person has several seats, prefer a decision-making one, where passkeys protect the most.
   const role = seats.find((seat) => isDecidingRole(seat.role)) ?? seats[0];
   if (!role) return refuse("nobody");

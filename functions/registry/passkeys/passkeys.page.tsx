@@ -1,12 +1,6 @@
 import { standInMessages } from "../stand-in/stand-in.messages.ts";
 import type { Passkey } from "../../../schemas/passkey.ts";
 import { Button } from "../../platform/components/button.tsx";
-import {
-  ErrorSummary,
-  type FieldError,
-  CsrfField,
-  TextField,
-} from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -15,6 +9,9 @@ import {
 } from "../../platform/components/passkey-fields.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
+import { CsrfField } from "../../platform/components/field.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { ownPasskeysMessages } from "./passkeys.messages.ts";
 
 type Props = {
@@ -23,8 +20,9 @@ type Props = {
   /** WebAuthn challenge for both existing and new passkeys. */
   readonly challenge: string;
   readonly notice?: keyof (typeof ownPasskeysMessages)["vi"]["notices"] | undefined;
-  readonly refused?: "proof" | "nobody" | "name" | "reason";
-  readonly formInput?: Readonly<Record<string, string>>;
+  readonly refused?: "proof" | "nobody" | undefined;
+  readonly addForm: FormState;
+  readonly lostForm: FormState;
 };
 
 /**
@@ -35,13 +33,10 @@ export const PasskeysPage = (props: Props) => {
   const { pageContext, passkeys, notice, refused } = props;
   const { language } = pageContext;
   const messages = ownPasskeysMessages[language];
-  const errors: FieldError[] =
-    refused === "name" || refused === "reason"
-      ? [{ field: refused, message: messages.errors[refused] }]
-      : [];
   return (
     <Layout pageContext={pageContext} title={messages.title} script="passkey">
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={props.addForm} />
+      <FormProblems form={props.lostForm} />
       {refused === "proof" && <PasskeyRejectedNotice language={language} />}
       {refused === "nobody" && <Notice kind="problem" title={messages.nobody} />}
       {notice && <Notice kind="done" title={messages.notices[notice]} />}
@@ -54,8 +49,8 @@ export const PasskeysPage = (props: Props) => {
           <PasskeyItem {...props} passkey={passkey} />
         ))}
       </section>
-      <AddForm {...props} errors={errors} />
-      {passkeys.length > 0 && <LostForm {...props} errors={errors} />}
+      <AddForm {...props} />
+      {passkeys.length > 0 && <LostForm {...props} />}
       <p>
         <a href="/stand-in">{standInMessages[language].title}</a>
       </p>
@@ -102,9 +97,7 @@ const PasskeyProofInput = ({ challenge, passkeys }: PasskeyProofInputProps) => (
   />
 );
 
-type FormProps = Props & { readonly errors: readonly FieldError[] };
-
-const AddForm = ({ pageContext, passkeys, challenge, formInput, errors }: FormProps) => {
+const AddForm = ({ pageContext, passkeys, challenge, addForm }: Props) => {
   const { language, viewer } = pageContext;
   const messages = ownPasskeysMessages[language];
   return (
@@ -112,15 +105,7 @@ const AddForm = ({ pageContext, passkeys, challenge, formInput, errors }: FormPr
       <h2>{messages.addTitle}</h2>
       <p>{passkeys.length === 0 ? messages.addMore : messages.addWithOld}</p>
       <CsrfField pageContext={pageContext} />
-      <TextField
-        language={language}
-        name="name"
-        label={messages.name}
-        hint={messages.nameHint}
-        value={formInput?.["name"]}
-        errors={errors}
-        maxlength={60}
-      />
+      <FormFields form={addForm} />
       {passkeys.length > 0 && <PasskeyProofInput challenge={challenge} passkeys={passkeys} />}
       <input
         type="hidden"
@@ -144,7 +129,7 @@ const AddForm = ({ pageContext, passkeys, challenge, formInput, errors }: FormPr
   );
 };
 
-const LostForm = ({ pageContext, formInput, errors }: FormProps) => {
+const LostForm = ({ pageContext, lostForm }: Props) => {
   const { language } = pageContext;
   const messages = ownPasskeysMessages[language];
   return (
@@ -152,15 +137,7 @@ const LostForm = ({ pageContext, formInput, errors }: FormProps) => {
       <h2>{messages.lostTitle}</h2>
       <p>{messages.lost}</p>
       <CsrfField pageContext={pageContext} />
-      <TextField
-        language={language}
-        name="reason"
-        label={messages.reason}
-        hint={messages.reasonHint}
-        value={formInput?.["reason"]}
-        errors={errors}
-        maxlength={500}
-      />
+      <FormFields form={lostForm} />
       <div class="acts">
         <Button kind="secondary" name="act" value="ask">
           {messages.ask}

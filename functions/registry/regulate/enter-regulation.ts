@@ -8,11 +8,9 @@ import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../propose-change.ts";
 import { simulateRegulation } from "../simulate-regulation.ts";
-import {
-  parseRegulationForm,
-  type RegulationError,
-  readRegulationForm,
-} from "./regulation-form.rules.ts";
+import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
+import { findConflictError, regulationForm, toRegulation } from "./regulation-form.rules.ts";
+import { noRuleChange } from "./rule-change-form.rules.ts";
 import { RegulationPage } from "./regulation.page.tsx";
 import { SimulateRegulationPage } from "./simulate-regulation.page.tsx";
 
@@ -40,25 +38,22 @@ export const enterRegulation =
       deps.registry.listRegulations(),
       deps.registry.listClusters(Number(today.slice(0, 4))),
     ]);
-    const formInput = readRegulationForm(form);
-    const showForm = (errors: readonly RegulationError[], status?: number) =>
+    const context = { existingRegulations, today, clusters };
+    const definition = regulationForm(pageContext.language, context);
+    const showForm = (state: StateOf<typeof regulationForm>, status?: number) =>
       htmlReply(
-        RegulationPage({
-          pageContext,
-          today,
-          existingRegulations,
-          clusters,
-          form: formInput,
-          errors,
-        }),
+        RegulationPage({ pageContext, hasClusters: clusters.length > 0, form: state }),
         status,
       );
+    if (method === "GET") return showForm(definition.blank(noRuleChange));
     const step = form.getAll("step").join();
-    if (method === "GET" || step === "edit") return showForm([]);
+    const parsed = definition.parse(form);
+    if (step === "edit") return showForm({ ...parsed, errors: [] });
+    if (!parsed.values) return showForm(parsed, 422);
 
-    const parsed = parseRegulationForm(formInput, { existingRegulations, today, clusters });
-    if (parsed.outcome === "incomplete") return showForm(parsed.errors, 422);
-    const { regulation } = parsed;
+    const regulation = toRegulation(parsed.values, context);
+    const conflict = findConflictError(pageContext.language, regulation, existingRegulations);
+    if (conflict) return showForm(withErrors(parsed, conflict), 422);
     const renderSimulation = async (noApprover: boolean) => {
       const [simulation, { version }] = await Promise.all([
         simulateRegulation(deps)(regulation, form.get("after") ?? ""),
@@ -69,7 +64,7 @@ export const enterRegulation =
         pageContext,
         regulation,
         simulation,
-        form: formInput,
+        form: parsed,
         formVersion,
         noApprover,
       });

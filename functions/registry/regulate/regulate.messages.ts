@@ -64,29 +64,28 @@ export const regulationMessages = defineMessages({
     simulateButton: "Thử trên các phiên đã qua",
     back: "Về danh bạ",
     errors: {
-      number: () => "Ghi số, ký hiệu văn bản, tối đa 60 ký tự, ví dụ: 45/QĐ-LMHTXVN",
+      number: "Ghi số, ký hiệu văn bản, tối đa 60 ký tự, ví dụ: 45/QĐ-LMHTXVN",
       taken: (other: string) =>
         `Văn bản mang số này đã có trong danh bạ (${other}); xin xem lại số, hoặc ghi số của văn bản sửa đổi`,
-      issuer: () => "Ghi nơi ban hành, từ 2 đến 200 ký tự",
-      from: () => "Ghi ngày đúng dạng, trong vòng năm năm tới, ví dụ: 01/01/2027",
-      past: () =>
-        "Ngày này sớm hơn ngày có hiệu lực của quy định đang áp dụng, nên văn bản sẽ không áp dụng cho phiên nào; xin kiểm tra lại ngày",
+      issuer: "Ghi nơi ban hành, từ 2 đến 200 ký tự",
+      from: "Ghi ngày đúng dạng, trong vòng năm năm tới, ví dụ: 01/01/2027",
+      past: "Ngày này sớm hơn ngày có hiệu lực của quy định đang áp dụng, nên văn bản sẽ không áp dụng cho phiên nào; xin kiểm tra lại ngày",
       contradicts: (other: string) =>
         `Cũng từ ngày này, văn bản ${other} quy định khác cho cùng danh hiệu; hãy sửa ngày hoặc nội dung`,
-      note: () => "Ghi đường dẫn hoặc ghi chú, từ 5 đến 500 ký tự",
-      bodies: () => "Chọn ít nhất một nơi bỏ phiếu",
-      awards: () => "Chọn ít nhất một danh hiệu hoặc hình thức khen thưởng",
-      passing: () =>
+      note: "Ghi đường dẫn hoặc ghi chú, từ 5 đến 500 ký tự",
+      bodies: "Chọn ít nhất một nơi bỏ phiếu",
+      awards: "Chọn ít nhất một danh hiệu hoặc hình thức khen thưởng",
+      passing:
         "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi bằng phiếu",
-      percent: () =>
+      percent:
         "Ghi số phần trăm từ 1 đến 100, không có số lẻ, hoặc phân số không quá 1, ví dụ: 85 hoặc 2/3",
-      clusters: () =>
+      clusters:
         "Chỉ chọn cụm trong danh sách, và chỉ khi quy định áp dụng cho phiên của Cụm thi đua",
-      alliancePlaces: () =>
+      alliancePlaces:
         "Ghi số cờ cho Liên minh HTX tỉnh, ví dụ: 1. Chỉ dùng cho Cờ thi đua của cụm; tổng số cờ không quá số thành viên của cụm",
-      cooperativePlaces: () =>
+      cooperativePlaces:
         "Ghi số cờ cho hợp tác xã, ví dụ: 2. Tổng số cờ không quá số thành viên của cụm",
-      quorum: () => "Ghi phân số không quá 1 hoặc phần trăm từ 1 đến 100, ví dụ: 3/4 hoặc 75%",
+      quorum: "Ghi phân số không quá 1 hoặc phần trăm từ 1 đến 100, ví dụ: 3/4 hoặc 75%",
     },
     inForce: {
       title: "Tỷ lệ phiếu đang áp dụng",
@@ -204,30 +203,27 @@ export const regulationMessages = defineMessages({
     simulateButton: "Try it on past sessions",
     back: "Back to the registry",
     errors: {
-      number: () =>
-        "Enter the regulation number, in at most 60 characters, for example 45/QĐ-LMHTXVN",
+      number: "Enter the regulation number, in at most 60 characters, for example 45/QĐ-LMHTXVN",
       taken: (other: string) =>
         `A regulation with this number already exists (${other}); check it, or enter the number of the one that amends it`,
-      issuer: () => "Enter the issuer, in 2 to 200 characters",
-      from: () => "Enter a date within the next five years, for example 01/01/2027",
-      past: () =>
-        "This date precedes the rule now in force, so the regulation would apply to no session; check the date",
+      issuer: "Enter the issuer, in 2 to 200 characters",
+      from: "Enter a date within the next five years, for example 01/01/2027",
+      past: "This date precedes the rule now in force, so the regulation would apply to no session; check the date",
       contradicts: (other: string) =>
         `${other} sets a different rule for the same award from the same date; change the date or the rule`,
-      note: () => "Enter a link or a note of 5 to 500 characters",
-      bodies: () => "Choose at least one voting body",
-      awards: () => "Choose at least one award",
-      passing: () =>
+      note: "Enter a link or a note of 5 to 500 characters",
+      bodies: "Choose at least one voting body",
+      awards: "Choose at least one award",
+      passing:
         "Nothing would change; change the share that must agree, the quorum, or how ties are decided",
-      percent: () =>
+      percent:
         "Enter a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
-      clusters: () =>
-        "Choose only listed clusters, and only for a regulation that applies to clusters",
-      alliancePlaces: () =>
+      clusters: "Choose only listed clusters, and only for a regulation that applies to clusters",
+      alliancePlaces:
         "Enter the places for provincial alliances, for example 1. They apply only to cluster flags, and a cluster cannot have more places than members",
-      cooperativePlaces: () =>
+      cooperativePlaces:
         "Enter the places for cooperatives, for example 2. A cluster cannot have more places than members",
-      quorum: () => "Enter a fraction of at most 1, or 1 to 100 per cent, for example 3/4 or 75%",
+      quorum: "Enter a fraction of at most 1, or 1 to 100 per cent, for example 3/4 or 75%",
     },
     inForce: {
       title: "Voting thresholds in force",

@@ -1,57 +1,19 @@
 import { awardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { regulations as builtInRegulations } from "../../../schemas/catalogue/regulations.ts";
 import { voteRules } from "../../../schemas/catalogue/vote-rules.ts";
-import { Line, LocalDate } from "../../../schemas/primitives.ts";
+import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster } from "../../../schemas/registry.ts";
-import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
-import { slugify } from "../../../schemas/values/normalise-text.ts";
 import { findRegulationConflict } from "../../../schemas/rules/regulation-conflicts.rules.ts";
-import { parseRuleChange } from "./rule-change-form.rules.ts";
+import { slugify } from "../../../schemas/values/normalise-text.ts";
+import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
+import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { resolveVoteRule } from "../../votes/applicable-rule.rules.ts";
-
-/** Raw input of the voting regulation form. */
-export type RegulationForm = ReturnType<typeof readRegulationForm>;
-
-/** The fields that can be invalid. For the excluded ones, an unknown choice means no change. */
-type Field = Exclude<keyof RegulationForm, "rounds" | "basis" | "absent" | "ties">;
-
-/** Validation error of the regulation form. `other` names the regulation that it conflicts with. */
-export type RegulationError = {
-  readonly field: Field;
-  readonly problem: Field | "contradicts" | "past" | "taken";
-  readonly other?: string;
-};
-
-type RegulationParseResult =
-  | { readonly outcome: "complete"; readonly regulation: VoteRegulation }
-  | { readonly outcome: "incomplete"; readonly errors: readonly RegulationError[] };
-
-/**
- * Reads the regulation fields from a posted form, without validating them. A missing choice
- * defaults to `same` (no change).
- */
-export const readRegulationForm = (form: URLSearchParams) => {
-  const text = (name: string): string => form.get(name) ?? "";
-  const choice = (name: string): string => form.get(name) ?? "same";
-  return {
-    number: text("number"),
-    issuer: text("issuer"),
-    from: text("from"),
-    note: text("note"),
-    passing: choice("passing"),
-    percent: text("percent"),
-    quorum: text("quorum"),
-    absent: choice("absent"),
-    basis: choice("basis"),
-    ties: choice("ties"),
-    rounds: choice("rounds"),
-    alliancePlaces: text("alliancePlaces"),
-    cooperativePlaces: text("cooperativePlaces"),
-    awards: form.getAll("awards"),
-    bodies: form.getAll("bodies"),
-    clusters: form.getAll("clusters"),
-  };
-};
+import { reasonField } from "../reason-field.rules.ts";
+import { describeCurrentQuorum, describeCurrentShare } from "./current-rules.rules.ts";
+import { regulationMessages } from "./regulate.messages.ts";
+import { checkPlaces, ruleChangeFields, toRuleChange } from "./rule-change-form.rules.ts";
 
 /** What a new regulation is validated against. */
 type Context = {
@@ -60,119 +22,126 @@ type Context = {
   readonly clusters: readonly Pick<Cluster, "id" | "name" | "members">[];
 };
 
-/**
- * Validates the regulation form: an unused number, at least one change, and an effective date. That
- * date may have passed, because sessions store their rules when they open.
- */
-export const parseRegulationForm = (
-  formInput: RegulationForm,
-  context: Context,
-): RegulationParseResult => {
-  const [number = "", issuer = "", note = ""] = [
-    formInput.number,
-    formInput.issuer,
-    formInput.note,
-  ].map((text) => Line.parse(text));
-  const { data: from } = LocalDate.safeParse(formInput.from);
-  const { scope, maxPlaces, errors: scopeErrors } = parseScope(formInput, context);
-  const { changes, invalid } = parseRuleChange(formInput, maxPlaces);
-  const id = slugify(number);
-  const errors: RegulationError[] = [
-    ...(hasValidLength(number, 60) && id !== "" ? [] : [fieldError("number")]),
-    ...(hasValidLength(issuer, 200) ? [] : [fieldError("issuer")]),
-    ...(from === undefined
-      ? [fieldError("from")]
-      : validateEffectiveDate(from, scope, context.today)),
-    ...(hasValidLength(note, 500, 5) ? [] : [fieldError("note")]),
-    ...scopeErrors,
-    ...invalid.map(fieldError),
-  ];
-  if (from === undefined || errors.length > 0) return { outcome: "incomplete", errors };
-  const regulation = { id, number, issuer, from, note, ...scope, changes };
-  const conflict = findConflictError(regulation, context.existingRegulations);
-  return conflict
-    ? { outcome: "incomplete", errors: [conflict] }
-    : { outcome: "complete", regulation };
-};
-
-/**
- * Parses the bodies and awards that a regulation covers. `maxPlaces` is the size of its smallest
- * cluster.
- */
-const parseScope = (formInput: RegulationForm, { clusters: allClusters }: Context) => {
-  const awards = awardCodes.filter((code) => formInput.awards.includes(code));
-  const bodies = (["cluster", "council"] as const).filter((body) =>
-    formInput.bodies.includes(body),
-  );
-  const selectedClusters = allClusters.filter(({ id }) => formInput.clusters.includes(id));
-  const forClusters = bodies.includes("cluster");
-  const hasValidClusters = formInput.clusters.every(
-    (id) => forClusters && selectedClusters.some((cluster) => cluster.id === id),
-  );
-  const sizes = (selectedClusters.length > 0 ? selectedClusters : allClusters).map(
-    ({ members }) => members.length,
-  );
-  const hasPlaces = forClusters && awards.some((award) => getAward(award).perCluster);
-  return {
-    scope: {
-      bodies,
-      ...(selectedClusters.length > 0 && {
-        clusters: selectedClusters.map(({ id, name }) => ({ id, name })),
-      }),
-      awards,
-    },
-    maxPlaces: hasPlaces ? Math.min(...sizes) : 0,
-    errors: [
-      ...(bodies.length > 0 ? [] : [fieldError("bodies")]),
-      ...(hasValidClusters ? [] : [fieldError("clusters")]),
-      ...(awards.length > 0 ? [] : [fieldError("awards")]),
-    ],
-  };
-};
-
-const fieldError = (field: Field): RegulationError => ({ field, problem: field });
-
-const hasValidLength = (text: string, max: number, min = 2) =>
-  text.length >= min && text.length <= max;
-
 /** An effective date further ahead is assumed to be a typo in the year. */
 const maxYearsAhead = 5;
 
-const validateEffectiveDate = (
-  from: LocalDate,
-  { bodies, awards }: Pick<VoteRegulation, "awards" | "bodies">,
-  today: LocalDate,
-): RegulationError[] => {
-  // The later rule wins, so a regulation older than the catalogue's current rule would never apply.
-  const isSuperseded = bodies.some((body) =>
-    awards.some((award) => from < resolveVoteRule({ body }, award, today, []).from),
-  );
-  if (isSuperseded) return [{ field: "from", problem: "past" }];
-  return Number(from.slice(0, 4)) - Number(today.slice(0, 4)) > maxYearsAhead
-    ? [fieldError("from")]
-    : [];
+/**
+ * The form of a voting regulation. Its effective date may have passed, because sessions store their
+ * rules when they open.
+ */
+export const regulationForm = (language: Language, context: Context) => {
+  const { existingRegulations, today } = context;
+  const messages = regulationMessages[language];
+  const { errors } = messages;
+  const texts = (name: "number" | "issuer" | "from" | "note") => ({
+    label: messages[name],
+    hint: messages[`${name}Hint`],
+    error: errors[name],
+  });
+  const fields = {
+    number: field.line({ ...texts("number"), minChars: 2, maxChars: 60 }),
+    issuer: field.line({ ...texts("issuer"), minChars: 2, maxChars: 200 }),
+    from: field.date(texts("from")),
+    note: reasonField(texts("note")),
+    bodies: field.checkboxes({
+      label: messages.bodies,
+      error: errors.bodies,
+      options: (["cluster", "council"] as const).map((value) => ({
+        value,
+        label: messages.bodyNames[value],
+      })),
+    }),
+    clusters: field.ifEmpty(
+      [],
+      field.checkboxes({
+        label: messages.clusters,
+        hint: messages.clustersHint,
+        options: context.clusters.map(({ id, name }) => ({ value: id, label: name })),
+      }),
+    ),
+    awards: field.checkboxes({
+      label: messages.awards,
+      error: errors.awards,
+      options: awardCodes.map((value) => ({
+        value,
+        label: awardTitle(value, language),
+        hint: messages.today(describeCurrentShare(value, today, existingRegulations, language)),
+      })),
+    }),
+    ...ruleChangeFields(language, describeCurrentQuorum(today, existingRegulations)),
+  };
+  return defineForm(language, fields, (values) => {
+    const { number = "", from = today, bodies = [], clusters = [], awards = [] } = values;
+    const forClusters = bodies.includes("cluster");
+    const hasPlaces = forClusters && awards.some((award) => getAward(award).perCluster);
+    const sizes = context.clusters
+      .filter(({ id }) => clusters.length === 0 || clusters.includes(id))
+      .map(({ members }) => members.length);
+    // The later rule wins, so a regulation older than the catalogue's current rule would never apply.
+    const isSuperseded = bodies.some((body) =>
+      awards.some((award) => from < resolveVoteRule({ body }, award, today, []).from),
+    );
+    const yearsAhead = Number(from.slice(0, 4)) - Number(today.slice(0, 4));
+    return {
+      number: slugify(number) === "" && errors.number,
+      from: isSuperseded ? errors.past : yearsAhead > maxYearsAhead && errors.from,
+      clusters: clusters.length > 0 && !forClusters && errors.clusters,
+      passing: changesNothing(values) && errors.passing,
+      ...checkPlaces(language, values, hasPlaces ? Math.min(99, ...sizes) : 0),
+    };
+  });
+};
+
+/** An invalid field is missing from `values`, and may have been meant as the change. */
+const changesNothing = (values: Parameters<typeof toRuleChange>[0]): boolean =>
+  ["percent", "quorum", "alliancePlaces", "cooperativePlaces"].every((name) => name in values) &&
+  (values.alliancePlaces ?? values.cooperativePlaces) === undefined &&
+  Object.keys(toRuleChange(values)).length === 0;
+
+/** Builds the regulation that a valid form describes. */
+export const toRegulation = (
+  values: ValuesOf<typeof regulationForm>,
+  context: Context,
+): VoteRegulation => {
+  const { number, issuer, from, note } = values;
+  const clusters = context.clusters
+    .filter(({ id }) => values.clusters.includes(id))
+    .map(({ id, name }) => ({ id, name }));
+  return {
+    id: slugify(number),
+    number,
+    issuer,
+    from,
+    note,
+    bodies: [...values.bodies],
+    ...(clusters.length > 0 && { clusters }),
+    awards: [...values.awards],
+    changes: toRuleChange(values),
+  };
 };
 
 /**
  * Returns the error for a conflict with a built-in or previously entered regulation, if there is
  * one.
  */
-const findConflictError = (
+export const findConflictError = (
+  language: Language,
   regulation: VoteRegulation,
   existingRegulations: readonly VoteRegulation[],
-): RegulationError | undefined => {
+): { readonly number?: string; readonly from?: string } | undefined => {
+  const { errors } = regulationMessages[language];
   const { id, awards, changes, from } = regulation;
   // An unconfirmed text has no rule in the catalogue yet, so its number is free.
   const builtIn = builtInRegulations.find(
     ({ number, unconfirmed }) => !unconfirmed && number !== undefined && slugify(number) === id,
   );
-  if (builtIn) return { field: "number", problem: "taken", other: builtIn.title };
+  if (builtIn) return { number: errors.taken(builtIn.title) };
   const conflict = findRegulationConflict(regulation, existingRegulations);
   if (conflict) {
     const { problem, other } = conflict;
     return problem === "taken"
-      ? { field: "number", problem, other: other.issuer }
-      : { field: "from", problem, other: other.number };
+      ? { number: errors.taken(other.issuer) }
+      : { from: errors[problem](other.number) };
   }
   const passing = changes.passingShare ?? changes.passing;
   const decree = voteRules.find(
@@ -184,5 +153,15 @@ const findConflictError = (
       passing !== undefined &&
       JSON.stringify(passing) !== JSON.stringify(rule.passing),
   );
-  return decree && { field: "from", problem: "contradicts", other: decree.decree };
+  return decree && { from: errors.contradicts(decree.decree) };
+};
+
+/** The form that withdraws a regulation. */
+export const withdrawalForm = (language: Language) => {
+  const {
+    reason: label,
+    reasonHint: hint,
+    reasonError: error,
+  } = regulationMessages[language].withdraw;
+  return defineForm(language, { reason: reasonField({ label, hint, error }) });
 };

@@ -5,14 +5,14 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { RegulationDetails, SimulationResults } from "../rule-simulation.page.tsx";
 import type { RuleSimulation } from "../rule-simulation.rules.ts";
+import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import { regulationMessages } from "./regulate.messages.ts";
-import type { RegulationForm } from "./regulation-form.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly regulation: VoteRegulation;
   readonly simulation: RuleSimulation;
-  readonly form: RegulationForm;
+  readonly form: FormState;
   /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
   readonly formVersion: string;
   /** True if no second approver is available. */
@@ -41,7 +41,7 @@ export const SimulateRegulationPage = (props: Props) => {
             action={pagePathname(pageContext)}
             submitLabel={messages.simulation.more}
             kind="secondary"
-            values={{ ...form, after: simulation.next ?? "" }}
+            values={{ ...carryAllInput(form), after: simulation.next ?? "" }}
           />
         }
       />
@@ -52,7 +52,7 @@ export const SimulateRegulationPage = (props: Props) => {
         action={pagePathname(pageContext)}
         submitLabel={messages.propose}
         preview={{ step: "propose", edit: messages.edit }}
-        values={{ ...form, shown: props.formVersion }}
+        values={{ ...carryAllInput(form), shown: props.formVersion }}
       >
         <p>{messages.approvalNote}</p>
       </ConfirmStep>

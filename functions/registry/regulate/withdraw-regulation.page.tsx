@@ -1,12 +1,13 @@
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { approvalMessages } from "../agree/agree.messages.ts";
 import { RegulationDetails } from "../rule-simulation.page.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { regulationMessages } from "./regulate.messages.ts";
 
 type Props = {
@@ -15,8 +16,7 @@ type Props = {
   /** The proposal that adopted the regulation, or that still awaits approval. */
   readonly proposal: SeatProposal;
   readonly inForce: boolean;
-  readonly reason: string;
-  readonly hasInvalidReason?: boolean;
+  readonly form: FormState;
   /** Titles of the sessions whose members were invited to vote under it. */
   readonly blockingSessions?: readonly string[];
 };
@@ -25,26 +25,14 @@ type Props = {
  * Renders a manually entered regulation, with the form to withdraw it if it is not yet in force.
  */
 export const WithdrawRegulationPage = (props: Props) => {
-  const {
-    pageContext,
-    regulation,
-    proposal,
-    inForce,
-    reason,
-    hasInvalidReason = false,
-    blockingSessions = [],
-  } = props;
+  const { pageContext, regulation, proposal, inForce, form, blockingSessions = [] } = props;
   const { language } = pageContext;
   const regulationText = regulationMessages[language];
   const messages = regulationText.withdraw;
-  const shared = {
-    language,
-    errors: hasInvalidReason ? [{ field: "reason", message: messages.reasonError }] : [],
-  };
   const { by, agreedBy } = approvalMessages[language];
   return (
     <Layout pageContext={pageContext} title={regulation.number}>
-      <ErrorSummary {...shared} />
+      <FormProblems form={form} />
       {blockingSessions.length > 0 && (
         <Notice kind="problem" title={messages.alreadyInvited(blockingSessions.join("; "))}>
           <p>{messages.alreadyInvitedNext}</p>
@@ -79,14 +67,7 @@ export const WithdrawRegulationPage = (props: Props) => {
         >
           <h2>{messages.title}</h2>
           <p>{messages.then}</p>
-          <TextField
-            {...shared}
-            name="reason"
-            label={messages.reason}
-            hint={messages.reasonHint}
-            value={reason}
-            maxlength={500}
-          />
+          <FormFields form={form} />
         </ConfirmStep>
       )}
     </Layout>

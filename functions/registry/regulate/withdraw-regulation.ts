@@ -1,4 +1,3 @@
-import { Line } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/seat-change.ts";
 import type { VoteRegulation } from "../../../schemas/vote-regulation.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -11,6 +10,7 @@ import { actorFromSeat, findDeskSeat } from "../../platform/pure/permissions.ts"
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { regulationWithdrawnMail } from "../regulation.mails.ts";
+import { withdrawalForm } from "./regulation-form.rules.ts";
 import { canWithdrawRegulation, regulationLogFacts } from "./regulation.rules.ts";
 import { WithdrawRegulationPage } from "./withdraw-regulation.page.tsx";
 
@@ -39,13 +39,21 @@ export const withdrawRegulation =
     if (!found) throw new NotFound("The URL names no entered regulation");
 
     const { regulation, proposal } = found;
-    const reason = Line.parse(form.get("reason") ?? "");
+    const definition = withdrawalForm(pageContext.language);
     const inForce = proposal.answer && !canWithdrawRegulation(regulation, toLocalDate(clock.now()));
-    const pageProps = { pageContext, regulation, proposal, inForce: inForce === true, reason };
+    const pageProps = {
+      pageContext,
+      regulation,
+      proposal,
+      inForce: inForce === true,
+      form: definition.blank({ reason: form.get("reason") ?? "" }),
+    };
     if (method === "GET") return htmlReply(WithdrawRegulationPage(pageProps));
     if (inForce) return htmlReply(WithdrawRegulationPage(pageProps), 409);
-    if (reason.length < 5 || reason.length > 500)
-      return htmlReply(WithdrawRegulationPage({ ...pageProps, hasInvalidReason: true }), 422);
+    const parsed = definition.parse(form);
+    if (!parsed.values)
+      return htmlReply(WithdrawRegulationPage({ ...pageProps, form: parsed }), 422);
+    const { reason } = parsed.values;
     const blockingSessions = await findSessionsUsing(deps, regulation);
     if (blockingSessions.length > 0)
       return htmlReply(WithdrawRegulationPage({ ...pageProps, blockingSessions }), 409);

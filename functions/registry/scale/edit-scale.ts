@@ -9,6 +9,8 @@ import { formatNotesQuery, parseNotesQuery } from "../../platform/pure/tables/ta
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
 import { readUploadedTable } from "../../platform/uploaded-table.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
 import { parseScaleSheet, buildScaleWorkbook, scaleTable } from "./scale-sheet.rules.ts";
 import { ScalePage } from "./scale.page.tsx";
 import { scaleSheetText } from "./scale.messages.ts";
@@ -49,25 +51,38 @@ export const editScale =
       return htmlReply(
         ScalePage({ ...pageProps, justSaved: query.has("kept"), notes: parseNotesQuery(query) }),
       );
+    const isReuse = form.get("take") === "last";
+    // Last year's scale is offered only while there is none.
+    const shownVersion = isReuse ? 0 : readShownVersion(form);
     const saveCriteria = async (
       criteria: Criterion[],
       notes: readonly TableNote[] = [],
     ): Promise<Reply> => {
+      const saved = seeOther(
+        `/registry/clusters/${year}/${id}/scale?kept${formatNotesQuery(notes)}`,
+      );
+      // A resubmitted form changes nothing, so nothing is written.
+      if (scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria))
+        return saved;
       const newScale = { clusterId: id, year, criteria };
       const facts = { name: `${scaleSheetText.list}: ${cluster.name}, ${year}` };
       try {
-        await registry.saveScale(newScale, { actor: actorFromSeat(seat), facts });
+        await registry.saveScale(newScale, { actor: actorFromSeat(seat), facts }, shownVersion);
       } catch (error) {
         if (!(error instanceof IllegalMove) && !(error instanceof StaleWrite)) throw error;
         // The scale was used or changed concurrently; show its current state.
         return htmlReply(
-          ScalePage({ ...pageProps, ...(await reloadScale(deps, pageProps.scale, newScale)) }),
+          ScalePage({
+            ...pageProps,
+            ...(await reloadScale(deps, pageProps.scale, newScale)),
+            unsaved: criteria,
+          }),
           409,
         );
       }
-      return seeOther(`/registry/clusters/${year}/${id}/scale?kept${formatNotesQuery(notes)}`);
+      return saved;
     };
-    if (form.get("take") === "last" && previousScale) return saveCriteria(previousScale.criteria);
+    if (isReuse && previousYear) return saveCriteria(previousYear.criteria);
     const table = await readUploadedTable(deps)(readUpload, scaleTable);
     const { notes } = table;
     if (table.outcome !== "read")
@@ -77,6 +92,9 @@ export const editScale =
       ? saveCriteria(parsed.criteria, notes)
       : htmlReply(ScalePage({ ...pageProps, problem: parsed, notes }), 422);
   };
+
+const readShownVersion = (form: URLSearchParams): number | undefined =>
+  form.has(versionFieldName) ? Number(form.get(versionFieldName)) : undefined;
 
 const reloadScale = async (
   { registry }: Pick<Deps, "registry">,

@@ -45,6 +45,11 @@ export const scaleMessages = defineMessages({
       most: "Điểm tối đa",
     },
     saved: { title: "Đã lưu thang điểm", next: "Từ nay các đơn vị trong cụm chấm theo thang này." },
+    replaced: {
+      title: "Thang điểm vừa được lưu ở nơi khác",
+      next: "Bản của ông/bà chưa được lưu. Xin so sánh hai bản dưới đây; nếu vẫn muốn dùng bản của mình, hãy gửi lại tệp.",
+      yours: "Bản của ông/bà, chưa lưu",
+    },
     used: {
       title: "Thang điểm này giữ nguyên đến hết năm",
       next: "Đã có đơn vị tự chấm theo thang này. Nếu sửa, điểm của các đơn vị không còn so sánh được với nhau. Muốn thay đổi, hãy lập thang điểm mới cho năm sau.",
@@ -85,6 +90,11 @@ export const scaleMessages = defineMessages({
       most: "Maximum points",
     },
     saved: { title: "The scale was saved", next: "The cluster uses it for scoring from now on." },
+    replaced: {
+      title: "The scale was just saved elsewhere",
+      next: "Your version was not saved. Compare the two below. To use yours anyway, send the file again.",
+      yours: "Your version, not saved",
+    },
     used: {
       title: "This scale is locked for the rest of the year",
       next: "A unit has already scored itself with it, and a change would make the units’ points incomparable. To change something, create a new scale for next year.",

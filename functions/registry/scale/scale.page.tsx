@@ -15,6 +15,7 @@ import {
 } from "../../platform/components/spreadsheet.tsx";
 import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
 import type { ScaleParseResult } from "./scale-sheet.rules.ts";
 import { scaleMessages } from "./scale.messages.ts";
 
@@ -31,6 +32,8 @@ type Props = {
   readonly problem?: Exclude<ScaleParseResult, { readonly outcome: "read" }>;
   readonly notes?: readonly TableNote[];
   readonly justSaved?: boolean;
+  /** The submitted criteria, if the scale was replaced or used after the page was opened. */
+  readonly unsaved?: readonly Criterion[];
 };
 
 /**
@@ -59,6 +62,11 @@ export const ScalePage = (props: Props) => {
           <p>{messages.saved.next}</p>
         </Notice>
       )}
+      {props.unsaved && scale?.used === false && (
+        <Notice kind="warning" title={messages.replaced.title}>
+          <p>{messages.replaced.next}</p>
+        </Notice>
+      )}
       <TableNotes language={language} notes={props.notes} />
       <PageHead title={messages.title(year)} caption={cluster.name} lead={messages.lead} />
       {scale ? (
@@ -70,6 +78,16 @@ export const ScalePage = (props: Props) => {
       ) : (
         <p>{messages.none}</p>
       )}
+      {props.unsaved && (
+        <>
+          <h2>{messages.replaced.yours}</h2>
+          <CriteriaTable
+            pageContext={pageContext}
+            title={messages.replaced.yours}
+            criteria={props.unsaved}
+          />
+        </>
+      )}
       {scale?.used ? (
         <Notice kind="info" title={messages.used.title}>
           <p>{messages.used.next}</p>
@@ -79,7 +97,7 @@ export const ScalePage = (props: Props) => {
           {previousScale && (
             <PreviousScaleSection pageContext={pageContext} previousScale={previousScale} />
           )}
-          <UploadSection pageContext={pageContext} errors={errors} />
+          <UploadSection pageContext={pageContext} errors={errors} version={scale?.version ?? 0} />
         </>
       )}
     </Layout>
@@ -152,6 +170,7 @@ const PreviousScaleSection = ({
 const UploadSection = (props: {
   readonly pageContext: PageContext;
   readonly errors: readonly { readonly field: string; readonly message: string }[];
+  readonly version: number;
 }) => {
   const { pageContext, errors } = props;
   const messages = scaleMessages[pageContext.language];
@@ -166,6 +185,7 @@ const UploadSection = (props: {
       </p>
       <form method="post" enctype="multipart/form-data" action={pagePathname(pageContext)}>
         <CsrfField pageContext={pageContext} />
+        <input type="hidden" name={versionFieldName} value={props.version} />
         <SpreadsheetField language={pageContext.language} errors={errors} />
         <div class="acts">
           <Button>{messages.send}</Button>

@@ -2,6 +2,7 @@ import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import type { Campaign, Season } from "../../../schemas/registry.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
 /** Returns whether a season has opened, after which its opening date is fixed. */
@@ -40,12 +41,10 @@ export const seasonDaysForm = (language: Language, season: Season, today: LocalD
       ),
       closes: field.date({ label: messages.closes, error: errors.closes }),
       published: publicationDaysField(language),
-      reason: field.note({
+      reason: reasonField({
         label: days.reason,
         hint: days.reasonHint,
         error: days.errors.reason,
-        minChars: 5,
-        maxChars: 500,
       }),
     },
     ({ opens, closes = season.closes }) => ({

@@ -17,7 +17,7 @@ export const createScaleMethods = (
   return {
     findScale,
     listScales: (year) => table.queryAll(ScoringScale, { partition: keys.scale("", year).PK }),
-    saveScale: (newScale, { actor, facts }) =>
+    saveScale: (newScale, { actor, facts }, shownVersion) =>
       writeWithSeatLog(table, async () => {
         const { clusterId, year, criteria } = newScale;
         const existing = await findScale(clusterId, year);
@@ -26,6 +26,8 @@ export const createScaleMethods = (
             `Scale of cluster ${clusterId} for ${year} has already been used for scoring`,
           );
         const version = existing?.version ?? 0;
+        if (shownVersion !== undefined && shownVersion !== version)
+          throw new IllegalMove(`Scale of cluster ${clusterId} for ${year} was replaced meanwhile`);
         return {
           event: { kind: existing ? "corrected" : "added", at: clock.now(), actor, facts },
           writes: [

@@ -118,11 +118,9 @@ describe("registering for a campaign", () => {
     ["0", 0],
     ["12 tỷ", 12_000],
   ])("parses the figure %s", (figure, value) => {
-    const formInput = { titles: ["FLAG_VCA"], position: "Giám đốc" };
-    const targets = [{ name: "Doanh thu", unit: "triệu đồng", figure }];
-    expect(parsePledgeForm({ ...formInput, targets })).toMatchObject({
-      registered: { targets: [{ figure: value }] },
-    });
+    const posted = new URLSearchParams({ ...registrationForm, "figure-0": figure });
+    const { own } = parsePledgeForm("vi", [], undefined, posted);
+    expect(own.values).toMatchObject({ "figure-0": value });
   });
 });
 

@@ -231,7 +231,7 @@ it("shows field errors and preserves the form input", async () => {
   const tooMany = await postInvalid({ alliancePlaces: "2", cooperativePlaces: "4" });
   expect(tooMany).toContain("không quá số thành viên của cụm");
   expect(tooMany).toMatch(/name="cooperativePlaces"[^>]*value="4"/u);
-  expect(await postInvalid({ clusters: "khong-co" })).toContain("Chỉ chọn cụm trong danh sách");
+  expect(await postInvalid({ clusters: "khong-co" })).toContain("không còn trong danh sách");
   expect(await postInvalid({ passing: "same" })).toContain("Chưa có gì thay đổi");
   expect(await postInvalid({ awards: "", bodies: "" })).toContain("Chọn ít nhất một nơi bỏ phiếu");
   await expect(post({}, "lan")).rejects.toMatchObject({ name: "Forbidden" });
