@@ -27,6 +27,7 @@ export const LaunchCampaignPage = ({ pageContext, form, yearWithoutClusters }: P
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
+        draftChoices
         form={form}
         action={pagePathname(pageContext)}
         submitLabel={messages.act}

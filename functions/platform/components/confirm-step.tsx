@@ -9,6 +9,8 @@ type Props = {
   readonly pageContext: PageContext;
   /** The form whose fields are the children. Needed if it edits stored values. */
   readonly form?: FormState;
+  /** Includes radio buttons and checkboxes in the draft. Not for a form that signs or agrees. */
+  readonly draftChoices?: boolean;
   /** The URL that the form posts to. */
   readonly action: string;
   /** The submit button's label, which names the action: "Trả lại hồ sơ". */
@@ -30,6 +32,7 @@ type Props = {
 export const ConfirmStep = ({
   pageContext,
   form,
+  draftChoices = false,
   action,
   submitLabel,
   kind = "primary",
@@ -38,7 +41,12 @@ export const ConfirmStep = ({
   back,
   children,
 }: Props) => (
-  <form class="confirm" method="post" action={action}>
+  <form
+    class="confirm"
+    method="post"
+    action={action}
+    data-draft-choices={draftChoices ? "" : undefined}
+  >
     <CsrfField pageContext={pageContext} />
     {form && <VersionField form={form} />}
     {Object.entries(values).flatMap(([name, value]) =>

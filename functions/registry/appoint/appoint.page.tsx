@@ -32,6 +32,7 @@ export const AppointPage = ({
       <PageHead title={messages.title} caption={organisation.name} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
+        draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
         values={fromList ? { to: "registry" } : {}}

@@ -22,6 +22,7 @@ export const ClusterPage = ({ pageContext, year, form }: Props) => {
       <PageHead title={title} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
+        draftChoices
         form={form}
         action={pagePathname(pageContext)}
         submitLabel={messages.act}

@@ -97,7 +97,7 @@ export const UnitEntriesPage = ({ pageContext, unit, entries, form, id }: UnitPr
         empty={messages.none}
       />
       <h2 id="add">{messages.add}</h2>
-      <Form pageContext={pageContext} form={form}>
+      <Form pageContext={pageContext} form={form} draftChoices>
         <input type="hidden" name="id" value={id} />
         <FormField
           form={form}

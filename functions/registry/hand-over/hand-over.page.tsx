@@ -70,6 +70,7 @@ const HandOverForm = ({ pageContext, seat, form, approvers, formVersion }: Props
   return (
     <ConfirmStep
       pageContext={pageContext}
+      draftChoices
       action={pagePathname(pageContext)}
       submitLabel={approvers ? messages.propose : messages.act}
       {...(formVersion !== undefined && { values: { shown: formVersion } })}

@@ -56,7 +56,8 @@ export const mergeAlliances =
     const step = form.getAll("step").join();
     const parsed = definition.parse(form);
     if (step === "edit") return showForm({ ...parsed, errors: [] });
-    if (step === "merge" && alliances.some((alliance) => isResultOf(alliance, parsed))) return seeOther("/registry/log");
+    if (step === "merge" && alliances.some((alliance) => isResultOf(alliance, parsed)))
+      return seeOther("/registry/log");
     if (!parsed.values) return showForm(parsed, 422);
 
     const { members, from, reason } = parsed.values;

@@ -27,6 +27,7 @@ export const MergePage = ({ pageContext, form, unmergeable, planned }: Props) =>
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
+        draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.previewButton}
         back={{ href: "/registry", label: messages.back }}

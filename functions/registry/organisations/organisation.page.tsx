@@ -125,6 +125,7 @@ const OrganisationFields = ({ pageContext, existing, form, duplicate }: Props) =
   return (
     <ConfirmStep
       pageContext={pageContext}
+      draftChoices
       form={form}
       action={pagePathname(pageContext)}
       submitLabel={existing ? messages.save : messages.add}

@@ -21,6 +21,7 @@ export const RegulationPage = ({ pageContext, hasClusters, form }: Props) => {
       <PageHead title={messages.title} lead={messages.lead} />
       <ConfirmStep
         pageContext={pageContext}
+        draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.simulateButton}
         back={{ href: "/registry", label: messages.back }}

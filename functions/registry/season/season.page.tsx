@@ -30,6 +30,7 @@ export const SeasonPage = ({ pageContext, campaigns, template, form }: Props) =>
       />
       <ConfirmStep
         pageContext={pageContext}
+        draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
         back={{ href: "/registry", label: messages.back }}

@@ -39,7 +39,12 @@ export const StandInPage = (props: Props) => {
         </section>
       )}
       {props.hasSeats && (
-        <ConfirmStep pageContext={pageContext} action="/stand-in" submitLabel={messages.act}>
+        <ConfirmStep
+          pageContext={pageContext}
+          draftChoices
+          action="/stand-in"
+          submitLabel={messages.act}
+        >
           <FormFields form={form} />
           {props.needsApproval && <p>{messages.approval}</p>}
         </ConfirmStep>

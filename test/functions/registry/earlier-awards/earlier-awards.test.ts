@@ -82,6 +82,15 @@ it("counts three years for the sector's title only when all are confirmed", asyn
   ]);
 });
 
+it("confirms an entry only when the box is ticked", async () => {
+  await send(1);
+  const page = parsePage(await answerEntry(deps)(request("lan", { id: anId("e", 1) }, {})));
+  expect([page.status, await stateOf(1)]).toEqual([422, "waiting"]);
+  const box = page.labelled("Tôi đã đối chiếu")!;
+  expect(box.attributes).toMatchObject({ type: "checkbox", name: "action", value: "confirm" });
+  expect(box.hasAttribute("checked")).toBe(false);
+});
+
 it("blocks a second medal until an overseer withdraws the entry with a reason, and logs each step", async () => {
   await send(1, { award: "MEDAL_COOP" });
   expect(await obstacles("MEDAL_COOP")).toEqual([]);

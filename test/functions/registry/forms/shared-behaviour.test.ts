@@ -107,7 +107,10 @@ describe("a pledge in two tabs", () => {
     const { one, two, load } = await openTabs();
     await one.send({ ...pledge, "figure-0": "111", "figure-1": "7" });
     const conflict = await two.send({ ...pledge, "figure-0": "222" });
-    expect([conflict.status, conflict.statuses.join()]).toEqual([409, expect.stringMatching(/111.*222/u)]);
+    expect([conflict.status, conflict.statuses.join()]).toEqual([
+      409,
+      expect.stringMatching(/111.*222/u),
+    ]);
     expect((await two.send()).status).toBe(422);
     expect((await load())?.version).toBe(1);
     expect((await two.send({ consent: "yes" })).status).toBe(303);
@@ -116,7 +119,12 @@ describe("a pledge in two tabs", () => {
 
   it("keeps each figure with its own target, and takes a resubmission for no conflict", async () => {
     const { one, two, lastRow, load } = await openTabs();
-    const ocop = { ...pledge, [`name-${lastRow}`]: "OCOP", [`unit-${lastRow}`]: "loại", [`figure-${lastRow}`]: "3" };
+    const ocop = {
+      ...pledge,
+      [`name-${lastRow}`]: "OCOP",
+      [`unit-${lastRow}`]: "loại",
+      [`figure-${lastRow}`]: "3",
+    };
     expect([(await one.send(ocop)).status, (await one.send(ocop)).status]).toEqual([303, 303]);
     const row = lastRow - 1;
     await two.send({ ...pledge, [`name-${row}`]: "Việc làm", [`figure-${row}`]: "40" });
@@ -131,7 +139,10 @@ it("extending a campaign's registration in two tabs shows both deadlines", async
   const [one, two] = [await open(), await open()];
   expect((await one.send({ until: "5/3/2022" })).status).toBe(303);
   const conflict = await two.send({ until: "6/4/2022" });
-  expect([conflict.status, conflict.statuses.join()]).toEqual([409, expect.stringMatching(/05\/03\/2022.*6\/4\/2022/u)]);
+  expect([conflict.status, conflict.statuses.join()]).toEqual([
+    409,
+    expect.stringMatching(/05\/03\/2022.*6\/4\/2022/u),
+  ]);
 });
 
 it("a new cluster that is sent twice is created once, but its name is taken for another", async () => {
@@ -162,7 +173,10 @@ describe("typed values", () => {
     expect((await tab.send({ ...season, awards, campaignName })).status).toBe(303);
     const saved = await deps.registry.findSeason("dot-moi");
     expect(saved).toMatchObject({ year: 2023, opens: "2023-02-01", closes: "2023-03-05", awards });
-    expect(await deps.registry.findCampaign(saved!.campaignId)).toMatchObject({ name: campaignName, until: "9999-12-31" });
+    expect(await deps.registry.findCampaign(saved!.campaignId)).toMatchObject({
+      name: campaignName,
+      until: "9999-12-31",
+    });
   });
 
   it.each([
@@ -177,12 +191,22 @@ describe("typed values", () => {
 
   it("of a regulation are read day first, whatever the browser's locale, and survive its preview", async () => {
     const tab = await openTab(enterRegulation, "admin");
-    const unprintable = await tab.send({ issuer: "Liên minh 🌾", from: "5/11/2022", passing: "percent", percent: "⅔" });
+    const unprintable = await tab.send({
+      issuer: "Liên minh 🌾",
+      from: "5/11/2022",
+      passing: "percent",
+      percent: "⅔",
+    });
     expect(unprintable.alerts.join()).toContain("U+1F33E");
     expect(unprintable.labelled("Ngày có hiệu lực")?.getAttribute("type")).toBe("text");
     expect(unprintable.text).toMatch(/Ngày\/tháng\/năm.*05\/11\/2022.*Được hiểu là 2\/3/u);
     const scope = { bodies: ["cluster", "council"], awards: "FLAG_VCA" };
-    const preview = await tab.send({ ...scope, number: "45/QĐ", issuer: "Liên minh", note: reason });
+    const preview = await tab.send({
+      ...scope,
+      number: "45/QĐ",
+      issuer: "Liên minh",
+      note: reason,
+    });
     expect([preview.status, preview.text]).toEqual([200, expect.stringContaining("05/11/2022")]);
     await tab.send({ step: "edit" });
     expect(tab.form().getAll("bodies")).toEqual(scope.bodies);
@@ -198,7 +222,14 @@ describe("typed values", () => {
     ["3821 4567", "3821 4567"],
     ["ĐT: 0912 345 678", "0912345678"],
   ])("keep the phone number %s of a join request as %s", (phone, stored) => {
-    const input = { unit: "HTX Nam Yang", province: "Kon Tum", name: "Ksor Mai", position: "Giám đốc", email: "mai@htx.example", phone };
+    const input = {
+      unit: "HTX Nam Yang",
+      province: "Kon Tum",
+      name: "Ksor Mai",
+      position: "Giám đốc",
+      email: "mai@htx.example",
+      phone,
+    };
     const { values } = joinForm("vi", ["Kon Tum"]).parse(new URLSearchParams(input));
     expect(toJoinRequest(values!).phone).toBe(stored);
   });

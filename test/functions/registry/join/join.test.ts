@@ -15,6 +15,7 @@ import { aPageRequest, aSignedInRequest, linkRequestBuilder } from "../../../sup
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { fillServedForm } from "../../../support/served-form.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -216,6 +217,28 @@ describe("a cooperative that is not listed", () => {
     const confirm = { answer: "confirmed", name: "HTX Pô Kô 2" };
     expect((await submitByLink(unitTokens("lan")[0]!, confirm)).status).toBe(303);
     expect(await loadUnit(person)).toMatchObject({ id: unit.id, name: "HTX Pô Kô 2" });
+  });
+
+  it("shows the reviewer both versions when the applicant has changed the request", async () => {
+    const { unit } = await join();
+    const form = fillServedForm(await openAsManager(unit.id, "lan"), {
+      place: "xã Một",
+      answer: "confirmed",
+    });
+    await join({ place: "xã Hai" });
+    const params = { organisation: unit.id };
+    const reply = await answerJoinRequestAsManager(deps)(
+      aSignedInRequest(signedInAs("lan"), { method: "POST", params, form }),
+    );
+    expect([reply.status, reply.body]).toEqual([409, expect.stringMatching(/xã Hai.*xã Một/su)]);
+    expect(fillServedForm(reply).has("answer")).toBe(false);
+    expect((await deps.registry.findOrganisation(unit.id))?.joining?.answer).toBeUndefined();
+  });
+
+  it("accepts a code that is pasted with the words around it", async () => {
+    const browser = aBrowser();
+    await browser.requestToJoin();
+    expect((await browser.enter(`Mã của ông/bà: ${lastCode()}.`)).status).toBe(303);
   });
 
   it("appears in the provincial reviewer's list, and is escalated to the desk when overdue", async () => {

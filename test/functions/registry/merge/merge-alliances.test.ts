@@ -154,6 +154,13 @@ describe("an approved merger", () => {
     expect(await activeAllianceIds("2022-11-02")).toHaveLength(4);
   });
 
+  it("is not made again when its form is sent again", async () => {
+    const events = await deps.seatChanges.listEvents();
+    expect((await post({ step: "merge", from: "1/11/2022" })).status).toBe(303);
+    expect(await deps.seatChanges.listEvents()).toEqual(events);
+    expect((await post({ step: "merge", from: "2/11/2022" })).status).toBe(422);
+  });
+
   it("is final from its effective date, even with a pending proposal to undo it", async () => {
     await undo({ reason });
     deps.setNow("2022-11-01T03:00:00.000Z");

@@ -25,10 +25,10 @@ const requestScale = async (
   year: string,
   rows?: readonly string[],
   who = "an-lam-dong",
-  take = "",
+  fields: Record<string, string> = {},
 ) => {
   const path = `/registry/clusters/${year}/tay-nguyen/scale`;
-  const form = new URLSearchParams({ take });
+  const form = new URLSearchParams(fields);
   const reply = await editScale({
     ...deps,
     makeWorkbook: writeWorkbook,
@@ -88,7 +88,7 @@ describe("the scale of a cluster", () => {
       { id: "thanh-lap-moi-htx", most: 40 },
     ]);
     expect((await requestScale("2023")).page).toContain("Dùng lại thang điểm năm 2022");
-    expect((await requestScale("2023", [], "desk", "last")).status).toBe(303);
+    expect((await requestScale("2023", [], "desk", { take: "last" })).status).toBe(303);
     expect(await deps.registry.listScales(2023)).toMatchObject([{ criteria: stored.criteria }]);
 
     await deps.registry.markScaleUsed(stored);
@@ -101,6 +101,25 @@ describe("the scale of a cluster", () => {
     await expect(deps.registry.markScaleUsed(before!)).rejects.toMatchObject({
       name: "StaleWrite",
     });
+  });
+
+  it("shows both versions after a concurrent upload, and saves a repeated one once", async () => {
+    const load = async () => (await deps.registry.findScale("tay-nguyen", 2023))!;
+    const { version } = await load();
+    const shown = { formVersion: String(version) };
+    expect((await requestScale("2023")).page).toContain(`name="formVersion" value="${version}"`);
+    const upload = (name: string) =>
+      requestScale("2023", [`${name};Người;;Sổ thành viên;100`], "desk", shown);
+    expect([(await upload("Bản một")).status, (await upload("Bản một")).status]).toEqual([
+      303, 303,
+    ]);
+    const conflict = await upload("Bản hai");
+    expect([conflict.status, conflict.page]).toEqual([
+      409,
+      expect.stringMatching(/Bản một.*chưa lưu.*Bản hai/su),
+    ]);
+    expect((await requestScale("2023", [], "desk", { take: "last" })).status).toBe(409);
+    expect(await load()).toMatchObject({ version: version + 1, criteria: [{ name: "Bản một" }] });
   });
 
   it("cannot be edited by other members", async () => {
