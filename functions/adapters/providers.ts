@@ -31,6 +31,7 @@ import { dynamoWaitingCounts } from "./dynamodb/desk/dynamo-waiting-counts.ts";
 import { dynamoTaskSources } from "./dynamodb/desk/dynamo-task-sources.ts";
 import { dynamoStalls } from "./dynamodb/desk/dynamo-stalls.ts";
 import { inspectFile } from "./inspection/inspect-file.ts";
+import { extractWordText } from "./inspection/word-text.ts";
 import { sha256Hex } from "./dynamodb/keys.ts";
 import { kmsBallotKeys } from "./kms/kms-ballot-keys.ts";
 import { kmsRecordVerifierLoader, kmsRecordSigner } from "./kms/kms-record-signing.ts";
@@ -239,6 +240,8 @@ export const opinionScans = /* @__PURE__ */ provide("opinionScans", () =>
 );
 /** Provides the function that validates an uploaded file's content. */
 export const inspector = /* @__PURE__ */ provide("inspector", () => inspectFile);
+/** Provides the function that extracts the text of a Word file. */
+export const readWordText = /* @__PURE__ */ provide("readWordText", () => extractWordText);
 const lockedTexts = /* @__PURE__ */ once(() =>
   s3LockedTexts(readSetting("DECISION_BUCKET"), systemClock),
 );

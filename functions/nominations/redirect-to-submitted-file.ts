@@ -8,14 +8,14 @@ import {
   hashSubmission,
   type SubmissionPart,
 } from "./province-submission/province-submission.rules.ts";
-import { fileReply } from "../platform/file-reply.ts";
+import { type FileOpener, fileReply } from "../platform/file-reply.ts";
 
 /**
  * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws
  * `Altered` on a mismatch.
  */
 export const redirectToSubmittedFile =
-  (deps: Pick<Deps, "digester" | "files">) =>
+  (deps: Pick<Deps, "digester" | "files">, open: FileOpener = fileReply) =>
   async (
     dossier: DossierVersion | undefined,
     files: readonly AcceptedFile[],
@@ -29,7 +29,7 @@ export const redirectToSubmittedFile =
         `Version ${dossier.number} of nomination ${dossier.nominationId} does not match its hash`,
       );
     }
-    return fileReply(file, await deps.files.createViewUrl(file));
+    return open(file, await deps.files.createViewUrl(file));
   };
 
 /**
@@ -37,7 +37,7 @@ export const redirectToSubmittedFile =
  * submission's hash. Throws `Altered` on a mismatch.
  */
 export const redirectToSubmissionFile =
-  (deps: Pick<Deps, "digester" | "files" | "submissions">) =>
+  (deps: Pick<Deps, "digester" | "files" | "submissions">, open: FileOpener = fileReply) =>
   async (
     reference: SubmissionReference | undefined,
     { part, index }: { readonly part: SubmissionPart; readonly index: number },
@@ -47,5 +47,5 @@ export const redirectToSubmissionFile =
     if (!submission || !file) throw new NotFound("The submission or its file was not found");
     if (hashSubmission(submission, deps.digester) !== reference.hash)
       throw new Altered(`Submission ${submission.id} does not match its hash`);
-    return fileReply(file, await deps.files.createViewUrl(file));
+    return open(file, await deps.files.createViewUrl(file));
   };

@@ -3,7 +3,8 @@ import type { Language } from "../../schemas/primitives.ts";
 import type { Criterion } from "../../schemas/scale.ts";
 import type { AwardedPoints, ScoreLine, ScoreSheet } from "../../schemas/scores.ts";
 import { DataTable } from "../platform/components/data-table.tsx";
-import { type FieldError, TextArea, TextField } from "../platform/components/field.tsx";
+import { FormField } from "../platform/forms/form.page.tsx";
+import type { FormState } from "../platform/forms/form.rules.ts";
 import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import {
   type ScoreColumn,
@@ -39,25 +40,19 @@ export const CriterionFields = ({ language, criterion, number, children }: Crite
 };
 
 type PointsFieldsProps = {
-  readonly language: Language;
+  readonly form: FormState;
   readonly lines: readonly ScoreLine[];
   readonly column: Exclude<ScoreColumn, "self">;
-  readonly formInput: (field: string) => string | undefined;
-  readonly errors: readonly FieldError[];
 };
 
-/**
- * Renders a points field per criterion, next to earlier scores. The appraiser's fields are
- * prefilled; the cross-checker's are not, so that a number is not accepted unread.
- */
-export const PointsFields = ({ language, lines, column, formInput, errors }: PointsFieldsProps) => {
+/** Renders the fields of `pointsFields`, each criterion next to its earlier scores. */
+export const PointsFields = ({ form, lines, column }: PointsFieldsProps) => {
+  const { language, errors, input } = form;
   const messages = scoreMessages[language];
   return (
     <>
       {lines.map((line, index) => {
-        const { criterion, self, checked } = line;
-        const prefill = column === "appraised" ? (checked ?? self).points : undefined;
-        const fieldProps = { language, errors };
+        const { criterion, checked } = line;
         const reason = `reason-${criterion.id}`;
         return (
           <CriterionFields language={language} criterion={criterion} number={index + 1}>
@@ -65,27 +60,14 @@ export const PointsFields = ({ language, lines, column, formInput, errors }: Poi
             {column === "appraised" && checked && (
               <p class="as-typed">{`${messages.columns.checked}: ${formatPoints(checked)}`}</p>
             )}
-            <TextField
-              {...fieldProps}
-              name={`points-${criterion.id}`}
-              label={messages.columns[column]}
-              value={formInput(`points-${criterion.id}`) ?? String(prefill ?? "")}
-              inputmode="numeric"
-              width="short"
-            />
+            <FormField form={form} name={`points-${criterion.id}`} />
             <details
               open={
-                errors.some(({ field }) => field === reason) || (formInput(reason) ?? "") !== ""
+                errors.some(({ field }) => field === reason) || (input.get(reason) ?? "") !== ""
               }
             >
               <summary>{messages.reasonHint(minDifferenceNeedingReason(criterion))}</summary>
-              <TextArea
-                {...fieldProps}
-                name={reason}
-                label={messages.reason}
-                value={formInput(reason)}
-                rows={2}
-              />
+              <FormField form={form} name={reason} />
             </details>
           </CriterionFields>
         );

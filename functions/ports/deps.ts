@@ -37,7 +37,7 @@ import type {
   SpreadsheetReader,
   WorkbookRenderer,
 } from "./documents.ts";
-import type { DossierFileStore, FileInspector, OpinionScanStore } from "./files.ts";
+import type { DossierFileStore, FileInspector, OpinionScanStore, WordTextReader } from "./files.ts";
 import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations.ts";
@@ -109,6 +109,7 @@ export type Deps = {
   readonly readClaimedDocument: ClaimedDocumentReader;
   readonly readSignature: SignatureReader;
   readonly readTable: SpreadsheetReader;
+  readonly readWordText: WordTextReader;
   readonly registry: Registry;
   readonly importRegistryFile: RegistryImporter;
   readonly registrySheets: RegistrySheetStore;

@@ -3,6 +3,7 @@ import type { UploadTarget } from "../../schemas/upload-key.ts";
 import type { AcceptedFile } from "../../schemas/dossier.ts";
 import type { FileInspection } from "../../schemas/inspection.ts";
 import type { OpinionScan } from "../../schemas/ballots/opinion.ts";
+import type { WordText } from "../../schemas/documents/word-text.ts";
 import type { Id } from "../../schemas/primitives.ts";
 
 /** A presigned form that the browser posts directly to S3. */
@@ -87,3 +88,6 @@ export type FileInspector = (file: {
   /** The media type sent by the browser. An empty or generic type is ignored. */
   readonly declaredType: string;
 }) => Promise<FileInspection>;
+
+/** Extracts the text of a `.docx` file within the inspection's limits; undefined if it cannot. */
+export type WordTextReader = (bytes: Uint8Array) => WordText | undefined;

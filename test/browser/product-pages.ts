@@ -436,8 +436,8 @@ const cancel = async (page: Page) => {
 };
 
 const returnWithoutReason = async (page: Page) => {
-  await page.locator("summary").nth(1).click();
-  await page.locator("button[value=return]").click();
+  await page.locator("input[value=return]").check();
+  await page.locator(".send button").click();
 };
 
 const continueToReview = (page: Page) => page.locator("button[value=review]").click();

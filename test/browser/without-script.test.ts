@@ -89,9 +89,9 @@ it("lets a reviewer approve through the emailed link", async () => {
   await press(page, page.locator(`main a[href='${review}']`).last());
   await tabTo(page, page.locator("input[value=approve]"));
   await page.keyboard.press("Space");
-  await press(page, page.locator("main form button.agree"));
+  await press(page, page.locator(".send button"));
   // The next review is already open.
-  expect(await page.locator("main form button.agree").count()).toBe(1);
+  expect(await page.locator(".send button").count()).toBe(1);
   await press(page, page.locator(".notice.done a"));
   expect(await page.locator("h1").textContent()).toContain("đồng ý");
   expect(await page.locator("main form").count()).toBe(0);

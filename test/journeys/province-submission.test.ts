@@ -162,7 +162,9 @@ it("shows it as the first document, with its exact bytes and what is unknown abo
     await waitForReviewPath(season.url, demoUsers.desk, "Siu Hai"),
   );
   for (const shown of [review, await desk.open(`/nominations/${first.id}`)]) {
-    const files = shown.links.filter(({ href }) => href.includes("/files/"));
+    const files = shown.links.filter(
+      ({ href }) => href.includes("/files/") && !href.includes("?framed"),
+    );
     expect(files[0]?.text).toMatch(/^Tờ trình số 07\/TTr-LMHTX/u);
     expect(files[1]?.text).toMatch(/^Biên bản họp Hội đồng/u);
     expect(Buffer.from(await desk.download(files[0]!.href)).equals(signed)).toBe(true);

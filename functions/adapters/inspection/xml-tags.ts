@@ -5,11 +5,13 @@ import { Refusal } from "./refusal.ts";
  * An XML tag without namespace prefixes. `text` is the content of an `instrText` element, and empty
  * for all others.
  */
-type XmlTag = {
+export type XmlTag = {
   readonly name: string;
   readonly kind: "open" | "close" | "empty";
   readonly attribute: (name: string) => string | undefined;
   readonly text: string;
+  /** Reads the text between this tag and the next. */
+  readonly readContent: () => string;
 };
 
 /** Iterates over the XML tags of a Word part. Rejects a DOCTYPE, because it can define entities. */
@@ -35,6 +37,7 @@ export const iterateXmlTags = function* (
       kind: inner.startsWith("/") ? "close" : inner.endsWith("/") ? "empty" : "open",
       attribute: (attributeName) => readAttribute(inner, attributeName),
       text: localName(name) === "instrText" ? readFieldText(xml, end, next) : "",
+      readContent: () => decodeXmlEntities(xml.slice(end, next < 0 ? undefined : next)),
     };
     offset = next;
   }

@@ -1,4 +1,6 @@
 import * as providers from "../../adapters/providers.ts";
+import { fileOpenerFor } from "../../platform/file-reply.ts";
+import { frameable } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
@@ -13,7 +15,9 @@ import { sharedDocumentsSegment, redirectToSharedDocument } from "./redirect-to-
 import { loadLinkedDossier } from "./load-review-content.ts";
 import { parseSubmissionFileName } from "../province-submission/province-submission.rules.ts";
 
-type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
+  readonly token: string;
+};
 
 const dependencies = [
   providers.clock,
@@ -22,24 +26,29 @@ const dependencies = [
   providers.links,
   providers.nominations,
   providers.peopleLists,
+  providers.readWordText,
   providers.registry,
   providers.submissions,
 ];
 
 /** Redirects a reviewer to a file of the exact dossier version under review. */
-export const openReviewedFile =
-  (deps: DepsFrom<typeof dependencies>) =>
-  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
+export const openReviewedFile = (deps: DepsFrom<typeof dependencies>) =>
+  frameable(async (request: LinkRequest): Promise<Reply> => {
+    const { token, params, pageContext } = request;
+    const open = fileOpenerFor(deps, request);
     if (params["seen"] === sharedDocumentsSegment)
-      return redirectToSharedDocument(deps)({ token, params, pageContext });
+      return redirectToSharedDocument(deps, open)(request);
     const review = await loadReview(deps)(reviewAddressFromParams(token, params));
     if (review.outcome === "dead") return showDeadLink(deps)(pageContext, review.why);
     const submissionFile = parseSubmissionFileName(params["file"]);
     if (submissionFile)
-      return redirectToSubmissionFile(deps)(review.nomination.provinceSubmission, submissionFile);
+      return redirectToSubmissionFile(deps, open)(
+        review.nomination.provinceSubmission,
+        submissionFile,
+      );
     const { dossier, files } = await loadLinkedDossier(deps)(review);
-    return redirectToSubmittedFile(deps)(dossier, files, params["file"]);
-  };
+    return redirectToSubmittedFile(deps, open)(dossier, files, params["file"]);
+  });
 
 export const handler = page({
   name: "open-reviewed-file",

@@ -5,7 +5,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 import { loadListForReviewer } from "./load-list-for-reviewer.ts";
-import { fileReply } from "../../platform/file-reply.ts";
+import type { FileOpener } from "../../platform/file-reply.ts";
 
 /**
  * The path segment that replaces a dossier version in the URL of a people list's shared document.
@@ -21,6 +21,7 @@ export const redirectToSharedDocument =
       Deps,
       "clock" | "digester" | "files" | "links" | "nominations" | "peopleLists" | "registry"
     >,
+    open: FileOpener,
   ) =>
   async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
     const resolved = await resolveReviewerLink(deps)(token);
@@ -30,5 +31,5 @@ export const redirectToSharedDocument =
     const file = listFiles.find(({ id, removed }) => id === params["file"] && !removed);
     if (file?.state !== "accepted")
       throw new NotFound(`The requested file was not found in people list ${list.id}`);
-    return fileReply(file, await deps.files.createViewUrl(file));
+    return open(file, await deps.files.createViewUrl(file));
   };

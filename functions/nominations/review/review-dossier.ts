@@ -1,5 +1,6 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
+import { htmlReplyWithFrames } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
@@ -24,7 +25,7 @@ import { isRepeatedAnswer, recordReview } from "./record-review.ts";
 import { loadReviewContent } from "./load-review-content.ts";
 import { RecordedReviewPage } from "./recorded-review.page.tsx";
 import { ReviewPage } from "./review.page.tsx";
-import { parseReviewForm, type ReviewAnswer, type ReviewFormInput } from "./review.rules.ts";
+import { blankReviewForm, parseReviewForm } from "./review-form.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "params" | "query"> & {
   readonly token: string;
@@ -58,63 +59,42 @@ export const reviewDossier =
     if (access.outcome === "dead") return showDeadLink(deps)(pageContext, access.why);
     const { link, nomination, stage } = access;
     const context = { link, nomination, stage };
-    const { award, scoreSheet } = nomination;
-    const parsed = parseReviewForm(stage.stage, award, [...form.entries()], scoreSheet);
+    const reviewed = { stage: stage.stage, nomination };
+    const parsed =
+      method === "POST" ? parseReviewForm(pageContext.language, reviewed, form) : undefined;
+    const review = parsed?.review;
     if (access.outcome === "answered") {
       // A repeated POST retries resuming a workflow that missed the recorded answer.
       if (method === "POST") await resumeWorkflow(deps)(stage);
-      const isTooLate =
-        method === "POST" &&
-        !isRepeatedAnswer(context, parsed.outcome === "complete" && parsed.review);
+      const isTooLate = method === "POST" && !isRepeatedAnswer(context, review ?? false);
       return showRecordedAnswer(deps, pageContext, context, isTooLate);
     }
-    const refused =
-      parsed.outcome === "complete" && parsed.review.answer === "approve" && isFrozen(nomination);
-    if (method === "POST" && parsed.outcome === "complete" && !refused) {
+    const refused = review?.answer === "approve" && isFrozen(nomination);
+    if (review && !refused) {
       const storedLink = await deps.links.find(token);
       // If the state changed concurrently, handle the request again, which shows the new state and
       // preserves the input.
-      if (!(await recordReview(deps, context, parsed.review))) return reviewDossier(deps)(request);
+      if (!(await recordReview(deps, context, review))) return reviewDossier(deps)(request);
       // A single-dossier link opens no next review, so it leads to the recorded answer.
       if (storedLink && isSingleDossierLink(storedLink)) return seeOther(pagePathname(pageContext));
       return seeOther(await findNextReviewUrl(deps, request, nomination, link));
     }
     const content = showsDossier ? preloadedContent : await loadReviewContent(deps)(context);
     if (!content) throw new NotFound(`The dossier of nomination ${nomination.id} was not found`);
-    if (method === "GET") {
-      const done = parsePreviousReviewPath(query.get("after") ?? "");
-      const left = /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0];
-      return htmlReply(
-        ReviewPage({
-          pageContext,
-          content,
-          left,
-          done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
-        }),
-      );
+    if (parsed) {
+      const status = refused ? 409 : parsed.notOffered ? 400 : 422;
+      return htmlReplyWithFrames(ReviewPage({ pageContext, content, ...parsed, refused }), status);
     }
-    switch (parsed.outcome) {
-      case "complete":
-        return htmlReply(
-          ReviewPage({
-            pageContext,
-            content,
-            formInput: approvalToFormInput(parsed.review),
-            refused,
-          }),
-          409,
-        );
-      case "not-offered":
-        return htmlReply(
-          ReviewPage({ pageContext, content, formInput: parsed.formInput, notOffered: true }),
-          400,
-        );
-      case "incomplete":
-        return htmlReply(
-          ReviewPage({ pageContext, content, formInput: parsed.formInput, errors: parsed.errors }),
-          422,
-        );
-    }
+    const done = parsePreviousReviewPath(query.get("after") ?? "");
+    return htmlReplyWithFrames(
+      ReviewPage({
+        pageContext,
+        content,
+        form: blankReviewForm(pageContext.language, reviewed),
+        left: /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0],
+        done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
+      }),
+    );
   };
 
 /**
@@ -142,12 +122,6 @@ const findNextReviewUrl = async (
 /** Validates the `after` parameter, the path of the review that was just answered. */
 const parsePreviousReviewPath = (reviewPath: string): string | undefined =>
   parseReviewPath(...reviewPath.split("/")) ? reviewPath : undefined;
-
-/** Converts a refused approval back into form input, to show it again. */
-const approvalToFormInput = (review: ReviewAnswer): ReviewFormInput => ({
-  answer: "approve",
-  score: review.answer === "approve" ? String(review.score ?? "") : "",
-});
 
 const showRecordedAnswer = async (
   { registry }: Pick<Deps, "registry">,

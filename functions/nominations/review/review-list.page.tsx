@@ -2,94 +2,85 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
 import { CheckboxGroup } from "../../platform/components/choices.tsx";
-import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
-import { ErrorSummary, CsrfField, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import type { Consent } from "../../platform/pure/consent.ts";
+import { Beside } from "../../platform/components/viewer.tsx";
+import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import type { ListReviewContent } from "./review-content.rules.ts";
-import { nextStageTitle, requiresScore } from "./review.rules.ts";
+import { nextStageTitle } from "./review.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { pendingDueDate, pendingReviewsUrl, buildReviewPath } from "../waiting/waiting.rules.ts";
 import { pendingReviewMessages } from "../waiting/waiting.messages.ts";
-import {
-  DossierFileList,
-  MissingSubmissionNotice,
-  ProvinceSubmissionFiles,
-  AnswerRecordedNotice,
-} from "../dossier-parts.page.tsx";
+import { MissingSubmissionNotice, AnswerRecordedNotice } from "../dossier-parts.page.tsx";
+import { DocumentFolds, SubmissionFold } from "../dossier-reading.page.tsx";
 import { lacksSubmission } from "../province-submission/province-submission.rules.ts";
+import type { listReviewForm } from "./review-form.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly content: ListReviewContent;
-  /** Ids of the ticked nominations. After a request ran out of time, those not yet approved. */
-  readonly ticked: readonly string[];
+  /** The review whose stage and due date stand for the list. */
+  readonly first: ListReviewContent["pendingReviews"][number];
+  /** After a request ran out of time, the people not yet approved are ticked. */
+  readonly form: StateOf<typeof listReviewForm>;
   /** Ids of the nominations that could not be approved. */
   readonly refused?: readonly string[];
-  readonly problem?: "nobody" | "score";
-  readonly score?: string;
-  /** Required when the server, not the reviewer, ticked the people. */
-  readonly consent: Consent;
+  /** True when the server, not the reviewer, ticked the people. */
+  readonly asksConsent: boolean;
   /** URL of the answer recorded just before this page. */
   readonly done?: string | undefined;
 };
 
-/**
- * Renders the bulk review of a people list: the nominator, the shared documents, and one approval
- * for everyone ticked.
- */
+/** Renders a people list on which nobody waits for the reviewer any more. */
+export const ListAnsweredPage = ({
+  pageContext,
+  content,
+}: Pick<Props, "content" | "pageContext">) => {
+  const messages = reviewListMessages[pageContext.language];
+  return (
+    <Layout pageContext={pageContext} title={messages.none}>
+      <PageHead title={messages.none} caption={content.ownerName} lead={messages.noneLead} />
+      <div class="acts">
+        <ButtonLink href={pendingReviewsUrl(pageContext)}>
+          {pendingReviewMessages[pageContext.language].back}
+        </ButtonLink>
+      </div>
+    </Layout>
+  );
+};
+
+/** Renders the bulk review of a people list: its shared documents beside one approval. */
 export const ReviewListPage = (props: Props) => {
-  const { pageContext, content } = props;
+  const { pageContext, content, first, form } = props;
   const { language } = pageContext;
-  const messages = reviewListMessages[language];
-  const [first] = content.pendingReviews;
-  if (!first) {
-    return (
-      <Layout pageContext={pageContext} title={messages.none}>
-        <PageHead title={messages.none} caption={content.ownerName} lead={messages.noneLead} />
-        <div class="acts">
-          <ButtonLink href={pendingReviewsUrl(pageContext)}>
-            {pendingReviewMessages[language].back}
-          </ButtonLink>
-        </div>
-      </Layout>
-    );
-  }
-  const title = messages.waiting(content.pendingReviews.length);
+  const messages = reviewMessages[language];
+  const title = reviewListMessages[language].waiting(content.pendingReviews.length);
   const { ownerName, reviewer } = content;
   return (
-    <Layout pageContext={pageContext} title={title}>
-      <ErrorSummary language={language} errors={collectErrors(props)} />
+    <Layout pageContext={pageContext} title={title} width="board" script="viewer">
+      <FormProblems form={form} />
       <PartialResult {...props} />
       <AnswerRecordedNotice language={language} done={props.done} />
       <PageHead
         title={title}
         caption={getStageRule(first.stage.stage).title[language]}
-        lead={reviewMessages[language].asks(ownerName, reviewer.body, reviewer.name)}
+        lead={messages.asks(ownerName, reviewer.body, reviewer.name)}
       />
-      <ListSummary {...props} first={first} />
-      <ApprovalForm {...props} first={first} />
+      <Beside documents={<ListSummary {...props} />} title={messages.answer}>
+        <ApprovalForm {...props} />
+      </Beside>
     </Layout>
   );
 };
 
-const collectErrors = ({ pageContext: { language }, problem, consent }: Props) => [
-  ...(problem === "nobody"
-    ? [{ field: "approve", message: reviewListMessages[language].nobody }]
-    : []),
-  ...(problem === "score"
-    ? [{ field: "score", message: reviewMessages[language].errors.score }]
-    : []),
-  ...consentErrors(consent, language),
-];
-
-const PartialResult = ({ pageContext, content, ticked, refused }: Props) => {
+const PartialResult = ({ pageContext, content, form, refused }: Props) => {
   if (!refused) return null;
+  const ticked = form.input.getAll("approve");
   const messages = reviewListMessages[pageContext.language];
   const names = content.pendingReviews.flatMap(({ nomination: { id, nominee } }) =>
     refused.includes(id) ? [nominee.name] : [],
@@ -110,9 +101,7 @@ const PartialResult = ({ pageContext, content, ticked, refused }: Props) => {
   );
 };
 
-type SectionProps = Props & { readonly first: ListReviewContent["pendingReviews"][number] };
-
-const ListSummary = ({ pageContext, content, first }: SectionProps) => {
+const ListSummary = ({ pageContext, content, first }: Props) => {
   const { language } = pageContext;
   const messages = reviewMessages[language];
   const nominations = content.pendingReviews.map(({ nomination }) => nomination);
@@ -136,7 +125,7 @@ const ListSummary = ({ pageContext, content, first }: SectionProps) => {
       <section aria-labelledby="papers">
         <h2 id="papers">{reviewListMessages[language].papers}</h2>
         {[...bySubmission.values()].map((nomination) => (
-          <ProvinceSubmissionFiles
+          <SubmissionFold
             language={language}
             nomination={nomination}
             at={`${pendingReviewsUrl(pageContext)}/${buildReviewPath(nomination)}/files`}
@@ -146,7 +135,7 @@ const ListSummary = ({ pageContext, content, first }: SectionProps) => {
           language={language}
           awardees={nominations.filter(lacksSubmission)}
         />
-        <DossierFileList
+        <DocumentFolds
           language={language}
           files={content.documents}
           at={`${pagePathname(pageContext)}/all/files`}
@@ -156,25 +145,23 @@ const ListSummary = ({ pageContext, content, first }: SectionProps) => {
   );
 };
 
-const ApprovalForm = (props: SectionProps) => {
-  const { pageContext, content, ticked, first, score } = props;
+const ApprovalForm = ({ pageContext, content, first, form, asksConsent }: Props) => {
   const { language } = pageContext;
   const messages = reviewListMessages[language];
-  const fields = { language, errors: collectErrors(props) };
+  const ticked = form.input.getAll("approve");
   const pendingListUrl = pendingReviewsUrl(pageContext);
   return (
-    <form method="post" action={pagePathname(pageContext)}>
-      <CsrfField pageContext={pageContext} />
+    <Form pageContext={pageContext} form={form}>
       <p>
         <a href={ticked.length === 0 ? `${pagePathname(pageContext)}?ticked=all` : "#agree"}>
           {ticked.length === 0 ? messages.tickAll : messages.toButton}
         </a>
       </p>
       <CheckboxGroup
-        {...fields}
+        {...form.fields.approve.control}
+        language={language}
+        errors={form.errors}
         name="approve"
-        label={messages.people}
-        hint={messages.peopleHint}
         values={ticked}
         options={content.pendingReviews.map(({ nomination }) => ({
           value: nomination.id,
@@ -183,31 +170,22 @@ const ApprovalForm = (props: SectionProps) => {
             <>
               {nomination.nominee.position} · {excerpt(nomination.achievements)}
               <br />
-              <a href={`${pendingListUrl}/${buildReviewPath(nomination)}`}>{messages.dossier}</a>
+              <a href={`${pendingListUrl}/${buildReviewPath(nomination)}`} target="_blank">
+                {messages.dossier}
+              </a>
             </>
           ),
         }))}
       />
-      {requiresScore(first.stage.stage) && (
-        <TextField
-          {...fields}
-          name="score"
-          label={reviewMessages[language].approve.score}
-          hint={reviewMessages[language].approve.scoreHint}
-          value={score}
-          inputmode="numeric"
-          maxlength={3}
-          width="short"
-        />
-      )}
+      <FormField form={form} name="score" />
       <p id="agree">
         {messages.then(nextStageTitle(first.nomination, first.stage.stage, language) ?? "")}
       </p>
-      <ConsentField language={language} label={messages.choice} consent={props.consent} />
-      <div class="acts">
+      {asksConsent && <FormField form={form} name="consent" />}
+      <div class="send">
         <Button kind="agree">{messages.act}</Button>
       </div>
-    </form>
+    </Form>
   );
 };
 

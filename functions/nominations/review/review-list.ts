@@ -2,9 +2,9 @@ import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import * as providers from "../../adapters/providers.ts";
+import { htmlReplyWithFrames } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { readConsent } from "../../platform/pure/consent.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
@@ -17,8 +17,9 @@ import { pendingReviewsUrl, parseReviewPath } from "../waiting/waiting.rules.ts"
 import { isHeldBy, loadListForReviewer } from "./load-list-for-reviewer.ts";
 import type { ReviewContext } from "./load-review.ts";
 import { recordReview } from "./record-review.ts";
-import { ReviewListPage } from "./review-list.page.tsx";
-import { parseReviewForm, type ReviewAnswer } from "./review.rules.ts";
+import { listReviewForm } from "./review-form.rules.ts";
+import { ListAnsweredPage, ReviewListPage } from "./review-list.page.tsx";
+import type { ReviewAnswer } from "./review.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -52,49 +53,41 @@ export const reviewPeopleList =
     if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
     const content = await loadListReviewContent(deps, resolved.link, params["nomination"]);
     const { pendingReviews, answeredCount } = content;
-    const ids = pendingReviews.map(({ nomination }) => nomination.id);
+    const [first] = pendingReviews;
+    if (!first)
+      return method === "GET"
+        ? htmlReply(ListAnsweredPage({ pageContext, content }))
+        : seeOther(pagePathname(pageContext));
+    const nominations = pendingReviews.map(({ nomination }) => nomination);
+    const ids = nominations.map(({ id }) => id);
+    const definition = listReviewForm(pageContext.language, first.stage.stage, nominations);
+    const pageProps = { pageContext, content, first, asksConsent: form.has("consentAsked") };
     if (method === "GET") {
-      const ticked = query.get("ticked") === "all" ? ids : [];
-      const consent = ticked.length > 0 ? "asked" : "not-asked";
+      const ticksAll = query.get("ticked") === "all";
       const after = query.get("after") ?? "";
       const done =
         parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`;
-      return htmlReply(ReviewListPage({ pageContext, content, ticked, done, consent }));
-    }
-    const ticked = ids.filter((id) => form.getAll("approve").includes(id));
-    const [first] = pendingReviews;
-    if (!first) return seeOther(pagePathname(pageContext));
-    const score = form.get("score");
-    const parsed = parseReviewForm(first.stage.stage, first.nomination.award, [
-      ["answer", "approve"],
-      ...(score === null ? [] : [["score", score] as const]),
-    ]);
-    const consent = readConsent(form);
-    if (parsed.outcome !== "complete" || ticked.length === 0) {
-      const problem = ticked.length === 0 ? "nobody" : "score";
-      return htmlReply(
-        ReviewListPage({ pageContext, content, ticked, problem, consent, score: score ?? "" }),
-        422,
+      const blank = definition.blank({ approve: ticksAll ? ids : [] });
+      return htmlReplyWithFrames(
+        ReviewListPage({ ...pageProps, form: blank, done, asksConsent: ticksAll }),
       );
     }
-    if (consent === "missing") {
-      return htmlReply(
-        ReviewListPage({ pageContext, content, ticked, consent, score: score ?? "" }),
-        422,
-      );
-    }
+    // People who were answered in the meantime, perhaps by this same request, are left out.
+    const parsed = definition.parse(keepTicks(form, ids));
+    if (!parsed.values)
+      return htmlReplyWithFrames(ReviewListPage({ ...pageProps, form: parsed }), parsed.status);
+    const { approve: ticked, score } = parsed.values;
     const chosen = pendingReviews.filter(({ nomination }) => ticked.includes(nomination.id));
-    const { left, refused } = await approveAll(deps, chosen, parsed.review);
+    const review = { answer: "approve", ...(score !== undefined && { score }) } as const;
+    const { left, refused } = await approveAll(deps, chosen, review);
     if (left.length + refused.length === 0) return seeOther(pagePathname(pageContext));
     const approvedIds = new Set(ticked.filter((id) => ![...left, ...refused].includes(id)));
     const rest = pendingReviews.filter(({ nomination }) => !approvedIds.has(nomination.id));
-    return htmlReply(
+    return htmlReplyWithFrames(
       ReviewListPage({
-        pageContext,
-        ticked: left,
+        ...pageProps,
+        form: { ...parsed, input: keepTicks(form, left) },
         refused,
-        score: score ?? "",
-        consent,
         content: {
           ...content,
           pendingReviews: rest,
@@ -104,6 +97,9 @@ export const reviewPeopleList =
       refused.length > 0 ? 409 : 200,
     );
   };
+
+const keepTicks = (form: URLSearchParams, ids: readonly string[]): URLSearchParams =>
+  new URLSearchParams([...form].filter(([name, id]) => name !== "approve" || ids.includes(id)));
 
 const loadListReviewContent = async (
   deps: ReviewListDeps,

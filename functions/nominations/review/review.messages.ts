@@ -11,17 +11,19 @@ export const reviewMessages = defineMessages({
     owner: "Đơn vị đề nghị",
     season: "Đợt xét",
     history: "Khen thưởng Liên minh đã ghi nhận",
-    dossier: "Hồ sơ",
+    awards: "Khen thưởng đã nhận",
+    about: "Về đề nghị này",
+    dossier: "Thành tích và giấy tờ",
     version: (version: number, day: string) => `Bản ${version}, nộp ${day}`,
     achievements: "Thành tích",
     earlier: "Khen thưởng đã khai",
     empty: "Không khai",
-    files: "Tài liệu",
     noFiles: "Hồ sơ không có tệp.",
     doubtsNext: "Cảnh báo tự động, không cản trở việc xét.",
     toAnswer: "Tới phần cho ý kiến",
     answer: "Ý kiến của ông/bà",
-    answerLead: "Chọn một trong ba. Chưa bấm nút thì chưa có gì được ghi.",
+    answerLegend: "Chọn một ý kiến",
+    send: "Gửi ý kiến",
     approve: {
       title: "Đồng ý",
       then: (next: string | undefined) =>
@@ -30,14 +32,12 @@ export const reviewMessages = defineMessages({
           : `Hồ sơ chuyển ngay sang bước “${next}”. Không rút lại được ý kiến này.`,
       score: "Điểm thẩm định",
       scoreHint: "Số nguyên từ 0 đến 100, ví dụ: 87.",
-      choice: "Tôi đã xem và đồng ý với hồ sơ này",
       act: "Đồng ý với hồ sơ",
     },
     returnDossier: {
       title: "Trả lại để bổ sung",
       then: (owner: string) =>
         `${owner} nhận thư kèm những điều ghi dưới đây, có 10 ngày làm việc để bổ sung rồi nộp lại; ông/bà sẽ được mời xem bản mới. Những gì đã nộp vẫn được giữ.`,
-      part: (part: string) => `Cần bổ sung: ${part}`,
       why: (part: string) => `Điều cần bổ sung ở “${part}”`,
       whyHint: "Ví dụ: thiếu xác nhận thuế năm 2021.",
       text: "Nội dung khai",
@@ -54,13 +54,10 @@ export const reviewMessages = defineMessages({
     notOffered: "Nội dung vừa gửi có điều mà trang này không cho chọn, nên chưa có gì được ghi.",
     notOfferedNext: "Những gì đã điền hợp lệ còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     errors: {
-      choose:
-        "Chưa có gì được ghi. Chọn một ý kiến: đánh dấu ô đồng ý, hoặc trả lại, hoặc không đồng ý",
+      choose: "Chưa có gì được ghi. Chọn một ý kiến: đồng ý, trả lại hoặc không đồng ý",
       score: "Điểm thẩm định phải là số nguyên từ 0 đến 100, ví dụ: 87",
       "nothing-to-mend": "Đánh dấu ít nhất một mục cần bổ sung",
       "reason-missing": (part: string) => `Ghi điều cần bổ sung ở “${part}”`,
-      "reason-long": (part: string) =>
-        `Nội dung ở “${part}” dài quá 2.000 ký tự; xin viết ngắn lại`,
       "reject-reason": "Ghi lý do không đồng ý; đơn vị đề nghị sẽ đọc lý do này",
     },
     recorded: {
@@ -110,17 +107,19 @@ export const reviewMessages = defineMessages({
     owner: "Nominated by",
     season: "Season",
     history: "Awards on record",
-    dossier: "The dossier",
+    awards: "Earlier awards",
+    about: "About this nomination",
+    dossier: "Achievements and documents",
     version: (version: number, day: string) => `Version ${version}, submitted ${day}`,
     achievements: "Achievements",
     earlier: "Awards declared",
     empty: "Nothing declared",
-    files: "Documents",
     noFiles: "The dossier has no files.",
     doubtsNext: "This is advice only; the dossier can still be judged.",
     toAnswer: "Go to the answers",
     answer: "Your answer",
-    answerLead: "Choose one of the three. Nothing is recorded until you press a button.",
+    answerLegend: "Choose one answer",
+    send: "Send the answer",
     approve: {
       title: "Approve",
       then: (next: string | undefined) =>
@@ -129,14 +128,12 @@ export const reviewMessages = defineMessages({
           : `The nomination moves on to “${next}” at once. This cannot be undone.`,
       score: "Appraised score",
       scoreHint: "A whole number from 0 to 100, for example 87.",
-      choice: "I have read this dossier and approve it",
       act: "Approve the dossier",
     },
     returnDossier: {
       title: "Return for completion",
       then: (owner: string) =>
         `${owner} is emailed what you write below and has 10 working days to complete and resubmit the dossier; you will be asked about the new version. Everything sent so far is kept.`,
-      part: (part: string) => `To complete: ${part}`,
       why: (part: string) => `What is missing in “${part}”`,
       whyHint: "For example: the tax confirmation for 2021 is missing.",
       text: "Text of the form",
@@ -154,12 +151,10 @@ export const reviewMessages = defineMessages({
       "The form contained something that this page does not offer, so nothing was recorded.",
     notOfferedNext: "What was filled in correctly is kept below. Please check and send again.",
     errors: {
-      choose:
-        "Nothing was recorded. Choose an answer: tick the box to approve, or return or reject",
+      choose: "Nothing was recorded. Choose an answer: approve, return or reject",
       score: "The appraised score must be a whole number from 0 to 100, for example 87",
       "nothing-to-mend": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,
-      "reason-long": (part: string) => `“${part}” is longer than 2,000 characters; please shorten`,
       "reject-reason": "Give the reason for rejecting; the nominating unit will read it",
     },
     recorded: {

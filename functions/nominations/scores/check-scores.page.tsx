@@ -3,14 +3,15 @@ import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoreSheet } from "../../../schemas/scores.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { Beside } from "../../platform/components/viewer.tsx";
+import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { PointsFields, ScoreTable } from "../scores.page.tsx";
-import type { ScoreError } from "./scores.rules.ts";
-import { formatScoreError, scoreMessages } from "./scores.messages.ts";
-import { DossierFileList } from "../dossier-parts.page.tsx";
+import { scoreMessages } from "./scores.messages.ts";
+import { AchievementsFold, DocumentFolds } from "../dossier-reading.page.tsx";
 import { TooLateNotice } from "../../platform/components/kept-input.tsx";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
@@ -21,52 +22,37 @@ type Props = {
   /** The dossier's documents, which support the points. */
   readonly files: readonly AcceptedFile[];
   readonly due: Instant;
-  readonly formInput?: URLSearchParams;
-  readonly errors?: readonly ScoreError[];
+  readonly form: FormState;
 };
 
-/**
- * Renders a unit's self-scores, with a field per criterion for the cross-checking alliance's
- * points.
- */
-export const CheckScoresPage = (props: Props) => {
-  const { pageContext, nomination, sheet, files, due, formInput, errors = [] } = props;
+/** Renders a unit's report and documents beside the cross-checker's points for each criterion. */
+export const CheckScoresPage = ({ pageContext, nomination, sheet, files, due, form }: Props) => {
   const { language } = pageContext;
   const messages = scoreMessages[language].check;
-  const fieldErrors = errors.map((error) => ({
-    field: error.field,
-    message: formatScoreError(error, language),
-  }));
   const { name } = nomination.nominee;
+  const documents = (
+    <>
+      <h2>{messages.papers}</h2>
+      <AchievementsFold language={language} text={nomination.achievements} />
+      <DocumentFolds language={language} files={files} at={`${pagePathname(pageContext)}/files`} />
+    </>
+  );
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={fieldErrors} />
+    <Layout pageContext={pageContext} title={messages.title} width="board" script="viewer">
+      <FormProblems form={form} />
       <PageHead
         title={messages.title}
         caption={name}
         lead={messages.lead(name, formatDeadline(due, pageContext))}
       />
-      <details>
-        <summary>{messages.papers(files.length)}</summary>
-        <DossierFileList
-          language={language}
-          files={files}
-          at={`${pagePathname(pageContext)}/files`}
-        />
-      </details>
-      <form method="post" action={pagePathname(pageContext)}>
-        <CsrfField pageContext={pageContext} />
-        <PointsFields
-          language={language}
-          lines={sheet.lines}
-          column="checked"
-          formInput={(field) => formInput?.get(field) ?? undefined}
-          errors={fieldErrors}
-        />
-        <div class="acts">
-          <Button>{messages.save}</Button>
-        </div>
-      </form>
+      <Beside documents={documents} title={scoreMessages[language].tableTitle}>
+        <Form pageContext={pageContext} form={form}>
+          <PointsFields form={form} lines={sheet.lines} column="checked" />
+          <div class="send">
+            <Button>{messages.save}</Button>
+          </div>
+        </Form>
+      </Beside>
     </Layout>
   );
 };

@@ -1,6 +1,7 @@
 import type { Link } from "../../../schemas/link.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
+import { htmlReplyWithFrames } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -10,7 +11,8 @@ import { resolveLink } from "../../auth/resolve-link.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
-import { parseGivenPoints, sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
+import { crossCheckForm, toGivenPoints } from "./points-form.rules.ts";
+import { sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
 import type { ScoreSheet } from "../../../schemas/scores.ts";
 
 type LinkRequest = Pick<PageRequest, "form" | "pageContext" | "method"> & {
@@ -57,18 +59,17 @@ export const checkScores =
       if (nomination.state !== "in-stage") return showDeadLink(deps)(pageContext, "superseded");
       const files = currentFiles(await deps.nominations.listFiles(nomination.id));
       const pageProps = { pageContext, nomination, sheet, files, due: link.expires };
-      if (method === "GET") return htmlReply(CheckScoresPage(pageProps));
-      const parsed = parseGivenPoints(
-        (field) => form.get(field) ?? undefined,
-        sheet.lines,
+      const definition = crossCheckForm(pageContext.language, sheet.lines);
+      if (method === "GET")
+        return htmlReplyWithFrames(CheckScoresPage({ ...pageProps, form: definition.blank() }));
+      const parsed = definition.parse(form);
+      if (!parsed.values)
+        return htmlReplyWithFrames(CheckScoresPage({ ...pageProps, form: parsed }), parsed.status);
+      const scoreSheet = withGivenPoints(
+        sheet,
         "checked",
+        toGivenPoints(parsed.values, sheet.lines),
       );
-      if (parsed.errors.length > 0)
-        return htmlReply(
-          CheckScoresPage({ ...pageProps, formInput: form, errors: parsed.errors }),
-          422,
-        );
-      const scoreSheet = withGivenPoints(sheet, "checked", parsed.given);
       const at = deps.clock.now();
       const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
       await deps.nominations.save({
@@ -81,7 +82,7 @@ export const checkScores =
   };
 
 const repeatsCheck = (form: URLSearchParams, { lines }: ScoreSheet): boolean => {
-  const { given } = parseGivenPoints((field) => form.get(field) ?? undefined, lines, "checked");
+  const given = toGivenPoints(crossCheckForm("vi", lines).parse(form).values ?? {}, lines);
   return lines.every(({ criterion, checked }) => {
     const posted = given.get(criterion.id);
     return posted?.points === checked?.points && posted?.reason === checked?.reason;

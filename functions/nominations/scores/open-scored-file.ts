@@ -1,5 +1,7 @@
 import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import * as providers from "../../adapters/providers.ts";
+import { fileOpenerFor } from "../../platform/file-reply.ts";
+import { frameable } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
@@ -13,32 +15,38 @@ const dependencies = [
   providers.files,
   providers.links,
   providers.nominations,
+  providers.readWordText,
   providers.registry,
 ];
 
 /**
  * Redirects a cross-checker to a file of the dossier version whose scores they were asked to check.
  */
-export const openScoredFile =
-  (deps: DepsFrom<typeof dependencies>) =>
-  async ({
-    token,
-    params,
-    pageContext,
-  }: Pick<PageRequest, "pageContext" | "params"> & { readonly token: string }): Promise<Reply> => {
-    const resolved = await resolveLink(deps)(token, "scores");
-    if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
-    const { subjectId, occasion } = resolved.link;
-    const [dossier, allFiles] = await Promise.all([
-      deps.nominations.findDossier(subjectId, occasion),
-      deps.nominations.listFiles(subjectId),
-    ]);
-    const versionFiles = allFiles.filter(
-      (file): file is AcceptedFile =>
-        file.state === "accepted" && dossier?.fileIds.includes(file.id) === true,
-    );
-    return redirectToSubmittedFile(deps)(dossier, versionFiles, params["file"]);
-  };
+export const openScoredFile = (deps: DepsFrom<typeof dependencies>) =>
+  frameable(
+    async ({
+      token,
+      query,
+      params,
+      pageContext,
+    }: Pick<PageRequest, "pageContext" | "params" | "query"> & {
+      readonly token: string;
+    }): Promise<Reply> => {
+      const resolved = await resolveLink(deps)(token, "scores");
+      if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
+      const { subjectId, occasion } = resolved.link;
+      const [dossier, allFiles] = await Promise.all([
+        deps.nominations.findDossier(subjectId, occasion),
+        deps.nominations.listFiles(subjectId),
+      ]);
+      const versionFiles = allFiles.filter(
+        (file): file is AcceptedFile =>
+          file.state === "accepted" && dossier?.fileIds.includes(file.id) === true,
+      );
+      const open = fileOpenerFor(deps, { query, pageContext });
+      return redirectToSubmittedFile(deps, open)(dossier, versionFiles, params["file"]);
+    },
+  );
 
 export const handler = page({
   name: "open-scored-file",

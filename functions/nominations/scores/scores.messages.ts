@@ -34,7 +34,7 @@ export const scoreMessages = defineMessages({
       title: "Kiểm tra chéo điểm",
       lead: (owner: string, due: string) =>
         `${owner} đã tự chấm như dưới đây. Xin ông/bà ghi điểm theo số liệu và minh chứng, đến hết ngày ${due}. Điểm của ông/bà được nêu bên cạnh khi thẩm định và bỏ phiếu.`,
-      papers: (count: number) => `Xem giấy tờ trong hồ sơ (${count})`,
+      papers: "Thành tích và giấy tờ",
       save: "Gửi kết quả kiểm tra",
       doneTitle: "Đã ghi kết quả kiểm tra chéo",
       done: "Ông/bà không cần làm gì thêm.",
@@ -79,7 +79,7 @@ export const scoreMessages = defineMessages({
       title: "Check the points",
       lead: (owner, due) =>
         `${owner} has scored itself as shown. Please give points based on the figures and the evidence by ${due}. Your points are shown next to theirs at the appraisal and the vote.`,
-      papers: (count) => `See the documents in the dossier (${count})`,
+      papers: "Achievements and documents",
       save: "Send the points",
       doneTitle: "Your check was recorded",
       done: "There is nothing left for you to do.",

@@ -98,44 +98,6 @@ export const parseSelfScores = (
 export const minDifferenceNeedingReason = ({ most }: Criterion): number =>
   Math.floor((most * scoreRules.explanationThresholdPercent) / 100) + 1;
 
-type GivenPointsResult = {
-  readonly given: ReadonlyMap<string, AwardedPoints>;
-  readonly errors: readonly ScoreError[];
-};
-
-/**
- * Parses the cross-checker's or appraiser's points. A large difference from earlier points needs a
- * reason, unless the appraiser gives the same points as the cross-checker.
- */
-export const parseGivenPoints = (
-  getField: (field: string) => string | undefined,
-  lines: readonly ScoreLine[],
-  column: Exclude<ScoreColumn, "self">,
-): GivenPointsResult => {
-  const given = new Map<string, AwardedPoints>();
-  const errors = lines.flatMap(({ criterion, self, checked }): ScoreError[] => {
-    const { id } = criterion;
-    const points = parsePoints(getField(`points-${id}`) ?? "", criterion);
-    const reason = Prose.parse(getField(`reason-${id}`) ?? "");
-    const toErrors = (part: "points" | "reason", problem: ScoreError["problem"]): ScoreError[] => [
-      { field: `${part}-${id}`, problem, criterion },
-    ];
-    if (typeof points === "string") return toErrors("points", points);
-    if (reason.length > maxScoreTextChars.reason) return toErrors("reason", "long");
-    const earlierScores =
-      column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
-    const differsGreatly = earlierScores.some(
-      (earlier) =>
-        earlier?.points !== undefined &&
-        Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
-    );
-    if (differsGreatly && reason === "") return toErrors("reason", "unexplained");
-    given.set(id, { points, ...(reason !== "" && { reason }) });
-    return [];
-  });
-  return { given, errors };
-};
-
 /** Returns a score sheet with the cross-checker's or appraiser's points filled in. */
 export const withGivenPoints = (
   sheet: ScoreSheet,

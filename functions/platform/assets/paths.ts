@@ -2,12 +2,13 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.dde0edf70302.css",
+  stylesheet: "/assets/stylesheet.417c7c03db91.css",
   upload: "/assets/upload.f2712e5f0069.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.df855bb974ce.js",
   draft: "/assets/draft.69a51889b4cd.js",
   passkey: "/assets/passkey.467c4a71da14.js",
+  viewer: "/assets/viewer.e7d414cdbe59.js",
   icon: "/assets/icon.aada8e02ac8a.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

@@ -17,6 +17,8 @@ type Props = {
   readonly thumbnail?: Thumbnail | undefined;
   /** Degrees clockwise by which the thumbnail is displayed. */
   readonly turned?: number | undefined;
+  /** Opens the file in a new tab, on a page whose form must keep its input. */
+  readonly newTab?: boolean;
   /** An error, warning or form for this file. */
   readonly children?: Child;
 };
@@ -33,9 +35,11 @@ export const FileRow = ({
   version,
   thumbnail,
   turned,
+  newTab = false,
   children,
 }: Props) => {
   const messages = uiMessages[language];
+  const target = newTab ? "_blank" : undefined;
   const facts = [
     formatFileSize(bytes, language),
     pages === undefined ? undefined : messages.pages(pages),
@@ -45,7 +49,7 @@ export const FileRow = ({
     <li class="file" id={id}>
       {thumbnail && (
         // The link beside it has the same target and carries the name.
-        <a class="thumbnail" href={href} tabindex={-1} aria-hidden="true">
+        <a class="thumbnail" href={href} target={target} tabindex={-1} aria-hidden="true">
           <img
             src={thumbnail.url}
             width={thumbnail.width}
@@ -58,7 +62,9 @@ export const FileRow = ({
       )}
       <div class="file-what">
         {slot !== undefined && <span class="slot">{slot}</span>}
-        <a href={href}>{name}</a>
+        <a href={href} target={target}>
+          {name}
+        </a>
         <span class="facts">{facts.join(" · ")}</span>
       </div>
       {children !== undefined && <div class="file-more">{children}</div>}

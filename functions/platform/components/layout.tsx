@@ -13,8 +13,8 @@ type Props = {
   readonly title: string;
   /** `reading` is 40 rem, for forms and text. `board` is 72 rem, for tables. */
   readonly width?: "reading" | "board";
-  /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form need one. */
-  readonly script?: "upload" | "compare" | "passkey";
+  /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form, or a `Viewer`, need one. */
+  readonly script?: "upload" | "compare" | "passkey" | "viewer";
   /** Reloads or redirects after a delay, for a page that waits for a result. */
   readonly refresh?: { readonly seconds: number; readonly to: string };
   readonly children?: Child;

@@ -1,6 +1,7 @@
 import type middy from "@middy/core";
 import httpSecurityHeaders from "@middy/http-security-headers";
 import type { HttpResponse } from "../http-response.ts";
+import type { Reply } from "../reply.ts";
 import { readSetting } from "../setting.ts";
 
 const twoYearsInSeconds = 63_072_000;
@@ -39,14 +40,27 @@ export const policyHeaders = (): middy.MiddlewareObj<unknown, HttpResponse> => (
 const addPolicies: middy.MiddlewareFn<unknown, HttpResponse> = ({ response }) => {
   if (!response) return;
   response.headers = {
-    ...response.headers,
     "content-security-policy": contentSecurityPolicy(),
+    ...response.headers,
     "permissions-policy": "camera=(), geolocation=(), microphone=()",
   };
 };
 
+type Framing = {
+  /** The page shows documents in frames, from this site and from the file store. */
+  readonly hasFrames?: boolean;
+  /** A page of this site may show the reply in a frame. */
+  readonly isFramed?: boolean;
+};
+
+/** Relaxes the content security policy of one reply. Other sites can never frame it. */
+export const allowFraming = (reply: Reply, framing: Framing): Reply => ({
+  ...reply,
+  headers: { ...reply.headers, "content-security-policy": contentSecurityPolicy(framing) },
+});
+
 /** Pages reach no other site except the file store, run no inline script and cannot be framed. */
-const contentSecurityPolicy = (): string => {
+const contentSecurityPolicy = ({ hasFrames = false, isFramed = false }: Framing = {}): string => {
   const store = process.env["STORE_ORIGIN"] ? new URL(readSetting("STORE_ORIGIN")).origin : "";
   return [
     "default-src 'none'",
@@ -56,7 +70,8 @@ const contentSecurityPolicy = (): string => {
     `img-src 'self' data: ${store}`.trim(),
     `connect-src 'self' ${store}`.trim(),
     `form-action 'self' ${store}`.trim(),
+    ...(hasFrames ? [`frame-src 'self' ${store}`.trim()] : []),
     "base-uri 'none'",
-    "frame-ancestors 'none'",
+    `frame-ancestors ${isFramed ? "'self'" : "'none'"}`,
   ].join("; ");
 };

@@ -20,7 +20,9 @@ export const ballotMessages = defineMessages({
       "Chỉ điền khi chọn “Đề nghị bổ sung hồ sơ”. Lý do được gửi cho đơn vị đề nghị, không ghi tên ông/bà. Ví dụ: thiếu xác nhận thuế năm 2021.",
     asksForMore:
       "Khi từ một phần ba số thành viên chọn “Đề nghị bổ sung hồ sơ”, hồ sơ được trả lại để bổ sung.",
-    dossier: "Xem hồ sơ (mở trang mới)",
+    dossier: "Đọc hồ sơ",
+    showBeside: "Hiện hồ sơ ở bên trái",
+    pane: "Hồ sơ của đối tượng được chọn",
     score: (score: number) => `Điểm thẩm định: ${score}/100`,
     own: (score: number) => `Tự chấm: ${score}/100`,
     against: (offices: number) =>
@@ -39,7 +41,6 @@ export const ballotMessages = defineMessages({
       unanswered: (name: string) => `Chưa có ý kiến về ${name}`,
       "reason-missing": (name: string) =>
         `Cần ghi điều phải bổ sung cho ${name}, ví dụ: thiếu xác nhận thuế năm 2021`,
-      "reason-long": (name: string) => `Lý do về ${name} dài hơn 500 ký tự; xin viết ngắn lại`,
       "reasons-long": (name: string) =>
         `Tổng các lý do quá dài cho một lá phiếu; xin rút ngắn từ ${name}`,
       "too-many-flags": (name: string) =>
@@ -106,18 +107,6 @@ export const ballotMessages = defineMessages({
     until: (at: string) =>
       `Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất ${at}; sau đó kết quả được công bố.`,
     back: "Về phiếu bầu: đóng trang này",
-    candidate: {
-      award: "Đề nghị tặng",
-      unit: "Đơn vị",
-      province: "Tỉnh, thành phố",
-      achievements: "Thành tích",
-      earlier: "Khen thưởng đã khai",
-      history: "Khen thưởng Liên minh đã ghi nhận",
-      score: "Điểm thẩm định",
-      files: "Tài liệu trong hồ sơ",
-      noFiles: "Hồ sơ không có tệp.",
-      empty: "Không khai",
-    },
   },
   en: {
     title: "Ballot",
@@ -134,7 +123,9 @@ export const ballotMessages = defineMessages({
       "Only needed if you choose “Ask for a supplement”. The reason is sent to the nominating unit without your name. Example: the 2021 tax confirmation is missing.",
     asksForMore:
       "A dossier is returned for completion if a third of the members choose “Ask for a supplement”.",
-    dossier: "See the dossier (opens a new page)",
+    dossier: "Read the dossier",
+    showBeside: "Show the dossier on the left",
+    pane: "Dossier of the selected nominee",
     score: (score: number) => `Appraised score: ${score}/100`,
     own: (score) => `Self-assessed score: ${score}/100`,
     against: (offices) =>
@@ -153,7 +144,6 @@ export const ballotMessages = defineMessages({
       unanswered: (name: string) => `Choose an answer for ${name}`,
       "reason-missing": (name: string) =>
         `Say what ${name} needs to add, for example: the 2021 tax confirmation`,
-      "reason-long": (name: string) => `The reason for ${name} is longer than 500 characters`,
       "reasons-long": (name: string) =>
         `Together, the reasons are too long for one ballot. Please shorten them, starting with ${name}`,
       "too-many-flags": (name: string) =>
@@ -219,18 +209,6 @@ export const ballotMessages = defineMessages({
     until: (at: string) =>
       `The session closes when everyone has voted, or at ${at} at the latest. The result is published after that.`,
     back: "Close this page to return to the ballot",
-    candidate: {
-      award: "Proposed for",
-      unit: "Organisation",
-      province: "Province",
-      achievements: "Achievements",
-      earlier: "Awards as declared",
-      history: "Awards on record",
-      score: "Appraised score",
-      files: "Dossier files",
-      noFiles: "The dossier has no files.",
-      empty: "Not declared",
-    },
   },
 });
 

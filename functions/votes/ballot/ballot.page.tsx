@@ -1,24 +1,19 @@
 import {
   type Candidate,
-  VoteChoice,
   type EarlierAwards,
   type SessionSummary,
 } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { RadioGroup } from "../../platform/components/choices.tsx";
-import {
-  ErrorSummary,
-  type FieldError,
-  CsrfField,
-  TextArea,
-} from "../../platform/components/field.tsx";
+import { Fold } from "../../platform/components/fold.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { awardTitle, formatAwardHistory } from "../../nominations/past-awards.rules.ts";
-import { voteMessages } from "../votes.messages.ts";
-import type { AnswerError, BallotPaper, BallotFormInput } from "./ballot.rules.ts";
+import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { viewerMessages } from "../../platform/messages/viewer.messages.ts";
+import type { BallotPaper } from "./ballot.rules.ts";
 import { ballotMessages, formatCandidateScores } from "./ballot.messages.ts";
 
 type Props = {
@@ -26,8 +21,7 @@ type Props = {
   readonly session: SessionSummary;
   readonly paper: BallotPaper;
   readonly histories: ReadonlyMap<string, EarlierAwards>;
-  readonly formInput?: BallotFormInput;
-  readonly errors?: readonly AnswerError[];
+  readonly form: FormState;
   /** The submission contained a field or value that the form does not offer. */
   readonly notOffered?: boolean;
   /** Whether the voter may name a deputy. */
@@ -38,26 +32,32 @@ type Props = {
   readonly hasOpinion?: boolean;
 };
 
+/** The frame in which a wide screen shows one dossier at a time. */
+const paneName = "dossier";
+
+const dossierUrl = (pageContext: PageContext, { nominationId }: Candidate): string =>
+  `${pagePathname(pageContext)}/nominations/${nominationId}`;
+
 /**
  * Renders the ballot form: one question per nominee, with a note instead where the voter is
- * recused.
+ * recused. Dossiers load on request, so the page reads none of them.
  */
 export const BallotPage = (props: Props) => {
   const {
     pageContext,
     session,
     paper,
-    errors = [],
+    form,
     notOffered = false,
     mayNameDeputy = false,
     representedMember,
     hasOpinion = false,
   } = props;
   const messages = ballotMessages[pageContext.language];
-  const problems = errors.map((error) => toFieldError(props, error));
+  const [first] = paper.candidates;
   return (
-    <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={pageContext.language} errors={problems} />
+    <Layout pageContext={pageContext} title={messages.title} width="board" script="viewer">
+      <FormProblems form={form} />
       {notOffered && (
         <Notice kind="problem" title={messages.notOffered}>
           <p>{messages.notOfferedNext}</p>
@@ -93,22 +93,27 @@ export const BallotPage = (props: Props) => {
           <strong>{messages.places(paper.places)}</strong>
         </p>
       )}
-      <form class="ballot" method="post" action={pagePathname(pageContext)}>
-        <CsrfField pageContext={pageContext} />
-        {paper.candidates.map((candidate, index) => (
-          <NomineeQuestion
-            {...props}
-            candidate={candidate}
-            number={index + 1}
-            problems={problems}
-          />
-        ))}
-        <div class="acts">
-          <Button name="step" value="review">
-            {messages.review}
-          </Button>
-        </div>
-      </form>
+      <div class="beside">
+        {first && (
+          <iframe
+            class="wide-only"
+            name={paneName}
+            title={messages.pane}
+            src={`${dossierUrl(pageContext, first)}?framed`}
+            loading="lazy"
+          ></iframe>
+        )}
+        <Form pageContext={pageContext} form={form} class="ballot">
+          {paper.candidates.map((candidate, index) => (
+            <NomineeQuestion {...props} candidate={candidate} number={index + 1} />
+          ))}
+          <div class="acts">
+            <Button name="step" value="review">
+              {messages.review}
+            </Button>
+          </div>
+        </Form>
+      </div>
       {mayNameDeputy && (
         <p>
           <a href={`${pagePathname(pageContext)}/deputy`}>{messages.nameDeputy}</a>
@@ -121,23 +126,21 @@ export const BallotPage = (props: Props) => {
 type NomineeProps = Props & {
   readonly candidate: Candidate;
   readonly number: number;
-  readonly problems: readonly FieldError[];
 };
 
 const NomineeQuestion = ({
   pageContext,
   paper,
   histories,
-  formInput,
+  form,
   candidate,
   number,
-  problems,
 }: NomineeProps) => {
   const { language } = pageContext;
   const messages = ballotMessages[language];
   const { nominationId: id, name } = candidate;
   const scores = formatCandidateScores(candidate, language);
-  const answer = formInput?.[id];
+  const url = dossierUrl(pageContext, candidate);
   return (
     <section aria-labelledby={`name-${id}`}>
       <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>
@@ -154,58 +157,36 @@ const NomineeQuestion = ({
         </p>
       )}
       <p>{formatAwardHistory(histories.get(id) ?? [], language)}</p>
-      <p>
-        <a
-          href={`${pagePathname(pageContext)}/nominations/${id}`}
-          target="_blank"
-          rel="noopener noreferrer"
-        >
-          {messages.dossier}
+      <p class="wide-only">
+        <a href={`${url}?framed`} target={paneName}>
+          {messages.showBeside}
           <span class="hidden"> – {name}</span>
         </a>
       </p>
+      <div class="narrow-only">
+        <Fold title={messages.dossier}>
+          {/* viewer.js replaces the link with a frame. Hundreds of empty frames would be slow. */}
+          <div class="viewer" data-src={`${url}?framed`} data-title={name}>
+            <p>
+              <a href={url} target="_blank">
+                {viewerMessages[language].newPage}
+                <span class="hidden"> – {name}</span>
+              </a>
+            </p>
+          </div>
+        </Fold>
+      </div>
       {paper.recused.has(id) ? (
         <p>
           <strong>{messages.recused}</strong>
         </p>
       ) : (
-        <RadioGroup
-          language={language}
+        <FormField
+          form={form}
           name={`choice-${id}`}
-          label={messages.opinion(name)}
-          errors={problems}
-          value={answer?.choice}
-          options={VoteChoice.options.map((choice) => ({
-            value: choice,
-            label: voteMessages[language].choices[choice],
-            ...(choice === "return" && {
-              more: (
-                <TextArea
-                  language={language}
-                  name={`reason-${id}`}
-                  label={messages.reason}
-                  hint={messages.reasonHint}
-                  errors={problems}
-                  value={answer?.reason}
-                  rows={3}
-                />
-              ),
-            }),
-          }))}
+          more={{ return: <FormField form={form} name={`reason-${id}`} /> }}
         />
       )}
     </section>
   );
-};
-
-const toFieldError = (
-  { pageContext, paper }: Props,
-  { nominationId, part, problem }: AnswerError,
-): FieldError => {
-  const name =
-    paper.candidates.find((candidate) => candidate.nominationId === nominationId)?.name ?? "";
-  return {
-    field: `${part}-${nominationId}`,
-    message: ballotMessages[pageContext.language].errors[problem](name),
-  };
 };

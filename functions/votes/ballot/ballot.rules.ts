@@ -1,5 +1,5 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { Prose } from "../../../schemas/primitives.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import {
   type BallotAnswer,
   type Candidate,
@@ -12,6 +12,16 @@ import {
   hasLimitedPlaces,
   freePlacesInRound,
 } from "../../../schemas/rules/rounds.rules.ts";
+import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import {
+  defineForm,
+  type FieldInput,
+  type Fields,
+  type FormState,
+} from "../../platform/forms/form.rules.ts";
+import { voteMessages } from "../votes.messages.ts";
+import { ballotMessages } from "./ballot.messages.ts";
 
 /** One voter's ballot for a round: all nominees, and those from which the voter is recused. */
 export type BallotPaper = {
@@ -31,134 +41,128 @@ export const buildBallotPaper = (session: Session, voter: Voter, round: number):
   };
 };
 
-/** The unvalidated choice and reason from the ballot form, by nomination id. */
-export type BallotFormInput = Readonly<
-  Record<string, { readonly choice?: string; readonly reason?: string }>
->;
-
-/** A validation error in the answer for one nominee. */
-export type AnswerError = {
-  readonly nominationId: string;
-  readonly part: "choice" | "reason";
-  readonly problem:
-    | "unanswered"
-    | "reason-missing"
-    | "reason-long"
-    | "reasons-long"
-    | "too-many-flags";
-};
-
-/**
- * `not-offered`: the submission contained a field or value that the form does not offer, and is
- * rejected as a whole.
- */
-type ParseAnswersResult =
-  | {
-      readonly outcome: "complete";
-      readonly answers: readonly BallotAnswer[];
-      readonly formInput: BallotFormInput;
-    }
-  | {
-      readonly outcome: "incomplete";
-      readonly errors: readonly AnswerError[];
-      readonly formInput: BallotFormInput;
-    }
-  | { readonly outcome: "not-offered"; readonly formInput: BallotFormInput };
-
-type FormFields = readonly (readonly [name: string, value: string])[];
-
-const fieldPattern = /^(choice|reason)-(.+)$/;
-
-/**
- * Parses and validates a submitted ballot form. Accepts only the offered choices, for exactly the
- * nominees this voter may vote on.
- */
-export const parseBallotAnswers = (paper: BallotPaper, fields: FormFields): ParseAnswersResult => {
-  const formInput = collectFormInput(fields);
-  if (!hasOnlyOfferedValues(paper, fields)) return { outcome: "not-offered", formInput };
-  const votable = paper.candidates.filter(({ nominationId }) => !paper.recused.has(nominationId));
-  const parsed = votable.map(({ nominationId }) =>
-    parseAnswer(nominationId, formInput[nominationId]),
+/** The answers of a ballot as the text of its form's fields. */
+export const toBallotInput = (answers: readonly BallotAnswer[]): FieldInput =>
+  Object.fromEntries(
+    answers.flatMap((answer): [string, string | undefined][] => [
+      [`choice-${answer.nominationId}`, answer.choice],
+      [`reason-${answer.nominationId}`, answer.choice === "return" ? answer.reason : undefined],
+    ]),
   );
-  const answers = parsed.flatMap((item) => ("choice" in item ? [item] : []));
-  const errors = [
-    ...parsed.flatMap((item) => ("choice" in item ? [] : [item])),
-    ...validateFlagQuota(paper, answers),
-    ...validateReasonBytes(answers),
-  ];
-  return errors.length > 0
-    ? { outcome: "incomplete", errors, formInput }
-    : { outcome: "complete", answers: sortAnswers(answers), formInput };
+
+const votableCandidates = ({ candidates, recused }: BallotPaper): readonly Candidate[] =>
+  candidates.filter(({ nominationId }) => !recused.has(nominationId));
+
+/** Replaces the voter's own wording, for a reader who enters another member's written opinion. */
+type BallotWording = { readonly question: (name: string) => string };
+
+/** The ballot form: for each nominee on whom the voter may vote, a choice and a reason to return. */
+export const ballotForm = (language: Language, paper: BallotPaper, wording?: BallotWording) => {
+  const messages = ballotMessages[language];
+  const { choices } = voteMessages[language];
+  const options = VoteChoice.options.map((value) => ({ value, label: choices[value] }));
+  const fields: Fields = Object.fromEntries(
+    votableCandidates(paper).flatMap(({ nominationId: id, name }): [string, FieldDefinition][] => {
+      const label = (wording?.question ?? messages.opinion)(name);
+      const reason = field.prose({
+        label: messages.reason,
+        hint: wording ? undefined : messages.reasonHint,
+        error: messages.errors["reason-missing"](name),
+        maxChars: sessionRules.maxReasonLength,
+        printed: true,
+        rows: 3,
+      });
+      return [
+        [`choice-${id}`, field.choice({ label, options, error: messages.errors.unanswered(name) })],
+        [`reason-${id}`, field.onlyIf(`choice-${id}`, "return", namingNominee(name, reason))],
+      ];
+    }),
+  );
+  return defineForm(language, fields, (values) => {
+    const answers = toAnswers(paper, values);
+    const names = new Map(paper.candidates.map(({ nominationId, name }) => [nominationId, name]));
+    const toErrors = (part: string, ids: readonly string[], message: (name: string) => string) =>
+      Object.fromEntries(ids.map((id) => [`${part}-${id}`, message(names.get(id) ?? "")]));
+    return {
+      ...toErrors("choice", findOverQuota(paper, answers), messages.errors["too-many-flags"]),
+      ...toErrors("reason", findOverReasonBudget(answers), messages.errors["reasons-long"]),
+    };
+  });
 };
 
-const collectFormInput = (fields: FormFields): BallotFormInput => {
-  const formInput: Record<string, { choice?: string; reason?: string }> = {};
-  for (const [name, value] of fields) {
-    const [, part, id = ""] = fieldPattern.exec(name) ?? [];
-    if (part === "choice") formInput[id] = { ...formInput[id], choice: value };
-    if (part === "reason") formInput[id] = { ...formInput[id], reason: value };
-  }
-  return formInput;
+/** All reasons have the same label, so an error about the text says whose reason it is. */
+const namingNominee = (nominee: string, { control, read }: FieldDefinition): FieldDefinition => ({
+  control,
+  read: (...input) => {
+    const result = read(...input);
+    const isAboutText = "error" in result && result.isEmpty !== true;
+    return isAboutText ? { error: `${nominee}: ${result.error}` } : result;
+  },
+});
+
+const toAnswers = (paper: BallotPaper, values: Readonly<Record<string, unknown>>): BallotAnswer[] =>
+  votableCandidates(paper).flatMap(({ nominationId }): BallotAnswer[] => {
+    const choice = VoteChoice.safeParse(values[`choice-${nominationId}`]).data;
+    const reason = values[`reason-${nominationId}`];
+    if (choice !== "return") return choice ? [{ nominationId, choice }] : [];
+    return typeof reason === "string" ? [{ nominationId, choice, reason }] : [];
+  });
+
+/** `not-offered`: the request has a field or value that the form lacks, and is refused as a whole. */
+type ParsedBallot = { readonly form: FormState } & (
+  | { readonly outcome: "complete"; readonly answers: readonly BallotAnswer[] }
+  | { readonly outcome: "incomplete" | "not-offered" }
+);
+
+/** Parses a ballot. Accepts only the offered choices, for exactly the voter's nominees. */
+export const parseBallotAnswers = (
+  language: Language,
+  paper: BallotPaper,
+  posted: URLSearchParams,
+  wording?: BallotWording,
+): ParsedBallot => {
+  const form = ballotForm(language, paper, wording).parse(posted);
+  if (!hasOnlyOfferedValues(form)) return { outcome: "not-offered", form };
+  return form.values
+    ? { outcome: "complete", form, answers: sortAnswers(toAnswers(paper, form.values)) }
+    : { outcome: "incomplete", form };
 };
 
-const hasOnlyOfferedValues = (
-  { candidates, recused }: BallotPaper,
-  fields: FormFields,
-): boolean => {
-  const answerFields = fields.filter(([name]) => fieldPattern.test(name));
-  const names = new Set(answerFields.map(([name]) => name));
+const hasOnlyOfferedValues = ({ fields, input }: FormState): boolean => {
+  const posted = [...input].filter(([name]) => /^(choice|reason)-./.test(name));
   return (
-    names.size === answerFields.length &&
-    answerFields.every(([name, value]) => {
-      const [, part, id] = fieldPattern.exec(name) ?? [];
-      const isListed = candidates.some(({ nominationId }) => nominationId === id);
-      if (!isListed || id === undefined || recused.has(id)) return false;
-      return part === "reason" || VoteChoice.safeParse(value).success;
-    })
+    new Set(posted.map(([name]) => name)).size === posted.length &&
+    posted.every(
+      ([name, value]) =>
+        name in fields && (name.startsWith("reason") || VoteChoice.safeParse(value).success),
+    )
   );
 };
 
-const parseAnswer = (
-  nominationId: string,
-  formInput: BallotFormInput[string] = {},
-): BallotAnswer | AnswerError => {
-  const choice = VoteChoice.safeParse(formInput.choice);
-  if (!choice.success) return { nominationId, part: "choice", problem: "unanswered" };
-  if (choice.data !== "return") return { nominationId, choice: choice.data };
-  const reason = Prose.parse(formInput.reason ?? "");
-  if (reason === "") return { nominationId, part: "reason", problem: "reason-missing" };
-  if (reason.length > sessionRules.maxReasonLength) {
-    return { nominationId, part: "reason", problem: "reason-long" };
-  }
-  return { nominationId, choice: "return", reason };
-};
-
-const validateFlagQuota = (
+/** Returns the flag nominees to whom the voter agreed after the quota was used up. */
+const findOverQuota = (
   { candidates, places }: BallotPaper,
   answers: readonly BallotAnswer[],
-): AnswerError[] => {
+): string[] => {
   if (places === undefined) return [];
   const flags = new Set(
     candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId),
   );
-  const agreed = answers.filter(
-    ({ nominationId, choice }) => choice === "agree" && flags.has(nominationId),
-  );
-  return agreed
+  return answers
+    .filter(({ nominationId, choice }) => choice === "agree" && flags.has(nominationId))
     .slice(places)
-    .map(({ nominationId }) => ({ nominationId, part: "choice", problem: "too-many-flags" }));
+    .map(({ nominationId }) => nominationId);
 };
 
 /**
  * Encrypted ballots are padded to a fixed size, so all reasons on a ballot share one byte budget.
  */
-const validateReasonBytes = (answers: readonly BallotAnswer[]): AnswerError[] => {
+const findOverReasonBudget = (answers: readonly BallotAnswer[]): string[] => {
   let bytesLeft: number = sessionRules.maxTotalReasonBytes;
-  return answers.flatMap((answer): AnswerError[] => {
+  return answers.flatMap((answer) => {
     if (answer.choice !== "return") return [];
     bytesLeft -= new TextEncoder().encode(JSON.stringify(answer.reason)).length;
-    const { nominationId } = answer;
-    return bytesLeft < 0 ? [{ nominationId, part: "reason", problem: "reasons-long" }] : [];
+    return bytesLeft < 0 ? [answer.nominationId] : [];
   });
 };
 

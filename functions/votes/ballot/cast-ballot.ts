@@ -2,6 +2,7 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { linkTokenPlaceholder } from "../../../schemas/mail.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { htmlReplyWithFrames } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
@@ -17,7 +18,7 @@ import { toMailId } from "../session.mails.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";
 import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
-import { buildBallotPaper, parseBallotAnswers } from "./ballot.rules.ts";
+import { ballotForm, buildBallotPaper, parseBallotAnswers } from "./ballot.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
   readonly token: string;
@@ -106,12 +107,12 @@ const resendReceipt =
     return (await mailer.has(resend.id)) || mailer.sendSecret(resend, receipt);
   };
 
-type FormState = Pick<Parameters<typeof BallotPage>[0], "formInput" | "errors" | "notOffered">;
+type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;
 
 const showBallotForm = async (
   deps: Pick<Deps, "ballotBoxes" | "registry">,
   { session, voter, pageContext, mandate }: VotingContext,
-  formState: FormState,
+  formProps: FormProps,
   status: number,
 ): Promise<Reply> => {
   const paper = buildBallotPaper(session, voter, session.round);
@@ -120,7 +121,7 @@ const showBallotForm = async (
   const representedMember = mandate && voter.name;
   const opinion =
     !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
-  return htmlReply(
+  return htmlReplyWithFrames(
     BallotPage({
       pageContext,
       session,
@@ -128,7 +129,8 @@ const showBallotForm = async (
       histories,
       mayNameDeputy,
       representedMember,
-      ...formState,
+      ...formProps,
+      form: formProps.form ?? ballotForm(pageContext.language, paper).blank(),
       hasOpinion: opinion !== false && opinion !== undefined,
     }),
     status,
@@ -142,19 +144,19 @@ const handleBallotPost = async (
 ): Promise<Reply> => {
   const { session, voter, pageContext, mandate, receipt } = context;
   const paper = buildBallotPaper(session, voter, session.round);
-  const parsed = parseBallotAnswers(paper, [...form.entries()]);
-  const { formInput } = parsed;
+  const parsed = parseBallotAnswers(pageContext.language, paper, form);
+  const unchecked = { ...parsed.form, errors: [] };
   const step = form.getAll("step").join();
   // Showing the ballot here would preselect the answers of the written opinion.
   if (step === "" && form.get("from") === "opinion") {
     return seeOther(`${pagePathname(pageContext)}/opinion?unticked=yes`);
   }
   if (parsed.outcome === "not-offered" || !["review", "edit", "cast"].includes(step)) {
-    return showBallotForm(deps, context, { formInput, notOffered: true }, 400);
+    return showBallotForm(deps, context, { form: unchecked, notOffered: true }, 400);
   }
-  if (step === "edit") return showBallotForm(deps, context, { formInput }, 200);
-  if (parsed.outcome === "incomplete") {
-    return showBallotForm(deps, context, { formInput, errors: parsed.errors }, 422);
+  if (step === "edit") return showBallotForm(deps, context, { form: unchecked }, 200);
+  if (parsed.outcome !== "complete") {
+    return showBallotForm(deps, context, { form: parsed.form }, 422);
   }
   if (step === "review") {
     return htmlReply(BallotReviewPage({ pageContext, session, paper, answers: parsed.answers }));

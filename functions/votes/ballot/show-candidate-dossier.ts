@@ -1,9 +1,11 @@
 import type { Candidate, Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { fileOpenerFor } from "../../platform/file-reply.ts";
+import { frameable, htmlReplyWithFrames, isFramedRequest } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Reply } from "../../platform/reply.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { extractConsultations } from "../../nominations/ask/offices.rules.ts";
@@ -19,7 +21,9 @@ import { filesOfVersion } from "../../nominations/file-order.rules.ts";
 import { CandidatePage } from "./candidate.page.tsx";
 import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
 
-type LinkRequest = Pick<PageRequest, "params" | "pageContext"> & { readonly token: string };
+type LinkRequest = Pick<PageRequest, "params" | "pageContext" | "query"> & {
+  readonly token: string;
+};
 
 const dependencies = [
   providers.clock,
@@ -27,15 +31,17 @@ const dependencies = [
   providers.files,
   providers.links,
   providers.nominations,
+  providers.readWordText,
   providers.registry,
   providers.sessions,
   providers.submissions,
 ];
 
 /** Serves a nominee's dossier, or one of its files, to the holder of a ballot link. */
-export const showCandidateDossier =
-  (deps: DepsFrom<typeof dependencies>) =>
-  async ({ token, params, pageContext }: LinkRequest): Promise<Reply> => {
+export const showCandidateDossier = (deps: DepsFrom<typeof dependencies>) =>
+  frameable(async (request: LinkRequest): Promise<Reply> => {
+    const { token, params, pageContext } = request;
+    const open = fileOpenerFor(deps, request);
     const resolved = await resolveLink(deps)(token, "ballot");
     if (resolved.outcome === "dead") return showDeadLink(deps)(pageContext, resolved.why);
     const session = await deps.sessions.find(resolved.link.subjectId);
@@ -45,7 +51,7 @@ export const showCandidateDossier =
     const { dossier, files, scores, nomination } = await loadListedDossier(deps, candidate);
     const submissionFile = parseSubmissionFileName(params["file"]);
     if (submissionFile)
-      return redirectToSubmissionFile(deps)(nomination?.provinceSubmission, submissionFile);
+      return redirectToSubmissionFile(deps, open)(nomination?.provinceSubmission, submissionFile);
     const fileId = params["file"];
     if (fileId === undefined) {
       const [histories, pledge, events] = await Promise.all([
@@ -54,9 +60,10 @@ export const showCandidateDossier =
         deps.nominations.listEvents(candidate.nominationId),
       ]);
       const history = histories.get(candidate.nominationId) ?? [];
-      return htmlReply(
+      return htmlReplyWithFrames(
         CandidatePage({
           pageContext,
+          isFramed: isFramedRequest(request),
           candidate,
           nomination,
           dossier,
@@ -69,8 +76,8 @@ export const showCandidateDossier =
         }),
       );
     }
-    return redirectToSubmittedFile(deps)(dossier, files, fileId);
-  };
+    return redirectToSubmittedFile(deps, open)(dossier, files, fileId);
+  });
 
 const loadPledge = async (
   { registry }: Pick<Deps, "registry">,

@@ -2,20 +2,28 @@ import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import * as providers from "../../adapters/providers.ts";
+import { fileOpenerFor } from "../../platform/file-reply.ts";
+import { frameable, htmlReplyWithFrames } from "../../platform/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page } from "../../platform/page.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { mayBeSamePerson } from "../../platform/pure/same-person.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildBallotPaper, parseBallotAnswers } from "../ballot/ballot.rules.ts";
+import {
+  ballotForm,
+  buildBallotPaper,
+  parseBallotAnswers,
+  toBallotInput,
+} from "../ballot/ballot.rules.ts";
 import { loadSessionForOpinions } from "../find-session.ts";
 import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { absenceRuleFor } from "../seats.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import { OpinionStatusPage } from "./opinion-status.page.tsx";
+import { opinionMessages } from "./opinion.messages.ts";
 import { OpinionPage } from "./opinion.page.tsx";
 import { getScanUploadStatus, buildScanPollQuery, getOpinionStatus } from "./opinion.rules.ts";
 import { recordReading } from "./record-reading.ts";
@@ -37,6 +45,7 @@ const dependencies = [
   providers.publicUrl,
   providers.random,
   providers.opinionEncryptor,
+  providers.readWordText,
   providers.registry,
   providers.seating,
   providers.sessions,
@@ -74,7 +83,8 @@ export const enterOpinionRoute =
     const isOpen = session.state === "open" && session.closesAt > now;
     // An opinion entered just before closing would leave the member no time to vote instead.
     const isTooLate = session.closesAt < addSeconds(now, sessionRules.secondsToAnswerOpinion);
-    if (request.path.endsWith("/scan")) return redirectToScan(deps, context, isOpen);
+    if (request.path.endsWith("/scan"))
+      return frameable(() => redirectToScan(deps, context, isOpen))(request);
     if (absenceRuleFor(session).written !== "counted")
       return seeOther(`/sessions/${session.id}/opinions`);
     const storedStatus = isOpen ? opinion && getOpinionStatus(opinion) : "closed";
@@ -112,14 +122,15 @@ const latestAcceptedScan = (scans: readonly OpinionScan[]): PinnedScan | undefin
  * Redirects to the scan. Once the session has closed, only the opinion's two readers may see it.
  */
 const redirectToScan = async (
-  { files }: Pick<Deps, "files">,
+  deps: Pick<Deps, "files" | "readWordText">,
   { request, opinion, scan }: OpinionContext,
   isOpen: boolean,
 ): Promise<Reply> => {
   const mayView = isOpen || readerIds(opinion).includes(request.viewer.person.id);
   if (!scan || !mayView)
     throw new NotFound("The scan does not exist or is not visible to the viewer");
-  return seeOther(await files.createViewUrl(getRequestedScanPage(scan, request.query)));
+  const file = getRequestedScanPage(scan, request.query);
+  return fileOpenerFor(deps, request)(file, await deps.files.createViewUrl(file));
 };
 
 const readerIds = (opinion: WrittenOpinion | undefined): (string | undefined)[] => [
@@ -127,15 +138,16 @@ const readerIds = (opinion: WrittenOpinion | undefined): (string | undefined)[] 
   opinion?.compared?.by,
 ];
 
-type FormState = Pick<
-  Parameters<typeof OpinionPage>[0],
-  "formInput" | "errors" | "differences" | "notOffered" | "scanReplaced"
+type FormProps = Partial<
+  Pick<Parameters<typeof OpinionPage>[0], "form" | "differences" | "notOffered" | "scanReplaced">
 >;
+
+const wordingFor = ({ language }: PageContext) => ({ question: opinionMessages[language].opinion });
 
 const showOpinionForm = async (
   deps: OpinionDeps,
   context: OpinionContext,
-  formState: FormState,
+  formProps: FormProps,
   status: number,
 ): Promise<Reply> => {
   const { request, session, member, reader, scans, scan } = context;
@@ -143,7 +155,13 @@ const showOpinionForm = async (
   const pagePath = `/sessions/${session.id}/opinions/${member.personId}`;
   const returnUrl = `${deps.publicUrl}${pagePath}?${buildScanPollQuery(scans.length)}`;
   const awaited = reader === "enters" ? getScanUploadStatus(query, scans) : undefined;
-  return htmlReply(
+  const paper = buildBallotPaper(session, member, session.round);
+  const form =
+    formProps.form ??
+    ballotForm(pageContext.language, paper, wordingFor(pageContext)).blank(
+      toBallotInput(await loadOwnReading(deps, context)),
+    );
+  return htmlReplyWithFrames(
     OpinionPage({
       pageContext,
       session,
@@ -151,9 +169,8 @@ const showOpinionForm = async (
       reader,
       awaited,
       scan,
-      paper: buildBallotPaper(session, member, session.round),
+      paper,
       standing: statusForReader(context),
-      formInput: await loadOwnReading(deps, context),
       ...(reader === "enters" && {
         upload: await deps.files.createOpinionUploadForm(session.id, member.personId, returnUrl),
         addPage: await deps.files.createOpinionUploadForm(
@@ -166,7 +183,8 @@ const showOpinionForm = async (
       ...(awaited?.outcome === "checking" && {
         refresh: `${pagePath}?${buildScanPollQuery(scans.length, awaited.poll + 1)}`,
       }),
-      ...formState,
+      ...formProps,
+      form,
     }),
     status,
   );
@@ -175,23 +193,21 @@ const showOpinionForm = async (
 const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Promise<Reply> => {
   const { request, session, member, reader, scan } = context;
   const { form, pageContext, viewer } = request;
-  const parsed = parseBallotAnswers(buildBallotPaper(session, member, session.round), [
-    ...form.entries(),
-  ]);
-  const { formInput } = parsed;
+  const paper = buildBallotPaper(session, member, session.round);
+  const parsed = parseBallotAnswers(pageContext.language, paper, form, wordingFor(pageContext));
   if (parsed.outcome === "not-offered" || form.getAll("step").join() !== "record") {
-    return showOpinionForm(deps, context, { formInput, notOffered: true }, 400);
+    const unchecked = { ...parsed.form, errors: [] };
+    return showOpinionForm(deps, context, { form: unchecked, notOffered: true }, 400);
   }
   const scanReplaced = scan?.id !== form.get("scan");
-  if (!scan || scanReplaced || parsed.outcome === "incomplete") {
-    const errors = parsed.outcome === "incomplete" ? parsed.errors : [];
-    return showOpinionForm(deps, context, { formInput, errors, scanReplaced }, 422);
+  if (!scan || scanReplaced || parsed.outcome !== "complete") {
+    return showOpinionForm(deps, context, { form: parsed.form, scanReplaced }, 422);
   }
   const by = viewer.person.id;
   const { answers } = parsed;
   const result = await recordReading(deps)(session, { member, scan, reader, by, answers });
   if (result.outcome === "other-paper") {
-    return showOpinionForm(deps, context, { formInput, scanReplaced: true }, 422);
+    return showOpinionForm(deps, context, { form: parsed.form, scanReplaced: true }, 422);
   }
   if (result.outcome !== "kept") {
     const opinionStatus = { status: result.outcome };
@@ -200,7 +216,7 @@ const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Pr
   const { opinion, differences } = result;
   return differences.length === 0
     ? seeOther(pagePathname(pageContext))
-    : showOpinionForm(deps, { ...context, opinion }, { formInput, differences }, 422);
+    : showOpinionForm(deps, { ...context, opinion }, { form: parsed.form, differences }, 422);
 };
 
 export const handler = page({

@@ -1,9 +1,8 @@
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { Session, Voter } from "../../../schemas/session.ts";
+import type { BallotAnswer, Session, Voter } from "../../../schemas/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { BallotFormInput } from "../ballot/ballot.rules.ts";
 import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
 import type { OpinionReaderRole } from "../session-body.rules.ts";
 import type { DisplayedOpinionStatus } from "./opinion-status.page.tsx";
@@ -52,15 +51,13 @@ export const statusForReader = ({
 export const loadOwnReading = async (
   deps: Pick<Deps, "files" | "opinionEncryptor">,
   { request, reader, opinion, scan }: OpinionContext,
-): Promise<BallotFormInput | undefined> => {
+): Promise<readonly BallotAnswer[]> => {
   const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
   if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)
-    return;
+    return [];
   const { answers } = deps.opinionEncryptor.decrypt(
     ownReading.sealed,
     await loadScanBytes(deps)(opinion.scan),
   );
-  return Object.fromEntries(
-    answers.map(({ nominationId, ...formInput }) => [nominationId, formInput]),
-  );
+  return answers;
 };

@@ -1,5 +1,6 @@
 import { maxOpinionFiles, type PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { Language } from "../../../schemas/primitives.ts";
+import { assetPaths } from "../../platform/assets/paths.ts";
 import { FileList, FileRow } from "../../platform/components/file-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -7,6 +8,7 @@ import {
   UploadForm,
   type PresignedUploadForm,
 } from "../../platform/components/upload-form.tsx";
+import { Viewer } from "../../platform/components/viewer.tsx";
 import { filesMessages } from "../../nominations/documents/files.messages.ts";
 import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import type { ScanUploadStatus } from "./opinion.rules.ts";
@@ -54,10 +56,19 @@ export const OpinionScanSection = ({
               slot={pages.length > 1 ? pageMessages.pageOf(index + 1, pages.length) : undefined}
               bytes={page.size}
               pages={page.pages ?? undefined}
-            />
+              newTab
+            >
+              <Viewer
+                language={language}
+                href={scanPageUrl(href, index)}
+                title={`${index + 1}. ${page.name}`}
+                isPdf={page.type === "pdf"}
+              />
+            </FileRow>
           ))}
         </FileList>
       )}
+      {scan && <script src={assetPaths.viewer} defer></script>}
       {upload && <p class="hint">{messages.scanHint}</p>}
       {upload && uploadStatus?.outcome !== "checking" && (
         <UploadForm

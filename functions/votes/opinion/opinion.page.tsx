@@ -1,21 +1,17 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import { VoteChoice, type SessionSummary, type Voter } from "../../../schemas/session.ts";
+import type { SessionSummary, Voter } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { RadioGroup } from "../../platform/components/choices.tsx";
-import {
-  ErrorSummary,
-  type FieldError,
-  CsrfField,
-  TextArea,
-} from "../../platform/components/field.tsx";
+import { ErrorSummary, type FieldError } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PresignedUploadForm } from "../../platform/components/upload-form.tsx";
+import { Beside } from "../../platform/components/viewer.tsx";
+import { Form, FormField } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import type { AnswerError, BallotPaper, BallotFormInput } from "../ballot/ballot.rules.ts";
+import type { BallotPaper } from "../ballot/ballot.rules.ts";
 import { ballotMessages } from "../ballot/ballot.messages.ts";
 import type { OpinionReaderRole } from "../session-body.rules.ts";
-import { voteMessages } from "../votes.messages.ts";
 import { OpinionScanSection } from "./opinion-scan.page.tsx";
 import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import type { ScanUploadStatus, ReadingDifference } from "./opinion.rules.ts";
@@ -35,8 +31,7 @@ type Props = {
   /** URL to reload automatically while a scan is being checked. */
   readonly refresh?: string;
   readonly standing?: DisplayedOpinionStatus | undefined;
-  readonly formInput?: BallotFormInput | undefined;
-  readonly errors?: readonly AnswerError[];
+  readonly form: FormState;
   readonly differences?: readonly ReadingDifference[];
   /** The submission contained a value that the form does not offer. */
   readonly notOffered?: boolean;
@@ -46,7 +41,7 @@ type Props = {
 
 /**
  * Renders the page on which the first or second reader enters an absent member's written opinion:
- * the scan, then the answers.
+ * the scan beside the answers.
  */
 export const OpinionPage = (props: Props) => {
   const { pageContext, session, member, reader, scan, upload, awaited, refresh, standing } = props;
@@ -57,6 +52,7 @@ export const OpinionPage = (props: Props) => {
     <Layout
       pageContext={pageContext}
       title={messages.of(member.name)}
+      width="board"
       script="upload"
       {...(refresh !== undefined && { refresh: { seconds: 2, to: refresh } })}
     >
@@ -79,21 +75,26 @@ export const OpinionPage = (props: Props) => {
           opinionStatus={standing}
         />
       )}
-      <OpinionScanSection
-        language={language}
-        href={`${pagePathname(pageContext)}/scan`}
-        scan={scan}
-        addPage={props.addPage}
-        upload={upload}
-        uploadStatus={awaited}
-      />
-      <h2>{messages.answersTitle}</h2>
-      {/* While a scan is being checked the page reloads itself, which would discard any input. */}
-      {scan === undefined || refresh !== undefined ? (
-        <p>{messages.scanFirst}</p>
-      ) : (
-        <OpinionAnswers {...props} scan={scan} problems={problems} />
-      )}
+      <Beside
+        title={messages.answersTitle}
+        documents={
+          <OpinionScanSection
+            language={language}
+            href={`${pagePathname(pageContext)}/scan`}
+            scan={scan}
+            addPage={props.addPage}
+            upload={upload}
+            uploadStatus={awaited}
+          />
+        }
+      >
+        {/* While a scan is being checked the page reloads itself, which would discard any input. */}
+        {scan === undefined || refresh !== undefined ? (
+          <p>{messages.scanFirst}</p>
+        ) : (
+          <OpinionAnswers {...props} scan={scan} form={{ ...props.form, errors: problems }} />
+        )}
+      </Beside>
       <p>
         <a href={`/sessions/${session.id}/opinions`}>{messages.back}</a>
       </p>
@@ -102,16 +103,13 @@ export const OpinionPage = (props: Props) => {
 };
 
 const toFieldErrors = (props: Props): FieldError[] => {
-  const { pageContext, paper, errors = [], differences = [], scanReplaced = false } = props;
+  const { pageContext, paper, form, differences = [], scanReplaced = false } = props;
   const messages = opinionMessages[pageContext.language];
   const candidateName = (id: string) =>
     paper.candidates.find(({ nominationId }) => nominationId === id)?.name ?? "";
   return [
     ...(scanReplaced ? [{ field: "scan", message: messages.scanMissing }] : []),
-    ...errors.map(({ nominationId, part, problem }) => ({
-      field: `${part}-${nominationId}`,
-      message: ballotMessages[pageContext.language].errors[problem](candidateName(nominationId)),
-    })),
+    ...form.errors,
     ...differences.map((difference) => ({
       field: `${difference.part}-${difference.nominationId}`,
       message:
@@ -122,26 +120,15 @@ const toFieldErrors = (props: Props): FieldError[] => {
   ];
 };
 
-type OpinionAnswersProps = Props & {
-  readonly scan: PinnedScan;
-  readonly problems: readonly FieldError[];
-};
+type OpinionAnswersProps = Props & { readonly scan: PinnedScan };
 
 /** Renders one question per nominee, with a note instead where the member is recused. */
-const OpinionAnswers = ({
-  pageContext,
-  reader,
-  paper,
-  scan,
-  formInput,
-  problems,
-}: OpinionAnswersProps) => {
+const OpinionAnswers = ({ pageContext, reader, paper, scan, form }: OpinionAnswersProps) => {
   const { language } = pageContext;
   const messages = opinionMessages[language];
   const ballot = ballotMessages[language];
   return (
-    <form class="ballot" method="post" action={pagePathname(pageContext)}>
-      <CsrfField pageContext={pageContext} />
+    <Form pageContext={pageContext} form={form} class="ballot">
       <input type="hidden" name="scan" value={scan.id} />
       <p>{messages.answersLead}</p>
       {paper.places !== undefined && (
@@ -157,37 +144,19 @@ const OpinionAnswers = ({
               <strong>{messages.recused}</strong>
             </p>
           ) : (
-            <RadioGroup
-              language={language}
+            <FormField
+              form={form}
               name={`choice-${id}`}
-              label={messages.opinion(name)}
-              errors={problems}
-              value={formInput?.[id]?.choice}
-              options={VoteChoice.options.map((choice) => ({
-                value: choice,
-                label: voteMessages[language].choices[choice],
-                ...(choice === "return" && {
-                  more: (
-                    <TextArea
-                      language={language}
-                      name={`reason-${id}`}
-                      label={ballot.reason}
-                      errors={problems}
-                      value={formInput?.[id]?.reason}
-                      rows={3}
-                    />
-                  ),
-                }),
-              }))}
+              more={{ return: <FormField form={form} name={`reason-${id}`} /> }}
             />
           )}
         </section>
       ))}
-      <div class="acts">
+      <div class="send">
         <Button name="step" value="record">
           {messages.record[reader]}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 };

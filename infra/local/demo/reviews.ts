@@ -116,9 +116,7 @@ const submitAnswer = async (
 ): Promise<BrowserPage> => {
   const form = page.forms.find(
     ({ action, fields: shown }) =>
-      new URL(action).pathname === new URL(page.url).pathname &&
-      (answer.answer === "return") === shown.has("why-text") &&
-      !shown.has("reason"),
+      new URL(action).pathname === new URL(page.url).pathname && shown.has("why-text"),
   );
   if (!form) return page;
   const fields =

@@ -235,7 +235,26 @@ describe("a review through an emailed link", () => {
     expect(page.querySelector("#fix-minutes")?.hasAttribute("checked")).toBe(true);
     expect(page.querySelector("#errors a")?.getAttribute("href")).toBe("#why-minutes");
     expect(page.querySelector("#why-minutes")?.getAttribute("aria-invalid")).toBe("true");
-    expect(page.querySelector("details.is-return")?.hasAttribute("open")).toBe(true);
+    expect(page.querySelector("input[value=return]")?.hasAttribute("checked")).toBe(true);
+  });
+
+  it.each([
+    ["why-minutes", "return"],
+    ["reason", "reject"],
+  ])("names a character in %s that the notice cannot print", async (name, answer) => {
+    const reply = await openReview({ answer, [name]: "Thiếu chữ ký 🏆" });
+    const page = parse(String(reply.body));
+    expect(reply.status).toBe(422);
+    expect(page.querySelectorAll("#errors a").map((link) => link.getAttribute("href"))).toEqual([
+      `#${name}`,
+    ]);
+    expect(page.querySelector("#errors")?.textContent).toMatch(/Không in được ký tự .*🏆/u);
+    expect(page.querySelector(`#${name}`)?.textContent.trim()).toBe("Thiếu chữ ký 🏆");
+  });
+
+  it("ignores what was typed under an answer that is not the chosen one", async () => {
+    await openReview({ answer: "approve", "fix-minutes": "yes", reason: "Nghĩ lại 🏆" });
+    expect((await deps.stage(number)).answer).toEqual({ outcome: "advanced" });
   });
 
   it("returns a dossier with a reason for each document", async () => {

@@ -48,7 +48,7 @@ describe("a review of a frozen nomination", () => {
     expect(text).toContain("Hồ sơ đang tạm dừng xét");
     expect(text).not.toContain(secretNote);
     const values = page
-      .querySelectorAll("button[name=answer]")
+      .querySelectorAll("input[name=answer]")
       .map((one) => one.getAttribute("value"));
     expect(values).toEqual(["return", "reject"]);
   });

@@ -2,7 +2,11 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
 import { createCsrfToken } from "../../../../functions/platform/authentication.ts";
-import { buildBallotPaper } from "../../../../functions/votes/ballot/ballot.rules.ts";
+import {
+  ballotForm,
+  type BallotPaper,
+  buildBallotPaper,
+} from "../../../../functions/votes/ballot/ballot.rules.ts";
 import { stableId } from "../../../../infra/local/demo/browser.ts";
 import { sampleCooperative, loadGroupsOf2021 } from "../../../../infra/local/season/clusters.ts";
 import { anId, aCandidate, aSession, aVoter } from "../../../support/a-session.ts";
@@ -13,12 +17,20 @@ const session = aSession(
 );
 const voter = aVoter(1, [7]);
 
-const renderBallot = (language: "vi" | "en", overrides: object = {}): string =>
+type Overrides = { paper?: BallotPaper; posted?: Record<string, string> } & Record<string, unknown>;
+
+const renderBallot = (
+  language: "vi" | "en",
+  { paper = buildBallotPaper(session, voter, 1), posted, ...overrides }: Overrides = {},
+): string =>
   (
     BallotPage({
       pageContext: { language, path: "/ballot/token?from=mail", csrfToken: "a nonce", mock: true },
       session,
-      paper: buildBallotPaper(session, voter, 1),
+      paper,
+      form: posted
+        ? ballotForm(language, paper).parse(new URLSearchParams(posted))
+        : ballotForm(language, paper).blank(),
       histories: new Map([
         [
           anId("n", 1),
@@ -63,6 +75,13 @@ describe("the ballot page with sixty nominees", () => {
     expect(page).toContain('name="nonce" value="a nonce"');
   });
 
+  it("has one frame, into which each nominee's link loads the dossier, and no choice made", () => {
+    const page = renderBallot("vi");
+    expect(captures(page, /<iframe[^>]* name="(\w+)"/g)).toEqual(["dossier"]);
+    expect(new Set(captures(page, /href="([^"]*)\?framed" target="dossier"/g)).size).toBe(60);
+    expect(page).not.toContain("checked");
+  });
+
   it("flags nominees to whom a consulted office objected", () => {
     const candidates = [{ ...aCandidate(1), against: 1 }, aCandidate(2)];
     const withObjection = aSession({}, { candidates });
@@ -83,15 +102,14 @@ describe("the ballot page with sixty nominees", () => {
   it("escapes the voter's input", () => {
     const reason = "</textarea><script>alert(1)</script>=HYPERLINK()";
     const page = renderBallot("vi", {
-      formInput: { [anId("n", 1)]: { choice: "return", reason } },
+      posted: { [`choice-${anId("n", 1)}`]: "return", [`reason-${anId("n", 1)}`]: reason },
     });
     expect(page).not.toContain("<script>");
     expect(page).toContain("&lt;/textarea&gt;&lt;script&gt;");
   });
 
   it("links each error to its field", () => {
-    const errors = [{ nominationId: anId("n", 3), part: "reason", problem: "reason-missing" }];
-    const page = renderBallot("en", { errors });
+    const page = renderBallot("en", { posted: { [`choice-${anId("n", 3)}`]: "return" } });
     expect(page).toContain(`<a href="#reason-${anId("n", 3)}">Say what HTX số 3`);
     expect(page).toMatch(new RegExp(`id="reason-${anId("n", 3)}"[^>]*aria-invalid="true"`));
   });

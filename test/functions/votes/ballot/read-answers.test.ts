@@ -18,17 +18,36 @@ const ballotFor = (numbers: readonly number[]): BallotPaper => ({
   places: undefined,
 });
 
+const parse = (numbers: readonly number[], posted: [string, string][]) =>
+  parseBallotAnswers("vi", ballotFor(numbers), new URLSearchParams(posted));
+
 describe("the answers of a ballot", () => {
   it("are returned in a canonical order regardless of page or form order", () => {
-    const baseline = parseBallotAnswers(ballotFor([1, 2, 3, 4]), fields);
+    const baseline = parse([1, 2, 3, 4], fields);
     expect(baseline).toMatchObject({ outcome: "complete", answers: { length: 4 } });
     for (const order of [
       [4, 3, 2, 1],
       [2, 4, 1, 3],
     ]) {
-      expect(parseBallotAnswers(ballotFor(order), fields.toReversed())).toMatchObject({
+      expect(parse(order, fields.toReversed())).toMatchObject({
         answers: baseline.outcome === "complete" ? baseline.answers : [],
       });
     }
+  });
+
+  it("refuse a reason that cannot be printed, naming the nominee and the character", () => {
+    const id = anId("n", 1);
+    const { outcome, form } = parse(
+      [1],
+      [
+        [`choice-${id}`, "return"],
+        [`reason-${id}`, "Thiếu thuế 🏆"],
+      ],
+    );
+    expect([outcome, form.errors.map(({ field }) => field)]).toEqual([
+      "incomplete",
+      [`reason-${id}`],
+    ]);
+    expect(form.errors[0]?.message).toMatch(/^HTX số 1: Không in được ký tự .*🏆/u);
   });
 });

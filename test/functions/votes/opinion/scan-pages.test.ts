@@ -33,7 +33,7 @@ it("adds a page to a written opinion, and shows every page to both readers and t
   await opinions.submitReading(leader, member, agreeTo(2));
   for (const reader of [leader, "desk"]) {
     expect((await opinions.entryPage(reader, member)).body).toMatch(
-      /trang-1\.pdf.*scan\?page=2">trang-2\.pdf/s,
+      /trang-1\.pdf.*scan\?page=2" target="_blank">trang-2\.pdf/s,
     );
   }
   expect((await opinions.memberPage(member)).body).toContain("/opinion/scan?page=2");

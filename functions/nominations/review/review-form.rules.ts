@@ -1,0 +1,196 @@
+import type { StageName } from "../../../schemas/catalogue/stages.ts";
+import type { Nomination } from "../../../schemas/nomination.ts";
+import { type Language, Prose } from "../../../schemas/primitives.ts";
+import type { ScoreLine } from "../../../schemas/scores.ts";
+import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type Fields, type FormState } from "../../platform/forms/form.rules.ts";
+import {
+  checkReasons,
+  pointsFields,
+  toGivenPoints,
+  wholePoints,
+} from "../scores/points-form.rules.ts";
+import { reviewListMessages } from "./review-list.messages.ts";
+import { reviewMessages } from "./review.messages.ts";
+import {
+  listReturnableParts,
+  requiresScore,
+  returnPartTitle,
+  type ReviewAnswer,
+} from "./review.rules.ts";
+
+type Reviewed = {
+  readonly stage: StageName;
+  readonly nomination: Pick<Nomination, "award" | "scoreSheet">;
+};
+type FormValues = Readonly<Record<string, unknown>>;
+
+const answers = ["approve", "return", "reject"] as const;
+/** Reasons are printed on the notice to the unit. */
+const reasonLimits = { maxChars: 2000, printed: true } as const;
+
+const scoreField = (language: Language): FieldDefinition<number> => {
+  const { approve, errors } = reviewMessages[language];
+  return wholePoints({
+    label: approve.score,
+    hint: approve.scoreHint,
+    most: 100,
+    error: errors.score,
+  });
+};
+
+/** The criteria that the reviewer scores: none except at the appraisal of a scored dossier. */
+const scoredLines = ({ stage, nomination }: Reviewed): readonly ScoreLine[] =>
+  requiresScore(stage) ? (nomination.scoreSheet?.lines ?? []) : [];
+
+const approvalFields = (language: Language, reviewed: Reviewed): Fields =>
+  requiresScore(reviewed.stage) && !reviewed.nomination.scoreSheet
+    ? { score: scoreField(language) }
+    : pointsFields(language, scoredLines(reviewed), "appraised");
+
+/** A box and a reason per part. A reason counts without its box, but a ticked box needs a reason. */
+const returnFields = (language: Language, { nomination }: Reviewed): Fields => {
+  const { returnDossier, errors } = reviewMessages[language];
+  return Object.fromEntries(
+    listReturnableParts(nomination.award).flatMap((part): [string, FieldDefinition][] => {
+      const title = returnPartTitle(part, language);
+      const { control, read } = field.prose({
+        ...reasonLimits,
+        label: returnDossier.why(title),
+        hint: part === "tax-confirmation" ? returnDossier.whyHint : undefined,
+        error: errors["reason-missing"](title),
+        rows: 2,
+      });
+      const isReturned = (input: URLSearchParams) =>
+        input.has(`fix-${part}`) || Prose.parse(input.get(`why-${part}`) ?? "") !== "";
+      const why: FieldDefinition = {
+        control,
+        read: (input, name) =>
+          isReturned(input) ? read(input, name, language) : { value: undefined },
+      };
+      return [
+        [`fix-${part}`, field.checkbox({ label: title })],
+        [`why-${part}`, why],
+      ];
+    }),
+  );
+};
+
+const onlyFor = (answer: ReviewAnswer["answer"], fields: Fields): Fields =>
+  Object.fromEntries(
+    Object.entries(fields).map(([name, one]) => [name, field.onlyIf("answer", answer, one)]),
+  );
+
+const reviewForm = (language: Language, reviewed: Reviewed) => {
+  const { answerLegend, approve, returnDossier, reject, errors } = reviewMessages[language];
+  const titles = { approve: approve.title, return: returnDossier.title, reject: reject.title };
+  const fields: Fields = {
+    answer: field.choice({
+      label: answerLegend,
+      error: errors.choose,
+      options: answers.map((value) => ({ value, label: titles[value] })),
+    }),
+    ...onlyFor("approve", approvalFields(language, reviewed)),
+    ...onlyFor("return", returnFields(language, reviewed)),
+    ...onlyFor("reject", {
+      reason: field.prose({
+        ...reasonLimits,
+        label: reject.reason,
+        hint: reject.reasonHint,
+        error: errors["reject-reason"],
+        rows: 4,
+      }),
+    }),
+  };
+  // An invalid reason is absent from the values and has its own error.
+  const returnsNothing = (values: FormValues) =>
+    listReturnableParts(reviewed.nomination.award).every(
+      (part) => `why-${part}` in values && values[`why-${part}`] === undefined,
+    );
+  return defineForm(language, fields, (values) => ({
+    ...checkReasons(language, values, scoredLines(reviewed), "appraised"),
+    "fix-text":
+      values["answer"] === "return" && returnsNothing(values) && errors["nothing-to-mend"],
+  }));
+};
+
+/** The review form with no answer chosen. The appraiser's points start from the latest ones. */
+export const blankReviewForm = (language: Language, reviewed: Reviewed): FormState =>
+  reviewForm(language, reviewed).blank(
+    Object.fromEntries(
+      scoredLines(reviewed).map(({ criterion, self, checked }) => [
+        `points-${criterion.id}`,
+        String((checked ?? self).points ?? ""),
+      ]),
+    ),
+  );
+
+type ParsedReview = {
+  readonly form: FormState;
+  /** Set only if the form is valid. */
+  readonly review?: ReviewAnswer;
+  /** The request has a field or value that the form does not offer, and is refused as a whole. */
+  readonly notOffered: boolean;
+};
+
+/** Parses a posted review form into the reviewer's answer, or into its errors. */
+export const parseReviewForm = (
+  language: Language,
+  reviewed: Reviewed,
+  posted: URLSearchParams,
+): ParsedReview => {
+  const form = reviewForm(language, reviewed).parse(posted);
+  if (!hasOnlyOfferedValues(form)) return { form: { ...form, errors: [] }, notOffered: true };
+  return {
+    form,
+    notOffered: false,
+    ...(form.values && { review: toReview(form.values, reviewed) }),
+  };
+};
+
+const hasOnlyOfferedValues = ({ fields, input }: FormState): boolean =>
+  new Set(input.keys()).size === input.size &&
+  [...input].every(([name, value]) => {
+    if (name === "answer") return value === "" || answers.some((answer) => answer === value);
+    if (!Object.hasOwn(fields, name)) return name === "nonce";
+    return !name.startsWith("fix-") || value === "yes";
+  });
+
+const toReview = (values: FormValues, reviewed: Reviewed): ReviewAnswer => {
+  const { answer, reason, score } = values;
+  if (typeof reason === "string") return { answer: "reject", reason };
+  if (answer === "return") {
+    const reasons = listReturnableParts(reviewed.nomination.award).flatMap((part) => {
+      const why = values[`why-${part}`];
+      return typeof why === "string"
+        ? [{ ...(part !== "text" && { slot: part }), reason: why }]
+        : [];
+    });
+    return { answer, reasons };
+  }
+  if (typeof score === "number") return { answer: "approve", score };
+  const given = toGivenPoints(values, scoredLines(reviewed));
+  if (given.size === 0) return { answer: "approve" };
+  const total = [...given.values()].reduce((sum, { points }) => sum + points, 0);
+  return { answer: "approve", score: total, given };
+};
+
+/** The form that approves several people of a list at once. */
+export const listReviewForm = (
+  language: Language,
+  stage: StageName,
+  nominations: readonly Pick<Nomination, "id" | "nominee">[],
+) => {
+  const messages = reviewListMessages[language];
+  return defineForm(language, {
+    approve: field.checkboxes({
+      label: messages.people,
+      hint: messages.peopleHint,
+      error: messages.nobody,
+      options: nominations.map(({ id, nominee }) => ({ value: id, label: nominee.name })),
+    }),
+    score: field.when(requiresScore(stage), scoreField(language)),
+    consent: field.consent({ label: messages.choice }),
+  });
+};

@@ -1,0 +1,108 @@
+import type { Language } from "../../../schemas/primitives.ts";
+import type { AwardedPoints, ScoreLine } from "../../../schemas/scores.ts";
+import type { FieldDefinition, FieldTexts } from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type Fields } from "../../platform/forms/form.rules.ts";
+import { scoreMessages } from "./scores.messages.ts";
+import {
+  maxScoreTextChars,
+  minDifferenceNeedingReason,
+  parsePoints,
+  type ScoreColumn,
+} from "./scores.rules.ts";
+
+type GivenColumn = Exclude<ScoreColumn, "self">;
+type FormValues = Readonly<Record<string, unknown>>;
+
+/** A field for a whole number of points from 0 to `most`. */
+export const wholePoints = (
+  options: FieldTexts & {
+    readonly error: string;
+    readonly most: number;
+    readonly missing?: string;
+  },
+): FieldDefinition<number> => ({
+  control: field.number(options).control,
+  read: (input, name) => {
+    const text = input.get(name) ?? "";
+    const value = parsePoints(text, options);
+    if (value === "missing") return { error: options.missing ?? options.error, isEmpty: true };
+    if (value === "most") return { error: options.error };
+    return { value, ...(text.trim() !== String(value) && { understood: String(value) }) };
+  },
+});
+
+/** The cross-checker's or appraiser's fields: points and an optional reason per criterion. */
+export const pointsFields = (
+  language: Language,
+  lines: readonly ScoreLine[],
+  column: GivenColumn,
+): Fields => {
+  const { columns, errors, reason } = scoreMessages[language];
+  return Object.fromEntries(
+    lines.flatMap(({ criterion: { id, name, most } }): [string, FieldDefinition][] => [
+      [
+        `points-${id}`,
+        wholePoints({
+          label: columns[column],
+          most,
+          missing: errors.missing(name),
+          error: errors.most(name, most),
+        }),
+      ],
+      [
+        `reason-${id}`,
+        field.optional(field.prose({ label: reason, maxChars: maxScoreTextChars.reason, rows: 2 })),
+      ],
+    ]),
+  );
+};
+
+/** Collects the values of `pointsFields` by criterion. */
+export const toGivenPoints = (
+  values: FormValues,
+  lines: readonly ScoreLine[],
+): ReadonlyMap<string, AwardedPoints> =>
+  new Map(
+    lines.flatMap(({ criterion: { id } }) => {
+      const [points, reason] = [values[`points-${id}`], values[`reason-${id}`]];
+      if (typeof points !== "number") return [];
+      return [[id, { points, ...(typeof reason === "string" && { reason }) }] as const];
+    }),
+  );
+
+/**
+ * Returns the errors for missing reasons. A large difference from earlier points needs one, unless
+ * the appraiser gives the same points as the cross-checker.
+ */
+export const checkReasons = (
+  language: Language,
+  values: FormValues,
+  lines: readonly ScoreLine[],
+  column: GivenColumn,
+): Readonly<Record<string, string>> => {
+  const given = toGivenPoints(values, lines);
+  const unexplained = lines.filter(({ criterion, self, checked }) => {
+    const { points, reason } = given.get(criterion.id) ?? {};
+    if (points === undefined || reason !== undefined) return false;
+    const earlierScores =
+      column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
+    return earlierScores.some(
+      (earlier) =>
+        earlier?.points !== undefined &&
+        Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
+    );
+  });
+  return Object.fromEntries(
+    unexplained.map(({ criterion: { id, name } }) => [
+      `reason-${id}`,
+      scoreMessages[language].errors.unexplained(name),
+    ]),
+  );
+};
+
+/** The cross-checker's form. It starts empty, so that no number is accepted unread. */
+export const crossCheckForm = (language: Language, lines: readonly ScoreLine[]) =>
+  defineForm(language, pointsFields(language, lines, "checked"), (values) =>
+    checkReasons(language, values, lines, "checked"),
+  );

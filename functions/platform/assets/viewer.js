@@ -1,0 +1,18 @@
+/* Loads each document into its frame once it is visible: at once, or when its fold is opened. */
+(() => {
+  const loadVisible = () => {
+    for (const viewer of document.querySelectorAll(".viewer[data-src]")) {
+      if (viewer.closest("details:not([open])")) continue;
+      // Without a PDF viewer, the browser would download the file.
+      if (viewer.matches(".pdf") && !navigator.pdfViewerEnabled) viewer.remove();
+      if (!viewer.offsetParent) continue;
+      const frame = document.createElement("iframe");
+      frame.title = viewer.querySelector("iframe")?.title ?? viewer.dataset.title;
+      frame.src = viewer.dataset.src;
+      delete viewer.dataset.src;
+      viewer.replaceChildren(frame);
+    }
+  };
+  document.addEventListener("toggle", loadVisible, true);
+  loadVisible();
+})();

@@ -1,0 +1,19 @@
+import type { Child } from "hono/jsx";
+
+type Props = {
+  readonly title: string;
+  /** What the folded content comes to, so that most readers need not open it. */
+  readonly result?: string | undefined;
+  readonly open?: boolean;
+  readonly children?: Child;
+};
+
+/** Folded details whose summary line states their result. */
+export const Fold = ({ title, result, open = false, children }: Props) => (
+  <details class="fold" open={open}>
+    <summary>
+      <strong>{title}</strong> {result !== undefined && <span class="facts">{result}</span>}
+    </summary>
+    {children}
+  </details>
+);

@@ -1,0 +1,90 @@
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, it } from "vitest";
+import { launchBrowser } from "./browser.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
+import { watchPage } from "./watch-page.ts";
+
+const { url, links } = inject("stage");
+const wide = { width: 1280, height: 800 };
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchBrowser();
+});
+afterAll(() => browser.close());
+
+const wordFold = (page: Pick<Page, "locator">) =>
+  page.locator("details.fold:has(> summary .facts:text-is('Word'))").first();
+
+it.each([true, false])(
+  "shows a Word report beside a half-written answer (script: %s)",
+  async (javaScriptEnabled) => {
+    await using visit = await openBrowserPage(browser, url, { viewport: wide, javaScriptEnabled });
+    const { page } = visit;
+    const { consoleErrors, requestedUrls } = watchPage(page);
+    await page.goto(links.review);
+    expect(await page.locator("input:checked").count()).toBe(0);
+    expect(requestedUrls.filter((requested) => requested.includes("/files/"))).toEqual([]);
+    await page.locator("input[value=reject]").check();
+    await page.locator("#reason").fill("Số liệu chưa khớp");
+
+    const fold = wordFold(page);
+    await fold.locator("summary").click();
+    if (!javaScriptEnabled) await fold.locator(".viewer a").click();
+    const text = await fold.frameLocator("iframe").locator("main .as-typed").innerText();
+
+    expect(text).toMatch(/báo cáo thành tích/i);
+    expect(await page.locator("#reason").inputValue()).toBe("Số liệu chưa khớp");
+    expect(await page.locator(".send button").innerText()).toBe("Không đồng ý với đề nghị");
+    const frame = await fold.locator("iframe").boundingBox();
+    const answer = await page.locator(".answer-side").boundingBox();
+    expect(answer?.x).toBeGreaterThan((frame?.x ?? 0) + (frame?.width ?? wide.width));
+    expect(consoleErrors).toEqual([]);
+  },
+);
+
+it("shows a nominee's dossier beside the ballot without script, and keeps the choices", async () => {
+  await using visit = await openBrowserPage(browser, url, {
+    viewport: wide,
+    javaScriptEnabled: false,
+  });
+  const { page } = visit;
+  await page.goto(links.ballot);
+  await page.locator("input[value=disagree]").first().check();
+  const nominee = page.locator("form.ballot section").last();
+  const name = (await nominee.locator("h2").innerText()).replace(/^\d+\. /, "");
+  await nominee.locator("a[target=dossier]").click();
+  await page.frameLocator("iframe[name=dossier]").getByRole("heading", { name }).waitFor();
+  expect(await page.locator("input:checked").getAttribute("value")).toBe("disagree");
+});
+
+it("unfolds a nominee's dossier and Word report inside the ballot on a phone", async () => {
+  await using visit = await openBrowserPage(browser, url);
+  const { page } = visit;
+  await page.goto(links.ballot);
+  const nominee = page.locator("form.ballot section").first();
+  await nominee.locator("summary").click();
+  const fold = wordFold(nominee.frameLocator("iframe"));
+  await fold.locator("summary").click();
+  expect(await fold.frameLocator("iframe").locator("main .as-typed").innerText()).toMatch(
+    /báo cáo thành tích/i,
+  );
+});
+
+it("lets only the framed replies be framed, and only by this site", async () => {
+  await using visit = await openBrowserPage(browser, url);
+  const { page } = visit;
+  await page.goto(links.ballot);
+  const framed = (await page.locator("iframe").getAttribute("src")) ?? "";
+  const ancestorsOf = async (path: string) => {
+    const policy = (await page.request.get(path)).headers()["content-security-policy"] ?? "";
+    return /frame-ancestors ([^;]*)/.exec(policy)?.[1];
+  };
+  expect(await ancestorsOf(framed)).toBe("'self'");
+  for (const path of [
+    framed.replace("?framed", ""),
+    `${links.ballot}?framed`,
+    `${links.review}?framed`,
+  ])
+    expect(await ancestorsOf(path)).toBe("'none'");
+});
