@@ -1,3 +1,4 @@
+import { InvalidInput } from "../pure/errors.ts";
 import { readSetting } from "../setting.ts";
 import type { ParsedRequest } from "../request.ts";
 import { fromCarriedFields, type KeptInput } from "./kept-input.rules.ts";
@@ -14,12 +15,23 @@ const isFromOwnPage = ({ headers, cookies }: ParsedRequest): boolean => {
   return origin === undefined || origin === new URL(readSetting("PUBLIC_URL")).origin;
 };
 
-/** Returns a posted form for an error page to keep. A form with a file cannot be kept. */
-export const keepInput = (request: ParsedRequest): KeptInput | undefined => {
-  const isUrlEncoded = request.headers["content-type"]?.startsWith("multipart/") !== true;
-  return request.form.size > 0 && isUrlEncoded && isFromOwnPage(request)
-    ? { action: request.path, fields: request.form }
-    : undefined;
+/** Returns a posted form for an error page to keep. Of a form with a file it keeps the other fields. */
+export const keepInput = async (request: ParsedRequest): Promise<KeptInput | undefined> => {
+  if (request.method !== "POST" || !isFromOwnPage(request)) return undefined;
+  const fields = request.form.size > 0 ? request.form : await readUploadFields(request);
+  return fields && fields.size > 0 ? { action: request.path, fields } : undefined;
+};
+
+const readUploadFields = async ({
+  readUpload,
+}: ParsedRequest): Promise<URLSearchParams | undefined> => {
+  try {
+    return (await readUpload?.())?.fields;
+  } catch (error) {
+    // A body that is no form has nothing to keep.
+    if (error instanceof InvalidInput) return undefined;
+    throw error;
+  }
 };
 
 /** Returns the submission that a sign-in form carries. */

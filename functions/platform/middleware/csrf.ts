@@ -29,7 +29,7 @@ export const verifyCsrfToken = (
     const request = requestOf(event);
     const [secret, token] = [getSecret(request), request.form.get("nonce")];
     if (request.method !== "POST" || isValidCsrfToken(secret, token)) return undefined;
-    const kept = event.viewer && token !== null ? keepInput(request) : undefined;
+    const kept = event.viewer && token !== null ? await keepInput(request) : undefined;
     if (!kept) throw new Forbidden("The CSRF token is missing or invalid");
     const pageContext = buildPageContext(request, secret, event.viewer);
     return htmlReply(ResendPage({ pageContext, kept }), 403);

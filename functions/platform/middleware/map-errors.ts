@@ -47,16 +47,19 @@ export const mapErrors = (
 });
 
 /** Reads the raw event, because parsing the request may be what failed. */
-const errorPage = (event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> => {
+const errorPage = async (
+  event: APIGatewayProxyEventV2,
+  { status, problem }: Mapping,
+): Promise<Reply> => {
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
-  const input = readSubmission(event);
+  const input = await readSubmission(event);
   return htmlReply(ProblemPage({ language, problem, helpLine: readHelpLine(), input }), status);
 };
 
-const readSubmission = (event: APIGatewayProxyEventV2): KeptInput | undefined => {
+const readSubmission = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {
   try {
-    return keepInput(parseHttpEvent(event));
+    return await keepInput(parseHttpEvent(event, { files: true }));
   } catch (error) {
     // A body that is no form has nothing to keep.
     if (error instanceof InvalidInput) return undefined;

@@ -18,7 +18,11 @@ export const parseUpload = (): RouteMiddleware => ({
   before: async (request) => {
     const parsed = requestOf(request.event);
     if (parsed.method !== "POST" || !parsed.readUpload) return;
-    const upload = await parsed.readUpload();
+    // A submission that was kept and is sent again arrives URL-encoded, without its file.
+    const upload =
+      parsed.form.size > 0
+        ? ({ outcome: "none", fields: parsed.form } as const)
+        : await parsed.readUpload();
     request.event = {
       ...request.event,
       parsed: {

@@ -44,7 +44,7 @@ export const requireSignIn = (): RouteMiddleware => ({
     const request = requestOf(event);
     const { method, path, language, wantsJson } = request;
     if (method === "GET" && !wantsJson) return seeOther(`/sign-in?to=${encodeURIComponent(path)}`);
-    const kept = keepInput(request);
+    const kept = await keepInput(request);
     if (kept) {
       const pageContext = buildPageContext(request, "", undefined);
       return htmlReply(SessionEndedPage({ pageContext, kept }), 401);

@@ -96,3 +96,32 @@ it("confirms a draft on success, and hides its id from the handler", async () =>
     ["draft-sent=a-b; Path=/; Max-Age=86400; SameSite=Lax"],
   ]);
 });
+
+it("keeps the text fields of a multipart form after the session has ended or a failure", async () => {
+  const data = new FormData();
+  data.append("reason", fields.reason);
+  data.append("file", new Blob(["a,b"]), "danh-sach.csv");
+  const encoded = new Response(data);
+  const event = anHttpEvent("POST", "/form", {
+    headers: {
+      "content-type": encoded.headers.get("content-type")!,
+      "sec-fetch-site": "same-origin",
+    },
+    body: Buffer.from(await encoded.arrayBuffer()).toString("latin1"),
+  });
+  const options = {
+    name: "upload",
+    files: true,
+    run: () => Promise.reject(new Unavailable("busy")),
+  } as const;
+  for (const [handler, status] of [
+    [page({ ...options, for: "signed-in" }), 401],
+    [page({ ...options, for: "everyone" }), 503],
+  ] as const) {
+    const { statusCode, body = "" } = await handler({ ...event }, lambdaContext);
+    const { forms, text } = parsePage({ status, body });
+    const carried = forms[0]?.querySelector("[name$=reason]")?.getAttribute("value");
+    expect([statusCode, carried]).toEqual([status, fields.reason]);
+    expect(text).toContain(fields.reason);
+  }
+});
