@@ -1,6 +1,13 @@
 import type { DossierFile } from "../../schemas/dossier.ts";
 import type { Nomination } from "../../schemas/nomination.ts";
 import type { Id } from "../../schemas/primitives.ts";
+import { UnsavedInputPage } from "../platform/components/unsaved-input.tsx";
+import { versionOf } from "../platform/forms/concurrent-edit.rules.ts";
+import type { FormState } from "../platform/forms/form.rules.ts";
+import type { PageRequest } from "../platform/page.ts";
+import { htmlReply, type Reply, seeOther } from "../platform/reply.ts";
+import { dossierMessages } from "./dossier.messages.ts";
+import { nominationMessages } from "./follow/nomination.messages.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import { retryOnConflict } from "../platform/retry-on-conflict.ts";
 import type { Deps } from "../ports/deps.ts";
@@ -33,3 +40,31 @@ export const changeDraft =
       const saved = await nominations.save({ before: nomination, ...change });
       return { outcome: "changed", nomination: saved };
     });
+
+/**
+ * Answers a request to edit a dossier that is no longer editable. A POST gets its text back, unless
+ * the dossier already has it.
+ */
+export const refuseSealed = async (
+  { method, form: input, pageContext }: Pick<PageRequest, "form" | "method" | "pageContext">,
+  id: Id,
+  stored: FormState,
+): Promise<Reply> => {
+  const merged = new URLSearchParams([
+    ...[...stored.input].filter(([name]) => !input.has(name)),
+    ...input,
+  ]);
+  if (method === "GET" || versionOf(stored, merged) === stored.version)
+    return seeOther(`/nominations/${id}?said=sealed`);
+  const { language } = pageContext;
+  const { title, next } = nominationMessages[language].said.sealed;
+  return await htmlReply(
+    UnsavedInputPage({
+      pageContext,
+      form: { ...stored, input },
+      lead: `${title}. ${next}`,
+      back: { href: `/nominations/${id}`, label: dossierMessages[language].back },
+    }),
+    409,
+  );
+};

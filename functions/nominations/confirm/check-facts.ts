@@ -118,7 +118,8 @@ export const handleFactConfirmation =
         ],
       };
     });
-    if (changed.outcome === "sealed") return seeOther(pageContext.path);
+    if (changed.outcome === "sealed")
+      return htmlReply(ConfirmFactsPage({ ...pageProps, notice: "sealed" }));
     await notifyWriter(deps, changed.nomination, person);
     const stale = answers.some(
       ({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen,

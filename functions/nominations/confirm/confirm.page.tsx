@@ -3,6 +3,7 @@ import type { AcceptedFile } from "../../../schemas/dossier.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { FactName } from "../../../schemas/assisted-writing.ts";
 import { Button } from "../../platform/components/button.tsx";
+import { TypedTexts } from "../../platform/components/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
@@ -60,7 +61,7 @@ export const ConfirmFactsPage = (props: Props) => {
   );
 };
 
-const StatusNotice = ({ pageContext: { language }, notice, writer }: Props) => {
+const StatusNotice = ({ pageContext: { language, postedForm }, notice, writer }: Props) => {
   const messages = confirmMessages[language];
   switch (notice) {
     case undefined:
@@ -78,6 +79,7 @@ const StatusNotice = ({ pageContext: { language }, notice, writer }: Props) => {
       return (
         <Notice kind={notice === "changed" ? "warning" : "info"} title={messages[`${notice}Title`]}>
           <p>{messages[notice]}</p>
+          {notice === "sealed" && <TypedTexts language={language} form={postedForm} />}
         </Notice>
       );
   }

@@ -11,7 +11,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { numberMessages } from "../../platform/messages/numbers.messages.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { changeDraft } from "../change-draft.ts";
+import { changeDraft, refuseSealed } from "../change-draft.ts";
 import { editableFields, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { meritErrors } from "../merit.page.tsx";
@@ -66,8 +66,9 @@ export const describeNomination =
       request.viewer,
       request.params["id"],
     );
-    if (!isEditable(nomination)) return seeOther(`/nominations/${nomination.id}?said=sealed`);
     const spec = await loadPartSpec(deps, request, nomination);
+    if (!isEditable(nomination))
+      return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
     return request.method === "POST"
       ? savePart(deps, request, { nomination, seat, spec })
       : showForm(deps, request, { nomination, spec });
@@ -136,7 +137,8 @@ const savePart = async (
     return removeConfirmedDocuments(change, documents, by);
   });
   const nominationUrl = `/nominations/${nomination.id}`;
-  if (changed.outcome === "sealed") return seeOther(`${nominationUrl}?said=sealed`);
+  if (changed.outcome === "sealed")
+    return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
   const state = { nomination: changed.nomination, spec };
   const conflict = changed.outcome === "unchanged" && findConflict(changed.nomination);
   if (conflict)

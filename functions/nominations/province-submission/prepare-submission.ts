@@ -1,3 +1,4 @@
+import type { SubmissionDocument } from "../../../schemas/documents/submission-document.ts";
 import type { Actor } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Organisation, Seat, Season } from "../../../schemas/registry.ts";
@@ -7,6 +8,7 @@ import {
 } from "../../../schemas/submissions/province-submission.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findUnprintableTexts, nameCharacters } from "../../../schemas/values/printable.ts";
 import { withErrors } from "../../platform/forms/form.rules.ts";
 import type { PageRequest } from "../../platform/page.ts";
 import { withoutAcademicTitles } from "../../platform/pure/academic-titles.ts";
@@ -74,18 +76,27 @@ export const prepareSubmission =
     if (!form.values)
       return htmlReply(SubmissionsPage({ ...props, preparing: { group, form } }), form.status);
     const { number, date, signer, signsAs, listed } = form.values;
-    if (await deps.submissions.isNumberTaken({ allianceId: group.alliance.id, date, number })) {
-      const refused = withErrors(form, {
-        number: submissionMessages[language].prepare.numberTaken,
-      });
-      return htmlReply(SubmissionsPage({ ...props, preparing: { group, form: refused } }), 422);
-    }
-    const id = await drawAndStore(deps, group, {
+    const messages = submissionMessages[language].prepare;
+    const refuse = (errors: { readonly number?: string; readonly listed?: string }) =>
+      htmlReply(
+        SubmissionsPage({ ...props, preparing: { group, form: withErrors(form, errors) } }),
+        422,
+      );
+    if (await deps.submissions.isNumberTaken({ allianceId: group.alliance.id, date, number }))
+      return refuse({ number: messages.numberTaken });
+    const input = {
       number,
       date,
       signer: { name: withoutAcademicTitles(signer), signsAs },
       nominations: group.awaiting.filter((nomination) => listed.includes(nomination.id)),
-    });
+    };
+    const document = await composeDocument(deps, group, input);
+    const [unprintable] = findUnprintableTexts(document);
+    if (unprintable) {
+      const { characters, text } = unprintable;
+      return refuse({ listed: messages.unprintableText(nameCharacters(characters), text) });
+    }
+    const id = await drawAndStore(deps, group, input, document);
     return seeOther(`${pagePathname(pageContext)}/${id}`);
   };
 
@@ -132,26 +143,33 @@ type DrawInput = Pick<ProvinceSubmission, "date" | "number" | "signer"> & {
   readonly nominations: readonly Nomination[];
 };
 
+const composeDocument = async (
+  { registry }: PrepareDeps,
+  { alliance, season, earlier }: AwaitingGroup,
+  input: DrawInput,
+): Promise<SubmissionDocument> =>
+  buildSubmissionDocument({
+    ...input,
+    alliance,
+    season,
+    organisations: await registry.findOrganisations(
+      input.nominations.map(({ nominee }) => nominee.organisationId),
+    ),
+    earlier: earlier.map(citeSubmission),
+    register: buildLegalRegister(await registry.listLegalChanges()),
+  });
+
 /**
  * Draws a submission, which replaces the season's unsent one, and returns its id. The id follows
  * from the content and the replaced submission, so a repeated request draws nothing new.
  */
 const drawAndStore = async (
   deps: PrepareDeps,
-  { alliance, season, draft, earlier }: AwaitingGroup,
+  { alliance, season, draft }: AwaitingGroup,
   { nominations, ...head }: DrawInput,
+  document: SubmissionDocument,
 ): Promise<string> => {
   const { submissions, digester } = deps;
-  const unitIds = nominations.map(({ nominee }) => nominee.organisationId);
-  const document = buildSubmissionDocument({
-    ...head,
-    alliance,
-    season,
-    nominations,
-    organisations: await deps.registry.findOrganisations(unitIds),
-    earlier: earlier.map(citeSubmission),
-    register: buildLegalRegister(await deps.registry.listLegalChanges()),
-  });
   const entries = nominations.map(({ id, nominee, dossierVersion }) => ({
     nominationId: id,
     name: nominee.name,

@@ -37,6 +37,8 @@ export const submissionMessages = defineMessages({
         `Một tờ trình có tối đa ${max} hồ sơ. Xin đưa số còn lại vào tờ trình bổ sung`,
       unprintable: (name: string) =>
         `Hồ sơ “${name}” có ký tự không in được trong tên, chức vụ hoặc câu thành tích. Xin bỏ chọn hồ sơ này và báo Ban Tổ chức cán bộ`,
+      unprintableText: (characters: string, text: string) =>
+        `Không in được ký tự ${characters} trong “${text}”. Xin báo quản trị viên sửa trong danh bạ, hoặc bỏ chọn hồ sơ có liên quan`,
       act: "Soạn tờ trình",
     },
     issue: {
@@ -126,6 +128,8 @@ export const submissionMessages = defineMessages({
       tooMany: (max) => `A submission holds ${max} dossiers. Put the rest into a supplement`,
       unprintable: (name) =>
         `The name, position or merit line of “${name}” has a character that cannot be printed. Untick it and tell the appraisal desk`,
+      unprintableText: (characters, text) =>
+        `${characters} in “${text}” cannot be printed. Ask an administrator to correct the registry, or untick the dossier concerned`,
       act: "Draw the submission",
     },
     issue: {

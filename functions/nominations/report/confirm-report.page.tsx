@@ -1,12 +1,12 @@
 import { type GeneratedSlot, generatedSlots } from "../../../schemas/catalogue/slots.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { consentErrors, ConsentField } from "../../platform/components/consent.tsx";
-import { ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { Consent } from "../../platform/pure/consent.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { confirmReportForm } from "./confirm-report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
 import { reportMessages } from "./report.messages.ts";
 
@@ -20,19 +20,16 @@ type Props = {
   readonly seen: string;
   readonly status: "done" | "open" | "sealed" | "unfinished";
   readonly changed: boolean;
-  readonly consent: Consent;
+  readonly form: StateOf<typeof confirmReportForm>;
 };
 
 /** Renders the full report and letter for the head of the unit, with the form to confirm them. */
 export const ConfirmReportPage = (props: Props) => {
-  const { pageContext, unit, preparedBy, documents, seen, status, changed, consent } = props;
+  const { pageContext, unit, preparedBy, documents, seen, status, changed, form } = props;
   const messages = reportMessages[pageContext.language].link;
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary
-        language={pageContext.language}
-        errors={consentErrors(consent, pageContext.language)}
-      />
+      <FormProblems form={form} />
       {status === "done" && (
         <Notice kind="done" title={messages.doneTitle}>
           <p>{messages.done(preparedBy)}</p>
@@ -61,13 +58,12 @@ export const ConfirmReportPage = (props: Props) => {
         <LetterText paper={documents[slot]} />
       ))}
       {status === "open" && (
-        <form method="post" action={pagePathname(pageContext)} class="confirm">
-          <CsrfField pageContext={pageContext} />
+        <Form pageContext={pageContext} form={form} class="confirm">
           <input type="hidden" name="seen" value={seen} />
           <p>{messages.wrong(preparedBy)}</p>
-          <ConsentField language={pageContext.language} label={messages.choice} consent={consent} />
+          <FormFields form={form} />
           <Button kind="agree">{messages.act}</Button>
-        </form>
+        </Form>
       )}
     </Layout>
   );

@@ -1,7 +1,7 @@
 import type { Nomination } from "../../../schemas/nomination.ts";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { readConsent } from "../../platform/pure/consent.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
@@ -9,6 +9,7 @@ import { showDeadLink } from "../../auth/dead-link.ts";
 import { isEditable } from "../editing.rules.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { buildMailsForOfficers } from "../recipients.ts";
+import { confirmReportForm } from "./confirm-report.rules.ts";
 import { ConfirmReportPage } from "./confirm-report.page.tsx";
 import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
@@ -47,8 +48,8 @@ export const confirmReport =
     if (method === "GET") return showReport(deps, pageContext, nomination);
     const facts = await loadDocumentInput(deps)(nomination);
     if (isEditable(nomination) && findMissingReportFields(facts).length === 0) {
-      if (readConsent(form) === "missing")
-        return showReport(deps, pageContext, nomination, "unticked");
+      const posted = confirmReportForm(pageContext.language).parse(form);
+      if (!posted.values) return showReport(deps, pageContext, nomination, posted);
       const { name: by, email } = nomination.head;
       const result = await storeConfirmedDocuments(deps)(nomination, {
         seen: form.get("seen") ?? "",
@@ -79,7 +80,7 @@ const showReport = async (
   deps: ConfirmationDeps,
   pageContext: PageRequest["pageContext"],
   nomination: Nomination,
-  refusal?: "changed" | "unticked",
+  refusal?: "changed" | StateOf<typeof confirmReportForm>,
 ): Promise<Reply> => {
   const [facts, dossierFiles] = await Promise.all([
     loadDocumentInput(deps)(nomination),
@@ -93,14 +94,14 @@ const showReport = async (
         ? "unfinished"
         : "open";
   const changed = refusal === "changed";
-  const unticked = refusal === "unticked" && status === "open";
+  const unticked = typeof refusal === "object" && status === "open";
   return htmlReply(
     ConfirmReportPage({
       pageContext,
       status,
       changed,
       documents: buildSubmissionDocuments(facts),
-      consent: unticked ? "missing" : "asked",
+      form: unticked ? refusal : confirmReportForm(pageContext.language).blank(),
       unit: facts.owner.name,
       preparedBy: nomination.head?.askedBy ?? "",
       seen: hashReportContent(nomination, deps.digester),

@@ -5,7 +5,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { changeDraft } from "../change-draft.ts";
+import { changeDraft, refuseSealed } from "../change-draft.ts";
 import { type NominationUpdate, isEditable } from "../editing.rules.ts";
 import { loadNominationForAuthor } from "../find-nomination.ts";
 import { loadScoringScale } from "../scoring-scale.ts";
@@ -27,19 +27,21 @@ const dependencies = [providers.clock, providers.nominations, providers.registry
  */
 export const scoreSelf =
   (deps: DepsFrom<typeof dependencies>) =>
-  async ({ pageContext, viewer, params, method, form }: SignedInRequest): Promise<Reply> => {
+  async (request: SignedInRequest): Promise<Reply> => {
+    const { pageContext, viewer, params, method, form } = request;
     const { nomination, seat } = await loadNominationForAuthor(deps)(viewer, params["id"]);
     const nominationUrl = `/nominations/${nomination.id}`;
-    if (!isEditable(nomination)) return seeOther(`${nominationUrl}?said=sealed`);
     const [scale, files] = await Promise.all([
       loadScoringScale(deps)(nomination),
       deps.nominations.listFiles(nomination.id),
     ]);
+    const { language } = pageContext;
+    const definition = selfScoreForm(language, scale ?? { criteria: [] });
+    const storedTexts = toSelfScoreTexts(nomination.scoreSheet);
+    const refuse = () => refuseSealed(request, nomination.id, definition.edit(storedTexts));
+    if (!isEditable(nomination)) return refuse();
     if (!scale) throw new NotFound(`Nomination ${nomination.id} has no scoring scale`);
     const pageProps = { pageContext, nomination, scale, confirmedBy: findConfirmingHead(files) };
-    const { language } = pageContext;
-    const definition = selfScoreForm(language, scale);
-    const storedTexts = toSelfScoreTexts(nomination.scoreSheet);
     if (method === "GET")
       return htmlReply(ScoreSelfPage({ ...pageProps, form: definition.edit(storedTexts) }));
     try {
@@ -80,7 +82,7 @@ export const scoreSelf =
         )
       );
     });
-    if (changed.outcome === "sealed") return seeOther(`${nominationUrl}?said=sealed`);
+    if (changed.outcome === "sealed") return refuse();
     const posted = parseAgainst(changed.nomination);
     if (changed.outcome === "unchanged" && posted.changes)
       return htmlReply(ScoreSelfPage({ ...pageProps, form: posted }), posted.status);

@@ -1,9 +1,15 @@
 import { expect, it } from "vitest";
 import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier-parts.page.tsx";
+import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { prepareForm } from "../../../../functions/nominations/province-submission/submission-forms.rules.ts";
 import { planStageRoute } from "../../../../functions/nominations/submit/routes.rules.ts";
 import type { Nomination } from "../../../../schemas/nomination.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { registryInMemory } from "../../../support/registry-in-memory.ts";
+import { sampleRegistry } from "../../../support/sample-registry.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 
 const routeOf = (owner: "cooperative" | "provincial-alliance") =>
   planStageRoute({ award: "FLAG_VCA", season: "annual", owner });
@@ -28,4 +34,35 @@ it("refuses to list a merit line that would print with a box", () => {
   );
   expect(errors.map(({ field }) => field)).toEqual(["listed"]);
   expect(errors[0]?.message).toContain(nomination.nominee.name);
+});
+
+it("draws nothing if a name from the registry would print with a box", async () => {
+  const organisations = sampleRegistry.organisations.map((one) => ({
+    ...one,
+    name: `${one.name} 🌾`,
+  }));
+  const deps = stubDeps({
+    clock: { now: () => "2022-10-20T02:00:00.000Z" },
+    registry: registryInMemory({ ...sampleRegistry, organisations }),
+    nominations: { findMany: () => Promise.resolve([appraised]) },
+    submissions: {
+      listOpenNominationIds: () => Promise.resolve([appraised.id]),
+      listByAlliance: () => Promise.resolve([]),
+      isNumberTaken: () => Promise.resolve(false),
+    },
+  });
+  const posted = { number: "7", date: "20/10/2022", signer: "Lê An", signsAs: "own" };
+  const page = parsePage(
+    await prepareSubmission(deps)({
+      ...aPageRequest({
+        method: "POST",
+        query: new URLSearchParams({ alliance: "lm-kon-tum", season: appraised.seasonId }),
+        form: new URLSearchParams({ ...posted, listed: appraised.id }),
+      }),
+      seats: [{ role: "reviewer", organisationId: "lm-kon-tum", personId: "lan" }],
+      through: "session",
+      backUrl: "/",
+    }),
+  );
+  expect([page.status, page.alerts.join()]).toEqual([422, expect.stringContaining("U+1F33E")]);
 });

@@ -77,6 +77,8 @@ it("a unit's self-assessment replaces the score sheet file and is hashed with th
   expect(dossier.scores).toMatchObject([{ self: { points: 60 } }, { self: { points: 35 } }]);
   expect(hashWithPoints(60)).not.toBe(dossier.hash);
   expect((await score(full)).status).toBe(303);
+  const late = await score({ ...full, "evidence-thanh-lap-moi": "Báo cáo số 21" });
+  expect([late.status, late.page]).toEqual([409, expect.stringContaining("Báo cáo số 21")]);
   await expect(deps.registry.findScale("tay-nguyen", 2022)).resolves.toMatchObject({ used: true });
 });
 

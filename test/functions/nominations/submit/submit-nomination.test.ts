@@ -30,6 +30,18 @@ describe("submitting", () => {
     expect((await ask("files")).location).toBe(`/nominations/${id}?said=sealed`);
   });
 
+  it("gives back the text that another tab saves afterwards", async () => {
+    const { ask, fill, read } = await officerRoutes({ achievements: "Tăng 20 %" });
+    await fill(id, ...requiredFlagSlots);
+    const formVersion = (await ask("details")).hidden("formVersion");
+    await ask("submit", { form: { seen: (await ask("submit")).hidden("seen") } });
+    const achievements = "Thêm <b>12</b> thành viên";
+    const late = await ask("details", { form: { part: "text", formVersion, achievements } });
+    expect([late.status, late.text]).toEqual([409, expect.stringContaining(achievements)]);
+    expect(late.text).toContain("Hồ sơ này hiện không sửa được");
+    expect((await read()).achievements).toBe("Tăng 20 %");
+  });
+
   it("shows the dossier again when it changed after being shown", async () => {
     const { ask, fill, read } = await officerRoutes({ achievements: "Tăng 20 %" });
     const { version } = await read();
