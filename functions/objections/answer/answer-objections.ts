@@ -8,7 +8,7 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../../nominations/find-nomination.ts";
 import { extractAnsweredObjections } from "../../nominations/objections/objections.rules.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
-import { invalidAnswerFields, readObjectionAnswerForm } from "./answer.rules.ts";
+import { objectionAnswerForm } from "./answer.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 import { saveObjectionAnswer } from "./save-answer.ts";
 
@@ -30,34 +30,30 @@ export const answerObjections =
     const seat = findFreezeSeat(viewer);
     if (!seat) throw new Forbidden("Only the desk may answer objections");
     const nomination = await loadReadableNomination(deps)(viewer, params["id"]);
-    const [objections, events] = await Promise.all([
-      deps.nominations.listObjections(nomination.id),
-      deps.nominations.listEvents(nomination.id),
-    ]);
-    const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
-    const pageProps = {
-      pageContext,
-      nomination,
-      open,
-      answered: extractAnsweredObjections(events),
+    const loadProps = async () => {
+      const [objections, events] = await Promise.all([
+        deps.nominations.listObjections(nomination.id),
+        deps.nominations.listEvents(nomination.id),
+      ]);
+      const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
+      const blank = objectionAnswerForm(pageContext.language, open.length).blank();
+      const answered = extractAnsweredObjections(events);
+      return { pageContext, nomination, open, answered, form: blank };
     };
-    if (method === "GET") return htmlReply(AnswerObjectionsPage(pageProps));
-    const formInput = readObjectionAnswerForm(form);
-    const errors = invalidAnswerFields(formInput);
-    const { finding } = formInput;
-    if (finding === undefined || errors.length > 0)
-      return htmlReply(AnswerObjectionsPage({ ...pageProps, formInput, errors }), 422);
-    await saveObjectionAnswer(deps)(
-      nomination.id,
-      { person: viewer.person, seat },
-      Number(form.get("shown")),
-      {
-        all: formInput.all,
-        finding,
-        answer: formInput.answer === "" ? objectionAnswerMessages.vi.vague : formInput.answer,
-      },
-    );
-    return seeOther(pagePathname(pageContext));
+    const props = await loadProps();
+    if (method === "GET") return htmlReply(AnswerObjectionsPage(props));
+
+    const shown = Number(form.get("shown"));
+    const parsed = objectionAnswerForm(pageContext.language, props.open.length).parse(form);
+    if (parsed.values) {
+      const { finding, answer = objectionAnswerMessages.vi.vague, all = false } = parsed.values;
+      const by = { person: viewer.person, seat };
+      if (await saveObjectionAnswer(deps)(nomination.id, by, shown, { finding, answer, all }))
+        return seeOther(pagePathname(pageContext));
+    } else if (props.open.some(({ number }) => number === shown))
+      return htmlReply(AnswerObjectionsPage({ ...props, form: parsed }), 422);
+    // The text must not appear in the form, which is now for another objection.
+    return htmlReply(AnswerObjectionsPage({ ...(await loadProps()), isTooLate: true }), 409);
   };
 
 export const handler = page({

@@ -2,20 +2,17 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import type { Objection } from "../../../schemas/objection.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
-import { RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { CheckboxField, ErrorSummary, TextArea } from "../../platform/components/field.tsx";
+import { TooLateNotice } from "../../platform/components/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import {
-  type AnsweredObjection,
-  objectionFindings,
-} from "../../nominations/objections/objections.rules.ts";
-import { objectionMessages } from "../../nominations/objections/objections.messages.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { AnsweredObjection } from "../../nominations/objections/objections.rules.ts";
 import { ObjectionList } from "../../nominations/questions.page.tsx";
-import type { ObjectionAnswerForm } from "./answer.rules.ts";
+import type { objectionAnswerForm } from "./answer.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 
 type Props = {
@@ -24,8 +21,9 @@ type Props = {
   /** Unanswered objections, oldest first. */
   readonly open: readonly Objection[];
   readonly answered: readonly AnsweredObjection[];
-  readonly formInput?: ObjectionAnswerForm;
-  readonly errors?: readonly ("answer" | "finding")[];
+  readonly form: StateOf<typeof objectionAnswerForm>;
+  /** The posted answer was not recorded, because the objection has another one. */
+  readonly isTooLate?: boolean;
 };
 
 /**
@@ -36,12 +34,12 @@ export const AnswerObjectionsPage = (props: Props) => {
   const { pageContext, nomination, open, answered } = props;
   const { language } = pageContext;
   const messages = objectionAnswerMessages[language];
-  const errors = (props.errors ?? []).map((field) => ({ field, message: messages.errors[field] }));
   const nominationUrl = `/nominations/${nomination.id}`;
   const [first] = open;
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={props.form} />
+      {props.isTooLate === true && <TooLateNotice pageContext={pageContext} />}
       {!first && (
         <Notice kind="done" title={messages.none}>
           <p>{messages.noneNext}</p>
@@ -54,7 +52,7 @@ export const AnswerObjectionsPage = (props: Props) => {
         {...(first && { lead: messages.lead })}
       />
       {first ? (
-        <AnswerForm {...props} errors={errors} first={first} back={nominationUrl} />
+        <AnswerForm {...props} first={first} back={nominationUrl} />
       ) : (
         <ButtonLink href={nominationUrl}>{messages.back}</ButtonLink>
       )}
@@ -68,16 +66,14 @@ export const AnswerObjectionsPage = (props: Props) => {
   );
 };
 
-type FormProps = Omit<Props, "errors"> & {
-  readonly errors: readonly { readonly field: string; readonly message: string }[];
+type FormProps = Props & {
   readonly first: Objection;
   readonly back: string;
 };
 
-const AnswerForm = ({ pageContext, open, first, formInput, errors, back }: FormProps) => {
+const AnswerForm = ({ pageContext, open, first, form, back }: FormProps) => {
   const { language } = pageContext;
   const messages = objectionAnswerMessages[language];
-  const shared = { language, errors };
   return (
     <section aria-labelledby="objection">
       <h2 id="objection">{messages.waiting(open.length)}</h2>
@@ -93,32 +89,7 @@ const AnswerForm = ({ pageContext, open, first, formInput, errors, back }: FormP
         values={{ shown: String(first.number) }}
         back={{ href: back, label: messages.back }}
       >
-        <RadioGroup
-          {...shared}
-          name="finding"
-          label={messages.finding}
-          value={formInput?.finding}
-          options={objectionFindings.map((value) => ({
-            value,
-            label: objectionMessages[language].findings[value],
-            hint: value === "vague" ? messages.vagueHint : messages.openHint,
-          }))}
-        />
-        <TextArea
-          {...shared}
-          name="answer"
-          label={messages.answer}
-          hint={messages.answerHint}
-          value={formInput?.answer}
-        />
-        {open.length > 1 && (
-          <CheckboxField
-            language={language}
-            name="all"
-            label={messages.all(open.length)}
-            checked={formInput?.all ?? false}
-          />
-        )}
+        <FormFields form={form} />
       </ConfirmStep>
     </section>
   );

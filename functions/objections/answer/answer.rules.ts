@@ -1,43 +1,55 @@
 import type { Objection } from "../../../schemas/objection.ts";
-import { Prose } from "../../../schemas/primitives.ts";
-import {
-  type ObjectionFinding,
-  parseFinding,
-} from "../../nominations/objections/objections.rules.ts";
+import type { NominationEvent } from "../../../schemas/event.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { objectionMessages } from "../../nominations/objections/objections.messages.ts";
+import { objectionFindings } from "../../nominations/objections/objections.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { objectionAnswerMessages } from "./answer.messages.ts";
 
 /**
  * Limit on objections answered in one submission; each adds an email and several rows to the write.
  */
 const maxAnswersPerSubmission = 20;
 
-/** Input of the form that answers an objection. */
-export type ObjectionAnswerForm = {
-  readonly finding: ObjectionFinding | undefined;
-  readonly answer: string;
-  /** Whether the answer applies to all unanswered objections. */
-  readonly all: boolean;
+/** The form that answers an objection. The text is optional when the finding is `vague`. */
+export const objectionAnswerForm = (language: Language, openCount: number) => {
+  const messages = objectionAnswerMessages[language];
+  const text = field.prose({ label: messages.answer, hint: messages.answerHint, maxChars: 2000 });
+  return defineForm(
+    language,
+    {
+      finding: field.choice({
+        label: messages.finding,
+        error: messages.errors.finding,
+        options: objectionFindings.map((value) => ({
+          value,
+          label: objectionMessages[language].findings[value],
+          hint: value === "vague" ? messages.vagueHint : messages.openHint,
+        })),
+      }),
+      answer: { ...field.optional(text), control: text.control },
+      all: field.when(openCount > 1, field.checkbox({ label: messages.all(openCount) })),
+    },
+    ({ finding, answer = "" }) => ({
+      answer: finding !== "vague" && answer.length < 10 && messages.errors.answer,
+    }),
+  );
 };
 
-/** Reads the answer to an objection from a posted form. */
-export const readObjectionAnswerForm = (form: URLSearchParams): ObjectionAnswerForm => ({
-  finding: parseFinding(form.get("finding")),
-  answer: Prose.parse(form.get("answer") ?? ""),
-  all: form.has("all"),
-});
-
-/**
- * Lists the invalid fields of an answer to an objection. The text is optional when the finding is
- * `vague`.
- */
-export const invalidAnswerFields = ({
-  finding,
-  answer,
-}: ObjectionAnswerForm): readonly ("answer" | "finding")[] => [
-  ...(finding === undefined ? (["finding"] as const) : []),
-  ...(answer.length > 2000 || (answer.length < 10 && finding !== "vague")
-    ? (["answer"] as const)
-    : []),
-];
+/** Checks whether an objection already has exactly this answer, as after a repeated submission. */
+export const hasSameAnswer = (
+  events: readonly NominationEvent[],
+  number: number,
+  { finding, answer }: { readonly finding: string; readonly answer: string },
+): boolean =>
+  events.some(
+    ({ kind, facts }) =>
+      kind === "objection-answered" &&
+      facts["to"] === String(number) &&
+      facts["finding"] === finding &&
+      facts["answer"] === answer,
+  );
 
 /**
  * Selects the unanswered objections that a submission answers: the one shown or, with `all`, as
@@ -46,7 +58,7 @@ export const invalidAnswerFields = ({
 export const selectObjectionsToAnswer = (
   objections: readonly Objection[],
   shownNumber: number,
-  { all }: Pick<ObjectionAnswerForm, "all">,
+  { all }: { readonly all: boolean },
 ): readonly Objection[] => {
   const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
   // If the form is submitted twice, the second submission must not answer other objections.

@@ -7,7 +7,7 @@ import { resumeAfterHold } from "../../nominations/freeze.rules.ts";
 import type { ObjectionFinding } from "../../nominations/objections/objections.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { objectionAnswerMail } from "./answer.mails.ts";
-import { selectObjectionsToAnswer } from "./answer.rules.ts";
+import { hasSameAnswer, selectObjectionsToAnswer } from "./answer.rules.ts";
 
 type ObjectionAnswer = {
   readonly finding: ObjectionFinding;
@@ -17,7 +17,8 @@ type ObjectionAnswer = {
 
 /**
  * Stores and emails the answer to the objection shown, or to all unanswered ones. Answering the
- * last one resumes the nomination. Existing answers are never overwritten.
+ * last one resumes the nomination. Existing answers are never overwritten: returns false if the
+ * objection has a different one.
  */
 export const saveObjectionAnswer =
   (deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">) =>
@@ -26,7 +27,7 @@ export const saveObjectionAnswer =
     { person, seat }: { readonly person: Person; readonly seat: PersonRole },
     shownNumber: number,
     { finding, answer, all }: ObjectionAnswer,
-  ): Promise<void> => {
+  ): Promise<boolean> => {
     const { clock, mailer, nominations, publicUrl, registry } = deps;
     const organisation = await registry.findOrganisation(seat.organisationId);
     const from = [person.name, organisation?.name].filter(Boolean).join(", ");
@@ -37,7 +38,8 @@ export const saveObjectionAnswer =
       ]);
       if (!before) throw new NotFound(`Nomination ${id} was not found`);
       const answered = selectObjectionsToAnswer(objections, shownNumber, { all });
-      if (answered.length === 0) return;
+      if (answered.length === 0)
+        return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
       const at = clock.now();
       const remaining = objections.filter(
         (entry) => !entry.answeredAt && !answered.includes(entry),
@@ -67,6 +69,6 @@ export const saveObjectionAnswer =
         mails,
       });
       await mailer.sendQueued(...mails);
-      return;
+      return true;
     });
   };

@@ -1,23 +1,21 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { withBrowserCookie } from "../../platform/browser-cookie.ts";
+import { carryInput, withErrors } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { isPublished } from "../../nominations/objections/objections.rules.ts";
+import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
 import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
 import { sendVerificationCode, redeemVerificationCode } from "../../auth/verify-email.ts";
 import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { objectionCodeMail } from "./object.mails.ts";
 import { ObjectionOutcomePage, ObjectionFormPage } from "./object.page.tsx";
-import {
-  maxObjectionsPerHour,
-  invalidObjectionFields,
-  formatObjectionText,
-  readObjectionForm,
-} from "./object.rules.ts";
+import { objectionFormMessages } from "./object.messages.ts";
+import { maxObjectionsPerHour, formatObjectionText, objectionForm } from "./object.rules.ts";
 import { raiseObjection } from "./raise-objection.ts";
 
 const dependencies = [
@@ -44,15 +42,21 @@ export const objectToNominee =
     const outcome = query.get("said");
     if (method === "GET" && (outcome === "sent" || outcome === "stood" || outcome === "over"))
       return htmlReply(ObjectionOutcomePage({ pageContext, outcome }));
+    const { language } = pageContext;
+    const definition = objectionForm(language);
+    const unchecked = { ...definition.blank(), input: form };
     const { data: id } = Id.safeParse(params["nomination"]);
     const nomination = id && (await deps.nominations.find(id));
     if (!nomination || !isPublished(nomination, deps.clock.now()))
-      return htmlReply(ObjectionOutcomePage({ pageContext, outcome: "over" }), 410);
+      return htmlReply(
+        ObjectionOutcomePage({ pageContext, outcome: "over", unsaved: unchecked }),
+        410,
+      );
 
     const formPath = pagePathname(pageContext);
-    const formInput = readObjectionForm(form);
+    const formInput = { ...carryInput(unchecked), email: form.get("email") ?? "" };
     const unit = await deps.registry.findOrganisation(nomination.nominee.organisationId);
-    const pageProps = { pageContext, nomination, unit: unit?.name ?? "", formInput };
+    const pageProps = { pageContext, nomination, unit: unit?.name ?? "", form: unchecked };
     const verificationProps = { pageContext, paths: { form: formPath, code: formPath }, formInput };
     if (method === "GET") {
       const code = query.get("code");
@@ -73,25 +77,24 @@ export const objectToNominee =
         );
       }
       if (!(await isWithinRateLimits(deps, verification.email, nomination.id))) {
-        const restoredInput = {
-          what: objection.text,
-          evidence: "",
-          name: objection.name,
-          email: verification.email,
-        };
-        return htmlReply(
-          ObjectionFormPage({ ...pageProps, formInput: restoredInput, errors: ["busy"] }),
-          429,
-        );
+        const { text: what, name } = objection;
+        const restored = withErrors(definition.blank({ what, name, email: verification.email }), {
+          email: objectionFormMessages[language].errors.busy,
+        });
+        return htmlReply(ObjectionFormPage({ ...pageProps, form: restored }), 429);
       }
       return seeOther(
         `${formPath}?said=${await raiseObjection(deps)(objection, verification.email)}`,
       );
     }
-    const errors = invalidObjectionFields(formInput);
-    if (errors.length > 0) return htmlReply(ObjectionFormPage({ ...pageProps, errors }), 422);
-    const { email, name } = formInput;
-    const objection = { nominationId: nomination.id, name, text: formatObjectionText(formInput) };
+    const parsed = definition.parse(form);
+    if (!parsed.values) return htmlReply(ObjectionFormPage({ ...pageProps, form: parsed }), 422);
+    const { email, name } = parsed.values;
+    const objection = {
+      nominationId: nomination.id,
+      name,
+      text: formatObjectionText(parsed.values),
+    };
     const verification = { email, returnTo: formPath, objecting: objection };
     const codeRequest = await sendVerificationCode(deps)(
       "object",
@@ -102,10 +105,15 @@ export const objectToNominee =
     );
     if (codeRequest.outcome !== "sent") {
       const status = codeRequest.outcome === "notSent" ? 503 : 429;
-      return htmlReply(ObjectionFormPage({ ...pageProps, errors: [codeRequest.outcome] }), status);
+      const refused = withErrors(parsed, {
+        email: verifyEmailMessages[language].errors[codeRequest.outcome],
+      });
+      return htmlReply(ObjectionFormPage({ ...pageProps, form: refused }), status);
     }
     return {
-      ...(await htmlReply(VerifyEmailPage(verificationProps))),
+      ...(await htmlReply(
+        VerifyEmailPage({ ...verificationProps, formInput: { ...formInput, email } }),
+      )),
       cookies: codeRequest.cookies,
     };
   };

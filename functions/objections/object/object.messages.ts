@@ -29,7 +29,6 @@ export const objectionFormMessages = defineMessages({
     over: "Thời gian lấy ý kiến đã hết, hoặc đề nghị không còn được xét. Chưa có gì được gửi đi.",
     errors: {
       what: "Ghi điều không đúng, từ 10 đến 2000 ký tự",
-      evidence: "Ghi ngắn hơn, tối đa 1000 ký tự",
       name: "Ghi họ và tên, từ 3 đến 120 ký tự",
       email: "Ghi đủ địa chỉ thư, ví dụ: lan.nguyen@gmail.com",
       busy: "Vừa có rất nhiều ý kiến, nên ý kiến này chưa được gửi. Những gì đã điền còn ở dưới; xin thử lại sau một giờ",
@@ -63,7 +62,6 @@ export const objectionFormMessages = defineMessages({
     over: "The objection period is over, or the nomination has ended. Nothing was sent.",
     errors: {
       what: "Say what is wrong, in 10 to 2000 characters",
-      evidence: "Shorten this to at most 1000 characters",
       name: "Enter your name, in 3 to 120 characters",
       email: "Enter a full email address, for example lan.nguyen@gmail.com",
       busy: "Too many objections have been received recently, so yours was not sent. What you entered is shown below; try again in an hour",

@@ -1,57 +1,36 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { ErrorSummary, TextArea, TextField } from "../../platform/components/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
-import type { ObjectionForm } from "./object.rules.ts";
+import { UnsavedInput } from "../../platform/components/unsaved-input.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { objectionForm } from "./object.rules.ts";
 import { objectionFormMessages } from "./object.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly nomination: Nomination;
   readonly unit: string;
-  readonly formInput: ObjectionForm;
-  readonly errors?: readonly (keyof ObjectionForm | "busy" | "crowded" | "notSent" | "tooOften")[];
+  readonly form: StateOf<typeof objectionForm>;
 };
 
 /**
  * Renders the objection form: the nominee and award, then fields for the objection and the
  * objector's contact details.
  */
-export const ObjectionFormPage = ({
-  pageContext,
-  nomination,
-  unit,
-  formInput,
-  errors = [],
-}: Props) => {
+export const ObjectionFormPage = ({ pageContext, nomination, unit, form }: Props) => {
   const { language } = pageContext;
   const messages = objectionFormMessages[language];
-  const errorMessages = { ...verifyEmailMessages[language].errors, ...messages.errors };
-  const fieldErrors = errors.map((error) => ({
-    field:
-      error === "busy" || error === "crowded" || error === "notSent" || error === "tooOften"
-        ? "email"
-        : error,
-    message: errorMessages[error],
-  }));
-  const field = (name: keyof ObjectionForm) => ({
-    language,
-    name,
-    label: messages[name],
-    value: formInput[name],
-    errors: fieldErrors,
-  });
   const { nominee, award, published, updatedAt } = nomination;
   const until = formatLongDate(toLocalDate(published?.until ?? updatedAt), language);
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={fieldErrors} />
+      <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead(until)} />
       <SummaryList
         rows={[
@@ -61,15 +40,7 @@ export const ObjectionFormPage = ({
         ]}
       />
       <form method="post" action={pagePathname(pageContext)}>
-        <TextArea {...field("what")} hint={messages.whatHint} />
-        <TextArea {...field("evidence")} hint={messages.evidenceHint} rows={3} optional />
-        <TextField {...field("name")} autocomplete="name" maxlength={120} />
-        <TextField
-          {...field("email")}
-          hint={messages.emailHint}
-          type="email"
-          autocomplete="email"
-        />
+        <FormFields form={form} />
         <p>{messages.seen}</p>
         <div class="acts">
           <Button>{messages.act}</Button>
@@ -83,13 +54,15 @@ export const ObjectionFormPage = ({
 type OutcomeProps = {
   readonly pageContext: PageContext;
   readonly outcome: "over" | "sent" | "stood";
+  /** The objection that came too late. */
+  readonly unsaved?: StateOf<typeof objectionForm>;
 };
 
 /**
  * Renders the outcome of an objection: `sent`, `stood` (this address had already objected) or
  * `over` (the nominee is no longer open to objections).
  */
-export const ObjectionOutcomePage = ({ pageContext, outcome }: OutcomeProps) => {
+export const ObjectionOutcomePage = ({ pageContext, outcome, unsaved }: OutcomeProps) => {
   const { language, helpLine } = pageContext;
   const messages = objectionFormMessages[language];
   return (
@@ -100,6 +73,7 @@ export const ObjectionOutcomePage = ({ pageContext, outcome }: OutcomeProps) => 
           <HelpLine language={language} line={helpLine} />
         </p>
       )}
+      {unsaved && <UnsavedInput form={unsaved} />}
       <p>
         <a href="/nominees">{messages.back}</a>
       </p>

@@ -100,7 +100,11 @@ describe("a nominee on whom the council will vote", () => {
     deps.setNow("2022-10-18T01:00:00.000Z");
     expect(await publicListText()).toContain("Hiện không có đề nghị nào");
     const late = await aBrowser()({ ...objector, what: objectionText });
-    expect([late.status, late.headings]).toEqual([410, ["Đề nghị này không nhận ý kiến"]]);
+    expect([late.status, late.headings]).toEqual([
+      410,
+      ["Đề nghị này không nhận ý kiến", "Nội dung ông/bà đã ghi"],
+    ]);
+    expect(late.text).toContain(objectionText);
   });
 });
 
@@ -167,6 +171,19 @@ describe("an objection", () => {
     expect(text).toContain("không nêu sự việc cụ thể");
     expect(text).not.toContain("@dan.example");
     expect((await answer()).statuses.join()).toContain("Không còn ý kiến nào chờ trả lời");
+  });
+
+  it("gives back an answer that came second, and does not offer it for the next objection", async () => {
+    for (const email of ["a@dan.example", "b@dan.example"]) await submitObjection({ email });
+    const first = { shown: "1", finding: "unfounded", answer: "Sổ lương cho thấy đã trả đủ." };
+    expect([(await answer(first)).status, (await answer(first)).status]).toEqual([303, 303]);
+    for (const text of ["Đã hỏi công đoàn: còn nợ hai tháng.", "Còn nợ"]) {
+      const late = await answer({ shown: "1", finding: "founded", answer: text });
+      expect([late.status, late.text]).toEqual([409, expect.stringContaining(text)]);
+      expect(late.text).toContain(first.answer);
+      expect(late.labelled("Trả lời")?.textContent.trim()).toBe("");
+    }
+    expect(mailsOfKind("objection-answered")).toHaveLength(1);
   });
 
   it("appears in the desk’s daily digest when new, and again when overdue", async () => {
