@@ -45,10 +45,10 @@ export const hooksMessages = defineMessages({
     problems: {
       address:
         "Ghi địa chỉ đầy đủ, bắt đầu bằng https:// và có tên miền; không dùng địa chỉ số, không kèm mật khẩu",
-      known: "Địa chỉ này đã có trong danh sách",
       many: `Đã có ${maxHooks} địa chỉ; hãy bỏ một địa chỉ không dùng nữa trước`,
     },
     said: {
+      known: "Địa chỉ này đã có trong danh sách",
       added: "Đã thêm địa chỉ",
       ended: "Đã thôi báo cho địa chỉ đó",
       changed: "Chưa có gì thay đổi: vừa có tin gửi đi, xin bấm lại",
@@ -90,10 +90,10 @@ export const hooksMessages = defineMessages({
     problems: {
       address:
         "Enter a full address that starts with https:// and has a domain name, with no IP address or password",
-      known: "This address is already on the list",
       many: `The limit of ${maxHooks} addresses has been reached. Remove an unused one first`,
     },
     said: {
+      known: "This address is already on the list",
       added: "The address was added",
       ended: "The address was removed",
       changed: "Nothing was changed because a notification was being sent. Please try again",

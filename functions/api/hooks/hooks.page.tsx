@@ -2,12 +2,14 @@ import type { Webhook } from "../../../schemas/webhook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, CsrfField, TextField } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import type { HookProblem } from "./hooks.rules.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { hookForm } from "./hook-form.rules.ts";
 import { hooksMessages } from "./hooks.messages.ts";
 
 /** Key of the notice shown after an action on the webhooks page. */
@@ -19,25 +21,16 @@ type Props = {
   readonly notice?: HookNotice | undefined;
   /** Why the test delivery failed. */
   readonly failureReason?: string;
-  readonly formInput?: string;
-  readonly problem?: HookProblem;
+  readonly form: StateOf<typeof hookForm>;
 };
 
 /** Renders the registered webhooks with their delivery status, and a form to add one. */
-export const HooksPage = ({
-  pageContext,
-  hooks,
-  notice,
-  failureReason = "",
-  formInput,
-  problem,
-}: Props) => {
+export const HooksPage = ({ pageContext, hooks, notice, failureReason = "", form }: Props) => {
   const { language } = pageContext;
   const messages = hooksMessages[language];
-  const errors = problem ? [{ field: "url", message: messages.problems[problem] }] : [];
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       {notice && (
         <Notice
           kind={notice === "not-taken" || notice === "changed" ? "warning" : "done"}
@@ -65,15 +58,7 @@ export const HooksPage = ({
           submitLabel={messages.add}
           back={{ href: "/registry", label: messages.back }}
         >
-          <TextField
-            language={language}
-            errors={errors}
-            name="url"
-            label={messages.url}
-            hint={messages.urlHint}
-            value={formInput}
-            maxlength={500}
-          />
+          <FormFields form={form} />
         </ConfirmStep>
       </section>
     </Layout>

@@ -1,15 +1,9 @@
-import type { Webhook, WebhookPayload, ChangeFeedEntry } from "../../../schemas/webhook.ts";
+import type { WebhookPayload, ChangeFeedEntry } from "../../../schemas/webhook.ts";
 import { NominationEnding, type Nomination } from "../../../schemas/nomination.ts";
 import { StageNameSchema } from "../../../schemas/catalogue-codes.ts";
 
 /** Maximum number of registered webhooks. */
 export const maxHooks = 20;
-
-/**
- * Why a webhook URL is rejected: it is invalid (`address`), already registered (`known`), or the
- * limit is reached (`many`).
- */
-export type HookProblem = "address" | "known" | "many";
 
 /**
  * Returns the normalised webhook URL, or undefined if it is not allowed. It must use HTTPS and a
@@ -24,20 +18,6 @@ export const parseHookUrl = (input: string, publicUrl: string): string | undefin
   const isLocalDevelopment =
     hostname === "localhost" && new URL(publicUrl).hostname === "localhost";
   return isLocalDevelopment || (protocol === "https:" && hasDomainName) ? href : undefined;
-};
-
-/**
- * Validates the URL of a new webhook against the URL rules, the existing webhooks and the limit.
- */
-export const validateNewHookUrl = (
-  input: string,
-  existing: readonly Pick<Webhook, "url">[],
-  publicUrl: string,
-): { readonly url: string } | { readonly problem: HookProblem } => {
-  const url = parseHookUrl(input.trim(), publicUrl);
-  if (url === undefined) return { problem: "address" };
-  if (existing.some((hook) => hook.url === url)) return { problem: "known" };
-  return existing.length >= maxHooks ? { problem: "many" } : { url };
 };
 
 /**

@@ -1,19 +1,24 @@
 import type { Webhook } from "../../../schemas/webhook.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import type { Deps } from "../../ports/deps.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { HooksPage, type HookNotice } from "./hooks.page.tsx";
-import { validateNewHookUrl } from "./hooks.rules.ts";
+import { hookForm } from "./hook-form.rules.ts";
+import { hooksMessages } from "./hooks.messages.ts";
+import { maxHooks, parseHookUrl } from "./hooks.rules.ts";
 
 const dependencies = [
   providers.callHook,
   providers.changes,
   providers.clock,
+  providers.digester,
   providers.hooks,
   providers.publicUrl,
   providers.random,
@@ -28,6 +33,7 @@ export const manageHooks =
     if (!findViewerSeat(viewer, ["administrator"]))
       throw new Forbidden("Only an administrator may manage webhooks");
     const existing = await deps.hooks.listActive();
+    const definition = hookForm(pageContext.language);
     if (method === "GET") {
       const failureReason = query.get("why") ?? "";
       return htmlReply(
@@ -36,6 +42,7 @@ export const manageHooks =
           hooks: existing,
           notice: parseNotice(query.get("said")),
           failureReason,
+          form: definition.blank(),
         }),
       );
     }
@@ -44,35 +51,42 @@ export const manageHooks =
       return seeOther(`/registry/hooks?said=${await removeOrTestHook(deps, chosen, form)}`);
     if (form.has("hook")) return seeOther("/registry/hooks?said=ended");
 
-    const urlInput = form.get("url") ?? "";
-    const validated = validateNewHookUrl(urlInput, existing, deps.publicUrl);
-    if ("problem" in validated) {
-      const { problem } = validated;
-      return htmlReply(
-        HooksPage({ pageContext, hooks: existing, formInput: urlInput, problem }),
-        422,
-      );
-    }
-    await deps.hooks.save(buildHook(deps, viewer, validated.url));
-    return seeOther("/registry/hooks?said=added");
+    const parsed = definition.parse(form);
+    const url = parsed.values && parseHookUrl(parsed.values.url, deps.publicUrl);
+    const outcome = url === undefined ? "address" : await addHook(deps, viewer, url);
+    if (outcome === "added" || outcome === "known")
+      return seeOther(`/registry/hooks?said=${outcome}`);
+    const refused = withErrors(parsed, {
+      url: parsed.values && hooksMessages[pageContext.language].problems[outcome],
+    });
+    return htmlReply(HooksPage({ pageContext, hooks: existing, form: refused }), 422);
   };
 
-const buildHook = (
-  { changes, clock, random }: Pick<Deps, "changes" | "clock" | "random">,
+/**
+ * Adds a webhook unless its URL is registered. Simultaneous requests derive the same id, so only one
+ * is stored. A later attempt takes another id, because a removed webhook keeps its own.
+ */
+const addHook = (
+  { changes, clock, digester, hooks, random }: ManageHooksDeps,
   { person }: Viewer,
   url: string,
-): Webhook => {
-  const since = clock.now();
-  return {
-    id: random.id("h"),
-    url,
-    secret: toWebhookSecret(random.token()),
-    since,
-    version: 0,
-    by: { personId: person.id, name: person.name },
-    told: changes.getCursorAt(since),
-  };
-};
+): Promise<"added" | "known" | "many"> =>
+  retryOnConflict(async (attempt) => {
+    const existing = await hooks.listActive();
+    if (existing.some((hook) => hook.url === url)) return "known";
+    if (existing.length >= maxHooks) return "many";
+    const since = clock.now();
+    await hooks.save({
+      id: `h-${digester(`${url} ${toLocalDate(since)} ${attempt}`).slice(0, 16)}`,
+      url,
+      secret: toWebhookSecret(random.token()),
+      since,
+      version: 0,
+      by: { personId: person.id, name: person.name },
+      told: changes.getCursorAt(since),
+    });
+    return "added";
+  });
 
 /**
  * Converts a base64url token to a `whsec_` secret in standard base64, which verification libraries
@@ -108,7 +122,9 @@ const removeOrTestHook = async (
 };
 
 const parseNotice = (value: string | null): HookNotice | undefined =>
-  (["added", "changed", "ended", "not-taken", "taken"] as const).find((notice) => notice === value);
+  (["added", "changed", "ended", "known", "not-taken", "taken"] as const).find(
+    (notice) => notice === value,
+  );
 
 export const handler = page({
   name: "manage-hooks",

@@ -163,6 +163,19 @@ describe("webhooks", () => {
     expect(end?.querySelector("p")?.textContent).toContain("khóa mới");
   });
 
+  it("are added once for a repeated or simultaneous request, and again after removal", async () => {
+    const add = () => post({ url: receiver.url });
+    const replies = [...(await Promise.all([add(), add()])), await add()];
+    expect(replies.map(({ status }) => status)).toEqual([303, 303, 303]);
+    const [first, ...others] = await deps.hooks.listActive();
+    expect(others).toEqual([]);
+    await post({ hook: first!.id, act: "end" });
+    await add();
+    const secrets = (await deps.hooks.listActive()).map(({ secret }) => secret);
+    expect(secrets).toHaveLength(1);
+    expect(secrets).not.toContain(first!.secret);
+  });
+
   it("can be sent a test call, and report its failure", async () => {
     await post({ url: receiver.url });
     const [{ id } = { id: "" }] = await deps.hooks.listActive();
