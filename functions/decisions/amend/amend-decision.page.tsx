@@ -1,188 +1,66 @@
-import type { AmendingAct } from "../../../schemas/nomination.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
-import {
-  ErrorSummary,
-  type FieldError,
-  CsrfField,
-  SelectField,
-  TextArea,
-  TextField,
-} from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import type { CurrentAwardeeLine } from "../awardee-lines.rules.ts";
+import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
 import { amendMessages } from "./amend.messages.ts";
-import type { AmendError, AmendFormInput } from "./read-amend-form.rules.ts";
-import { explainUnprintable } from "../../platform/messages/unprintable.messages.ts";
+import type { AmendFormSpec } from "./amend-form.rules.ts";
 
 /** Props shared by the amendment form and its preview page. */
-export type AmendView = {
+export type AmendView = AmendFormSpec & {
   readonly pageContext: PageContext;
-  readonly act: AmendingAct;
   readonly decisionId: string;
   /** Formatted number of the decision being amended. */
   readonly number: string;
   readonly subject: string;
-  readonly lines: readonly CurrentAwardeeLine[];
-  /** Localised count of the awardees whose award has not been revoked. */
-  readonly count: string;
-  /** Citation of the usual legal basis for this kind of amendment; empty if none is known. */
-  readonly provision: string;
-  readonly formInput: AmendFormInput;
+  readonly form: FormState;
   /** Pre-generated id of the amending decision, which makes submitting idempotent. */
   readonly formId: string;
 };
 
 /** Renders the form for correcting, changing or revoking an issued decision. */
-export const AmendDecisionPage = (view: AmendView & { readonly errors: readonly AmendError[] }) => {
-  const { pageContext, act, decisionId, number, subject, formInput, formId, provision } = view;
-  const { language } = pageContext;
-  const messages = amendMessages[language];
-  const errors = explainUnprintable(
-    view.errors.map(({ field, error }) => ({
-      field,
-      message: messages.errors[error],
-    })),
-    {
-      ...formInput,
-      ...Object.fromEntries(formInput.rows.map(({ to }, index) => [`to-${index}`, to])),
-    },
-    pageContext.language,
-  );
+export const AmendDecisionPage = (view: AmendView) => {
+  const { pageContext, act, decisionId, number, subject, form, formId } = view;
+  const messages = amendMessages[pageContext.language];
   const title = messages.titles[act](number);
-  const fieldProps = { language, errors };
   return (
     <Layout pageContext={pageContext} title={title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       <PageHead title={title} caption={subject} lead={messages.leads[act]} />
-      <form method="post" action={`/decisions/${decisionId}/amend/${act}`}>
-        <CsrfField pageContext={pageContext} />
+      <Form pageContext={pageContext} form={form} action={`/decisions/${decisionId}/amend/${act}`}>
         <input type="hidden" name="decision" value={formId} />
         {act === "revoke" ? (
-          <RevocationScope {...view} errors={errors} />
+          <FormField
+            form={form}
+            name="scope"
+            more={{ named: <FormField form={form} name="who" /> }}
+          />
         ) : (
-          <ChangeRows {...view} errors={errors} />
+          <ChangeRows {...view} />
         )}
-        <TextArea
-          {...fieldProps}
-          name="reason"
-          label={messages.reason}
-          hint={messages.reasonHint[act]}
-          value={formInput.reason}
-          rows={3}
-        />
-        <TextField
-          {...fieldProps}
-          name="basis"
-          label={messages.basis}
-          hint={messages.basisHint(provision)}
-          value={formInput.basis}
-          maxlength={300}
-        />
-        <TextField
-          {...fieldProps}
-          name="askedBy"
-          label={messages.askedBy}
-          hint={messages.askedByHint}
-          value={formInput.askedBy}
-          maxlength={300}
-        />
+        <FormFields form={form} names={["reason", "basis", "askedBy"]} />
         <div class="acts">
           <Button name="action" value="preview">
             {messages.preview}
           </Button>
           <a href={`/decisions/${decisionId}`}>{messages.back}</a>
         </div>
-      </form>
+      </Form>
     </Layout>
   );
 };
 
-type Props = AmendView & { readonly errors: readonly FieldError[] };
-
-/** Renders the choice between revoking all remaining awards and revoking selected ones. */
-const RevocationScope = ({ pageContext: { language }, lines, count, formInput, errors }: Props) => {
-  const messages = amendMessages[language];
-  return (
-    <RadioGroup
-      language={language}
-      errors={errors}
-      name="scope"
-      label={messages.scope}
-      value={formInput.scope}
-      options={[
-        { value: "whole", label: messages.whole(count) },
-        {
-          value: "named",
-          label: messages.named,
-          more: (
-            <CheckboxGroup
-              language={language}
-              errors={errors}
-              name="who"
-              label={messages.who}
-              values={formInput.who}
-              options={lines
-                .filter(({ revokedBy }) => revokedBy === undefined)
-                .map(({ nominationId, line: { name, kind, place } }) => ({
-                  value: nominationId,
-                  label: name,
-                  hint: [kind, place].filter((part) => part !== undefined).join(", ") || undefined,
-                }))}
-            />
-          ),
-        },
-      ]}
-    />
-  );
-};
-
 /** Renders one fieldset per change, and a button that adds another. */
-const ChangeRows = ({ pageContext: { language }, lines, formInput, errors }: Props) => {
+const ChangeRows = ({ language, rows, form }: AmendView) => {
   const messages = amendMessages[language];
-  const nominees = lines
-    .filter(({ revokedBy }) => revokedBy === undefined)
-    .map(({ nominationId, line: { name, kind, place } }, index) => ({
-      value: nominationId,
-      label: `${index + 1}. ${[name, kind, place].filter((part) => part !== undefined).join(", ")}`,
-    }));
   return (
     <>
-      {formInput.rows.map(({ nominee, part, to }, index) => (
+      {rows.map((index) => (
         <fieldset class="field">
           <legend>{messages.change(index + 1)}</legend>
-          <SelectField
-            language={language}
-            errors={errors}
-            name={`nominee-${index}`}
-            label={messages.nominee}
-            value={nominee}
-            options={[{ value: "", label: messages.choose }, ...nominees]}
-          />
-          <RadioGroup
-            language={language}
-            errors={errors}
-            name={`part-${index}`}
-            label={messages.part}
-            value={part}
-            inline
-            options={(["name", "kind", "place"] as const).map((value) => ({
-              value,
-              label: messages.parts[value],
-            }))}
-          />
-          <TextField
-            language={language}
-            errors={errors}
-            name={`to-${index}`}
-            label={messages.to}
-            hint={messages.toHint}
-            value={to}
-            maxlength={300}
-          />
+          <FormFields form={form} names={[`nominee-${index}`, `part-${index}`, `to-${index}`]} />
         </fieldset>
       ))}
       <p>
@@ -198,7 +76,7 @@ const ChangeRows = ({ pageContext: { language }, lines, formInput, errors }: Pro
  * Renders the draft of an amending decision, with buttons to send it to the chairman or edit it.
  */
 export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDocument }) => {
-  const { pageContext, act, decisionId, number, formInput, formId, paper } = view;
+  const { pageContext, act, decisionId, number, form, formId, paper } = view;
   const messages = amendMessages[pageContext.language];
   return (
     <Layout pageContext={pageContext} title={messages.previewTitle}>
@@ -208,21 +86,17 @@ export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDoc
         lead={messages.previewLead}
       />
       <DecisionText paper={paper} />
-      <form class="confirm" method="post" action={`/decisions/${decisionId}/amend/${act}`}>
+      <Form
+        pageContext={pageContext}
+        form={form}
+        class="confirm"
+        action={`/decisions/${decisionId}/amend/${act}`}
+      >
         <h2>{messages.sendTitle}</h2>
         <p>{messages.consequence}</p>
-        <CsrfField pageContext={pageContext} />
         <input type="hidden" name="decision" value={formId} />
-        {formInput.rows.flatMap(({ nominee, part, to }, index) => [
-          <input type="hidden" name={`nominee-${index}`} value={nominee} />,
-          <input type="hidden" name={`part-${index}`} value={part} />,
-          <input type="hidden" name={`to-${index}`} value={to} />,
-        ])}
-        {formInput.who.map((nominationId) => (
-          <input type="hidden" name="who" value={nominationId} />
-        ))}
-        {(["scope", "reason", "basis", "askedBy"] as const).map((name) => (
-          <input type="hidden" name={name} value={formInput[name]} />
+        {[...form.input].map(([name, value]) => (
+          <input type="hidden" name={name} value={value} />
         ))}
         <div class="acts">
           <Button name="action" value="send">
@@ -232,7 +106,7 @@ export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDoc
             {messages.edit}
           </Button>
         </div>
-      </form>
+      </Form>
     </Layout>
   );
 };

@@ -4,6 +4,7 @@ import { AmendingAct } from "../../../schemas/nomination.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Id, type LocalDate } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
+import { UnsavedInputPage } from "../../platform/components/unsaved-input.tsx";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
@@ -21,7 +22,9 @@ import { loadDecisionForDesk } from "../find-decision.ts";
 import { unrevokedAwardees, findAmendmentBlocker } from "../legal-status.rules.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
 import { editMerit } from "./edit-merit.ts";
-import { validateAmendForm, readAmendFormInput, appendEmptyRow } from "./read-amend-form.rules.ts";
+import { fillAmendForm, listRows, parseAmendForm } from "./amend-form.rules.ts";
+import { amendMessages } from "./amend.messages.ts";
+import { decisionDetailMessages } from "../follow/decision.messages.ts";
 import { buildAmendment, startAmendment } from "./start-amendment.ts";
 import { respellAwardees } from "./respell-awardees.ts";
 import { withoutAcademicTitles } from "../../platform/pure/academic-titles.ts";
@@ -59,7 +62,7 @@ export const amendDecision =
         form,
         deps.random.id("d"),
       );
-      return htmlReply(AmendDecisionPage({ ...view, errors: [] }));
+      return htmlReply(AmendDecisionPage(view));
     }
     const formId = Id.safeParse(form.get("decision"));
     if (!formId.success || !formId.data.startsWith("d-"))
@@ -68,24 +71,22 @@ export const amendDecision =
     if (form.get("action") === "send" && (await deps.decisions.find(formId.data))) {
       return seeOther(`/decisions/${formId.data}?said=drafted`);
     }
-    if (findAmendmentBlocker(decision) !== undefined)
-      return seeOther(`${decisionPath}?said=changed`);
     const view = await loadAmendView(deps, pageContext, decision, act.data, form, formId.data);
+    const refuse = () => {
+      const { language } = pageContext;
+      const lead = decisionDetailMessages[language].notices.changed.title;
+      const back = { href: decisionPath, label: amendMessages[language].back };
+      return htmlReply(UnsavedInputPage({ pageContext, form: view.form, lead, back }), 409);
+    };
+    if (findAmendmentBlocker(decision) !== undefined) return refuse();
     const action = form.get("action");
-    if (action === "more") {
-      return htmlReply(
-        AmendDecisionPage({ ...view, formInput: appendEmptyRow(view.formInput), errors: [] }),
-      );
-    }
-    if (action === "edit") return htmlReply(AmendDecisionPage({ ...view, errors: [] }));
-    const parsed = validateAmendForm(act.data, view.formInput, view.lines);
-    if (parsed.outcome === "wrong") {
-      return htmlReply(AmendDecisionPage({ ...view, errors: parsed.errors }), 422);
-    }
-    const amendment = { ...parsed, id: formId.data, original: decision.id, act: act.data };
+    if (action === "more" || action === "edit") return htmlReply(AmendDecisionPage(view));
+    const parsed = parseAmendForm(view, form);
+    if (!parsed.values) return htmlReply(AmendDecisionPage({ ...view, form: parsed.form }), 422);
+    const amendment = { ...parsed.values, id: formId.data, original: decision.id, act: act.data };
     if (action === "preview") {
       const built = await buildAmendment(deps, amendment);
-      if (built.outcome !== "drafted") return seeOther(`${decisionPath}?said=changed`);
+      if (built.outcome !== "drafted") return refuse();
       return htmlReply(
         AmendPreviewPage({ ...view, paper: await composeDraft(deps, built.decision) }),
       );
@@ -94,7 +95,7 @@ export const amendDecision =
       throw new InvalidInput('Form field "action" must be more, edit, preview or send');
     return (await startAmendment(deps)(amendment)) === "drafted"
       ? seeOther(`/decisions/${formId.data}?said=drafted`)
-      : seeOther(`${decisionPath}?said=changed`);
+      : refuse();
   };
 
 const loadAmendView = async (
@@ -108,17 +109,22 @@ const loadAmendView = async (
   const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
   const season = await registry.findSeason(decision.seasonId);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
-  return {
-    pageContext,
+  const spec = {
+    language: pageContext.language,
     act,
+    lines: currentAwardeeLines(decision, await registry.findOrganisations(ids)),
+    count: formatAwardeeCount(unrevokedAwardees(decision), pageContext.language),
+    provision: findProvisionCitation(act, toLocalDate(now())) ?? "",
+    rows: listRows(form),
+  };
+  return {
+    ...spec,
+    pageContext,
     formId,
     decisionId: decision.id,
     number: formatDecisionNumber(decision.number ?? 0),
     subject: decisionSubject(decision, season.kind),
-    lines: currentAwardeeLines(decision, await registry.findOrganisations(ids)),
-    count: formatAwardeeCount(unrevokedAwardees(decision), pageContext.language),
-    provision: findProvisionCitation(act, toLocalDate(now())) ?? "",
-    formInput: readAmendFormInput(form),
+    form: fillAmendForm(spec, form),
   };
 };
 

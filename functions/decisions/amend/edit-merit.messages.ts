@@ -9,10 +9,7 @@ export const editMeritMessages = defineMessages({
     back: "Quay lại quyết định",
     stored: (merit: string) => `Câu đang ghi: “${merit}”.`,
     storedNone: "Quyết định đang ghi câu chung.",
-    problems: {
-      closed: "Quyết định đã ký hoặc đã hủy nên không sửa được nữa",
-      changed: "Người khác vừa sửa câu này. Lưu lần nữa nếu muốn thay bằng câu của ông/bà",
-    },
+    closed: "Quyết định đã ký hoặc đã hủy nên không sửa được nữa",
   },
   en: {
     title: "Edit the merit line",
@@ -21,9 +18,6 @@ export const editMeritMessages = defineMessages({
     back: "Back to the decision",
     stored: (merit: string) => `The current line is “${merit}”.`,
     storedNone: "The decision has the standard citation.",
-    problems: {
-      closed: "The decision was signed or cancelled and can no longer be edited",
-      changed: "Another user has just edited this line. Save again to replace it with yours",
-    },
+    closed: "The decision was signed or cancelled and can no longer be edited",
   },
 });

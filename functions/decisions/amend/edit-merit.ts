@@ -1,13 +1,15 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { isValidMerit, normaliseMerit, withMerit } from "../../nominations/merit.rules.ts";
+import { normaliseMerit, withMerit } from "../../nominations/merit.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
 import { EditMeritPage } from "./edit-merit.page.tsx";
+import { meritForm } from "./edit-merit.rules.ts";
 
 /**
  * Shows (GET) and saves (POST) one awardee's merit line in an unsigned decision. The nomination
@@ -21,19 +23,26 @@ export const editMerit =
       const { decision, seat } = await loadDecisionForDesk(deps)(viewer, params["id"]);
       const awardee = findAwardee(decision, query.get("nomination"));
       const stored = awardee.merit ?? "";
-      const showForm = (merit: string, status: number, problem?: "closed" | "changed") =>
-        htmlReply(EditMeritPage({ pageContext, decision, awardee, merit, problem }), status);
+      const definition = meritForm(pageContext.language, awardee.nominee.kind);
       const isOpen = decision.state === "waiting";
-      if (method === "GET") return isOpen ? showForm(stored, 200) : showForm(stored, 409, "closed");
+      const showForm = (state: StateOf<typeof meritForm>, status: number) =>
+        htmlReply(EditMeritPage({ pageContext, decision, awardee, form: state }), status);
+      if (method === "GET")
+        return showForm(definition.blank({ merit: stored }), isOpen ? 200 : 409);
 
       const input = form.get("merit");
       if (input === null) throw new InvalidInput('Form field "merit" is missing');
       const merit = normaliseMerit(input);
       const saved = seeOther(`/decisions/${decision.id}?said=merit`);
       if (merit === stored) return saved;
-      if (!isOpen) return showForm(merit, 409, "closed");
-      if (!isValidMerit(merit)) return showForm(merit, 422);
-      if ((form.get("seen") ?? stored) !== stored) return showForm(merit, 409, "changed");
+      const parsed = definition.parse(form);
+      if (!isOpen) return showForm({ ...parsed, errors: [] }, 409);
+      // Earlier releases post the served line as `seen`, so it stands in for the version field.
+      if ((form.get("seen") ?? stored) !== stored) {
+        const changes = [{ field: "merit", saved: [stored], yours: [merit] }];
+        return showForm({ ...parsed, changes }, 409);
+      }
+      if (!parsed.values) return showForm(parsed, 422);
       const meritEdit = { at: deps.clock.now(), by: actorFromSeat(seat) };
       const awardees = decision.awardees.map((listed) =>
         listed === awardee ? { ...withMerit(listed, merit), meritEdit } : listed,

@@ -1,3 +1,4 @@
+import { UnsavedInputPage } from "../../platform/components/unsaved-input.tsx";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
@@ -6,7 +7,13 @@ import type { Deps } from "../../ports/deps.ts";
 import { currentAwardeeLines } from "../awardee-lines.rules.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
 import { RespellAwardeesPage } from "./respell-awardees.page.tsx";
-import { listUnprintableParts, respellAwardee, spellingForm } from "./spelling.rules.ts";
+import { spellingMessages } from "./spelling.messages.ts";
+import {
+  listLateParts,
+  listUnprintableParts,
+  respellAwardee,
+  spellingForm,
+} from "./spelling.rules.ts";
 
 /**
  * Lets the desk replace the characters that an unsigned decision cannot print. A name is locked once
@@ -21,11 +28,18 @@ export const respellAwardees =
       const decisionPath = `/decisions/${decision.id}`;
       const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
       const lines = currentAwardeeLines(decision, await deps.registry.findOrganisations(ids));
-      const parts = listUnprintableParts(lines);
-      if (decision.state !== "waiting" || decision.amends || Object.keys(parts).length === 0)
-        return seeOther(decisionPath);
+      const parts =
+        decision.state !== "waiting" || decision.amends ? {} : listUnprintableParts(lines);
+      const { language } = pageContext;
+      const fields = listLateParts(language, lines, parts, request.form);
+      if (Object.keys(fields).length > 0) {
+        const back = { href: decisionPath, label: spellingMessages[language].back };
+        const form = { language, fields, input: request.form };
+        return htmlReply(UnsavedInputPage({ pageContext, form, back }), 409);
+      }
+      if (Object.keys(parts).length === 0) return seeOther(decisionPath);
 
-      const definition = spellingForm(pageContext.language, parts);
+      const definition = spellingForm(language, parts);
       const page = { pageContext, decisionPath };
       if (method === "GET")
         return htmlReply(RespellAwardeesPage({ ...page, form: definition.blank(parts) }));

@@ -1,13 +1,14 @@
 import { type Awardee, AwardeeLinePart, type Decision } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/event.ts";
-import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { type Instant, type Language, Line } from "../../../schemas/primitives.ts";
 import {
   findUnprintable,
   findUnprintableTexts,
   type UnprintableText,
 } from "../../../schemas/values/printable.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import { defineForm } from "../../platform/forms/form.rules.ts";
+import { formMessages } from "../../platform/forms/form.messages.ts";
+import { defineForm, type Fields } from "../../platform/forms/form.rules.ts";
 import type { CurrentAwardeeLine } from "../awardee-lines.rules.ts";
 import { spellingMessages } from "./spelling.messages.ts";
 
@@ -51,12 +52,17 @@ const keepsPrintableWords = (before: string, after: string): boolean => {
   });
 };
 
+const maxPartChars = 400;
+
 /** The form that respells the given parts. */
 export const spellingForm = (language: Language, parts: Readonly<Record<string, string>>) =>
   defineForm(
     language,
     Object.fromEntries(
-      Object.entries(parts).map(([name, label]) => [name, field.line({ label, maxChars: 400 })]),
+      Object.entries(parts).map(([name, label]) => [
+        name,
+        field.line({ label, maxChars: maxPartChars }),
+      ]),
     ),
     (values) =>
       Object.fromEntries(
@@ -82,3 +88,25 @@ export const respellAwardee = (
   const line = { ...awardee.respelled?.line, ...Object.fromEntries(parts) };
   return { ...awardee, respelled: { ...change, line } };
 };
+
+/**
+ * Returns fields for the posted parts that can no longer be respelled and differ from what is
+ * stored. Each is labelled with its stored text.
+ */
+export const listLateParts = (
+  language: Language,
+  lines: readonly CurrentAwardeeLine[],
+  editable: Readonly<Record<string, string>>,
+  posted: URLSearchParams,
+): Fields =>
+  Object.fromEntries(
+    lines.flatMap(({ nominationId, line }) =>
+      AwardeeLinePart.options.flatMap((part) => {
+        const [name, stored] = [`${part}-${nominationId}`, line[part] ?? ""];
+        if (name in editable || Line.parse(posted.get(name) ?? stored) === Line.parse(stored))
+          return [];
+        const label = `${formMessages[language].saved}: ${stored}`;
+        return [[name, field.line({ label, maxChars: maxPartChars })]];
+      }),
+    ),
+  );

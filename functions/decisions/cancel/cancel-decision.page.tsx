@@ -1,23 +1,25 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { UnsavedInput } from "../../platform/components/unsaved-input.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { decisionLabel } from "../decision-names.rules.ts";
 import { decisionDetailMessages } from "../follow/decision.messages.ts";
+import type { cancelDecisionForm } from "./cancel-form.rules.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly decision: Decision;
-  readonly reason: string;
-  readonly isReasonInvalid: boolean;
+  readonly form: StateOf<typeof cancelDecisionForm>;
 };
 
 /**
  * Renders the form for cancelling a draft decision, or a notice that it has already been signed.
  */
-export const CancelDecisionPage = ({ pageContext, decision, reason, isReasonInvalid }: Props) => {
+export const CancelDecisionPage = ({ pageContext, decision, form }: Props) => {
   const { language } = pageContext;
   const messages = decisionDetailMessages[language];
   const decisionPath = `/decisions/${decision.id}`;
@@ -26,14 +28,14 @@ export const CancelDecisionPage = ({ pageContext, decision, reason, isReasonInva
     return (
       <Layout pageContext={pageContext} title={messages.tooLateTitle}>
         <PageHead title={messages.tooLateTitle} caption={over} lead={messages.tooLate} />
+        <UnsavedInput form={form} />
         <ButtonLink href={decisionPath}>{messages.keep}</ButtonLink>
       </Layout>
     );
   }
-  const errors = isReasonInvalid ? [{ field: "reason", message: messages.cancelReasonWrong }] : [];
   return (
     <Layout pageContext={pageContext} title={messages.cancelTitle}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       <PageHead title={messages.cancelTitle} caption={over} lead={messages.cancelLead} />
       <ConfirmStep
         pageContext={pageContext}
@@ -42,15 +44,7 @@ export const CancelDecisionPage = ({ pageContext, decision, reason, isReasonInva
         kind="danger"
         back={{ href: decisionPath, label: messages.keep }}
       >
-        <TextArea
-          language={language}
-          errors={errors}
-          name="reason"
-          label={messages.cancelReason}
-          hint={messages.cancelReasonHint}
-          value={reason}
-          rows={3}
-        />
+        <FormFields form={form} />
       </ConfirmStep>
     </Layout>
   );

@@ -6,6 +6,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { cancelUnsignedDecision } from "../end-decision.ts";
 import { loadDecisionForDesk } from "../find-decision.ts";
+import { cancelDecisionForm } from "./cancel-form.rules.ts";
 import { CancelDecisionPage } from "./cancel-decision.page.tsx";
 
 type CancelRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "params" | "method" | "form">;
@@ -22,24 +23,22 @@ const cancelDecision =
     const { decision, seat } = await loadDecisionForDesk(deps)(viewer, params["id"]);
     const decisionPath = `/decisions/${decision.id}`;
     if (decision.state === "cancelled") return seeOther(`${decisionPath}?said=cancelled`);
-    const reason = Line.parse(form.get("reason") ?? "");
-    const showForm = (isReasonInvalid: boolean, status: number) =>
-      htmlReply(CancelDecisionPage({ pageContext, decision, reason, isReasonInvalid }), status);
-    if (method === "GET") return showForm(false, decision.state === "waiting" ? 200 : 409);
-    if (decision.state !== "waiting") return showForm(false, 409);
-    if (reason.length < 5 || reason.length > 500) return showForm(true, 422);
+    const definition = cancelDecisionForm(pageContext.language);
+    const parsed = definition.parse(form);
+    const props = { pageContext, decision, form: method === "GET" ? definition.blank() : parsed };
+    if (decision.state !== "waiting") return htmlReply(CancelDecisionPage(props), 409);
+    if (method === "GET") return htmlReply(CancelDecisionPage(props));
+    if (!parsed.values) return htmlReply(CancelDecisionPage(props), 422);
     const outcome = await cancelUnsignedDecision(deps)(decision.id, {
       at: deps.clock.now(),
       why: "by-desk",
-      reason,
+      reason: Line.parse(parsed.values.reason),
       by: actorFromSeat(seat),
     });
     return outcome === "signed"
       ? htmlReply(
           CancelDecisionPage({
-            pageContext,
-            reason,
-            isReasonInvalid: false,
+            ...props,
             decision: { ...decision, state: "approved" },
           }),
           409,

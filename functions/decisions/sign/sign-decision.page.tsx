@@ -1,8 +1,7 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { Button, ButtonLink } from "../../platform/components/button.tsx";
-import { untickedError } from "../../platform/components/consent.tsx";
-import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/field.tsx";
+import { CsrfField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import {
@@ -11,6 +10,8 @@ import {
   PasskeyFields,
   PasskeyRejectedNotice,
 } from "../../platform/components/passkey-fields.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
@@ -23,6 +24,7 @@ import {
 import { decisionLabel } from "../decision-names.rules.ts";
 import { DecisionText } from "../decision-text.page.tsx";
 import type { DraftPart } from "./draft-fingerprint.rules.ts";
+import type { signForm } from "./sign-form.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 import type { UnprintableText } from "../../../schemas/values/printable.ts";
 import { UnprintableNotice } from "../../platform/components/unprintable-notice.tsx";
@@ -58,8 +60,7 @@ type Props = {
    */
   readonly proof?: PasskeyRequest;
   readonly unproven?: boolean;
-  /** The form was submitted without the consent box ticked. */
-  readonly unticked?: boolean;
+  readonly form: StateOf<typeof signForm>;
 };
 
 /**
@@ -101,10 +102,9 @@ export const SignDecisionPage = (props: Props) => {
       </Layout>
     );
   }
-  const errors = props.unticked === true ? [untickedError("action", language)] : [];
   return (
     <Layout pageContext={pageContext} title={messages.title} {...(proof && { script: "passkey" })}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={props.form} />
       <PageHead title={messages.title} caption={season} lead={messages.asks(due)} />
       {props.unproven === true && <PasskeyRejectedNotice language={language} />}
       {changed && (
@@ -146,13 +146,7 @@ export const SignDecisionPage = (props: Props) => {
         <p>{messages.notYet}</p>
         <CsrfField pageContext={pageContext} />
         <input type="hidden" name="shown" value={props.shown} />
-        <CheckboxField
-          language={language}
-          name="action"
-          value="sign"
-          label={messages.choice}
-          errors={errors}
-        />
+        <FormFields form={props.form} />
         {proof && <PasskeyFields language={language} proof={proof} />}
         <div class="acts">
           <Button kind="agree">{messages.act}</Button>

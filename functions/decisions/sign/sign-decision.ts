@@ -20,6 +20,7 @@ import {
   type DraftPart,
 } from "./draft-fingerprint.rules.ts";
 import { DecisionSignedPage, SignDecisionPage } from "./sign-decision.page.tsx";
+import { signForm } from "./sign-form.rules.ts";
 import { findSigningObstacles } from "../amend/spelling.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
@@ -56,6 +57,8 @@ export const signDecision =
       );
     }
     const isPost = method === "POST";
+    const definition = signForm(pageContext.language);
+    const parsed = definition.parse(form);
     const unticked = isPost && !form.has("action");
     if (isPost && !unticked && form.getAll("action").join() !== "sign")
       throw new InvalidInput('Form field "action" must be "sign"');
@@ -100,7 +103,9 @@ export const signDecision =
       };
       const passkeyProps = allow.length > 0 ? { proof, unproven } : {};
       const status = changed || unproven ? 409 : unticked ? 422 : 200;
-      return htmlReply(SignDecisionPage({ ...facts, ...passkeyProps, unticked }), status);
+      // After any other refusal the box is unticked again, so that the signer chooses afresh.
+      const state = unticked ? parsed : definition.blank();
+      return htmlReply(SignDecisionPage({ ...facts, ...passkeyProps, form: state }), status);
     };
     if (!isPost) return showForm();
 
@@ -109,7 +114,7 @@ export const signDecision =
     if (!draft || frozen.length + conflicting.length + unprintable.length > 0)
       return showForm(["list"]);
     if (draft.digest !== submitted.digest) return showForm(changedDraftParts(submitted, draft));
-    if (unticked) return showForm();
+    if (!parsed.values) return showForm();
     const assertion = form.getAll("proof").join();
     const proven =
       allow.length > 0 && (await deps.passkeys.verify(link.personId, assertion, proof.challenge));

@@ -329,6 +329,9 @@ describe("the amendment form", () => {
       ["action", "send"],
       ...justification,
     ]);
-    expect(other.headers?.["location"]).toBe(`/decisions/${original.id}?said=changed`);
+    expect([other.status, String(other.body)]).toEqual([
+      409,
+      expect.stringContaining("Thanh tra Liên minh"),
+    ]);
   });
 });

@@ -56,6 +56,12 @@ it("a name that cannot be printed blocks the signature until the desk respells i
   expect(String((await respell("HTX Sao Mai 🌻")).body)).toContain("U+1F33B");
   expect((await respell("HTX Sao Hôm")).status).toBe(422);
   expect((await respell("HTX Sao Mai (星)")).status).toBe(303);
+  expect((await respell("HTX Sao Mai (星)")).status).toBe(303);
+  const late = await respell("HTX Sao Mai (lúa)");
+  expect([late.status, String(late.body)]).toEqual([
+    409,
+    expect.stringMatching(/Mai \(星\).*Mai \(lúa\)/u),
+  ]);
 
   const page = parse(String((await open()).body));
   expect(page.textContent).toContain("HTX Sao Mai (星)");
