@@ -5,7 +5,6 @@ export const reassignFieldMessages = defineMessages({
   vi: {
     to: "Giao cho",
     toHint: "Chỉ có nơi đang có người giữ vai trò; đơn vị đề nghị không tự thẩm định.",
-    choose: "Chọn một nơi",
     reason: "Lý do",
     reasonHint: "Ví dụ: người phụ trách đi công tác đến hết tháng.",
     seat: (organisation: string, people: string) => `${organisation} – ${people}`,
@@ -18,7 +17,6 @@ export const reassignFieldMessages = defineMessages({
     to: "Give to",
     toHint:
       "Only roles that are currently held are listed. A nominator cannot review its own nomination.",
-    choose: "Choose an organisation",
     reason: "Reason",
     reasonHint: "For example: the reviewer is away until the end of the month.",
     seat: (organisation: string, people: string) => `${organisation} – ${people}`,

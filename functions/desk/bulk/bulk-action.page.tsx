@@ -7,9 +7,9 @@ import { ErrorSummary } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { ReassignFields } from "../reassign-fields.page.tsx";
-import { reassignFieldMessages } from "../reassign-fields.messages.ts";
-import type { SeatChoice } from "../reassign/reassign.rules.ts";
+import { FormFields } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
+import type { reassignForm, SeatChoice } from "../reassign/reassign.rules.ts";
 import {
   selectionValue,
   type SelectedNomination,
@@ -19,29 +19,23 @@ import {
 } from "./bulk-action.rules.ts";
 import { bulkActionMessages } from "./bulk-action.messages.ts";
 
-type InvalidField = "act" | "reason" | "to";
-
 type Props = {
   readonly pageContext: PageContext;
   readonly chosen: readonly SelectedNomination[];
   readonly sessions: readonly SessionSummary[];
   /** Seats that can take all the selected reviews; undefined until reassignment is chosen. */
   readonly choices: readonly SeatChoice[] | undefined;
-  readonly formInput: {
-    readonly act: BulkAction | undefined;
-    readonly to: string;
-    readonly reason: string;
-  };
-  readonly invalidFields?: readonly InvalidField[];
+  readonly formInput: { readonly act: BulkAction | undefined };
+  readonly form: StateOf<typeof reassignForm>;
+  readonly isActMissing?: boolean;
 };
 
 /** Renders the bulk action page: the selected nominations by holder, and the choice of action. */
 export const BulkActionPage = (props: Props) => {
-  const { pageContext, chosen, sessions, formInput, invalidFields = [] } = props;
+  const { pageContext, chosen, sessions, formInput, form, isActMissing = false } = props;
   const { language } = pageContext;
   const messages = bulkActionMessages[language];
-  const errorMessages = { ...messages.errors, ...reassignFieldMessages[language].errors };
-  const errors = invalidFields.map((field) => ({ field, message: errorMessages[field] }));
+  const errors = isActMissing ? [{ field: "act", message: messages.errors.act }] : form.errors;
   const options = bulkActions.flatMap((act) => {
     const count = chosen.filter((item) => canApplyBulkAction(act, item, sessions)).length;
     return count === 0
@@ -57,12 +51,7 @@ export const BulkActionPage = (props: Props) => {
                   props.choices.length === 0 ? (
                     <p>{messages.noSeat}</p>
                   ) : (
-                    <ReassignFields
-                      language={language}
-                      formInput={formInput}
-                      errors={errors}
-                      choices={props.choices}
-                    />
+                    <FormFields form={form} />
                   ),
               }),
           },

@@ -10,7 +10,12 @@ import { reportFailure } from "../../platform/report-failure.ts";
 import { buildDeskRows } from "../desk-rows.ts";
 import { reassignReview, loadReassignmentChoices } from "../reassign-review.ts";
 import { reconcileNomination } from "../reconcile-nomination.ts";
-import { parseReassignForm, type SeatChoice } from "../reassign/reassign.rules.ts";
+import {
+  reassignForm,
+  type Reassignment,
+  type SeatChoice,
+  toReassignment,
+} from "../reassign/reassign.rules.ts";
 import { sendReminders, loadRelatedSessions } from "../remind.ts";
 import { BulkActionPage } from "./bulk-action.page.tsx";
 import {
@@ -57,18 +62,21 @@ export const handleBulkAction =
     );
     const act = parseBulkAction(form.get("act"));
     const choices = act === "reassign" ? await loadCommonSeats(deps, chosen) : undefined;
-    const formInput = { act, to: form.get("to") ?? "", reason: form.get("reason") ?? "" };
-    const props = { pageContext, chosen, sessions: openSessions, choices, formInput };
+    const parsed = reassignForm(pageContext.language, choices ?? []).parse(form);
+    const props = {
+      pageContext,
+      chosen,
+      sessions: openSessions,
+      choices,
+      formInput: { act },
+      form: { ...parsed, errors: [] },
+    };
     if (method === "GET") return htmlReply(BulkActionPage(props));
-    if (!act) return htmlReply(BulkActionPage({ ...props, invalidFields: ["act"] }), 422);
+    if (!act) return htmlReply(BulkActionPage({ ...props, isActMissing: true }), 422);
     // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
     if (choices && !form.has("to")) return htmlReply(BulkActionPage(props));
-    const reassignment = choices && parseReassignForm(form, choices);
-    if (reassignment?.outcome === "incomplete")
-      return htmlReply(
-        BulkActionPage({ ...props, invalidFields: reassignment.invalidFields }),
-        422,
-      );
+    const reassignment = choices && toReassignment(parsed, choices);
+    if (choices && !reassignment) return htmlReply(BulkActionPage({ ...props, form: parsed }), 422);
 
     // Skip nominations that changed after the page was shown, which makes a duplicate submission
     // harmless.
@@ -124,7 +132,7 @@ const loadCommonSeats = async (
 
 type BulkActionInput = {
   readonly act: Exclude<BulkAction, "remind">;
-  readonly reassignment: ReturnType<typeof parseReassignForm> | undefined;
+  readonly reassignment: Reassignment | undefined;
   readonly by: PersonRole;
 };
 
@@ -143,7 +151,7 @@ const applyBulkAction = async (
       await deps.stalls.saveMany([{ nominationId: nomination.id, stall: undefined }]);
       return true;
     }
-    if (!stage || reassignment?.outcome !== "complete") return false;
+    if (!stage || !reassignment) return false;
     await reassignReview(deps)(nomination, stage, reassignment, by);
     return true;
   } catch (error) {

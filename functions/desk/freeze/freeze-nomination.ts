@@ -10,7 +10,7 @@ import { Forbidden, InvalidInput } from "../../platform/pure/errors.ts";
 import { findFreezeSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../../nominations/find-nomination.ts";
-import { isFrozen } from "../../nominations/freeze.rules.ts";
+import { activeFreeze, isFrozen } from "../../nominations/freeze.rules.ts";
 import {
   buildMailsForDesk,
   buildMailsForHolders,
@@ -26,7 +26,8 @@ import {
   unfrozenHolderEmail,
   unfrozenOwnerEmail,
 } from "./freeze.mails.ts";
-import { type FreezeActionName, validateFreezeForm, readFreezeFormInput } from "./freeze.rules.ts";
+import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
+import type { FreezeActionName } from "./freeze.rules.ts";
 import { saveFreezeAction } from "./mark-freeze.ts";
 
 type FreezePageProps = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
@@ -54,34 +55,36 @@ export const freezeNomination =
     if (!seat) throw new Forbidden("Only the desk may freeze a nomination or lift a freeze");
     const nomination = await loadReadableNomination(deps)(viewer, params["id"]);
     const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
+    const formFor = (act: FreezeActionName) =>
+      freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
+    const propsOf = (current: Nomination) => ({
+      pageContext,
+      nomination: current,
+      form: formFor(activeFreeze(current) ? "lift" : "freeze").blank(),
+    });
     if (method === "GET")
-      return showFreezePage(deps, { pageContext, nomination }, isInProgress ? 200 : 409);
+      return showFreezePage(deps, propsOf(nomination), isInProgress ? 200 : 409);
 
     const act = parseAction(form);
     const eventsShown = parseShownEventCount(form);
-    const formInput = readFreezeFormInput(form);
-    const parsed = validateFreezeForm(act, formInput, toLocalDate(deps.clock.now()));
-    if (parsed.outcome === "incomplete") {
+    const parsed = formFor(act).parse(form);
+    if (!parsed.values) {
       // If the freeze state has changed, report that instead of the validation errors.
       const stale = (act === "lift") !== (nomination.frozen !== undefined);
       return stale || !isInProgress
-        ? showFreezePage(deps, { pageContext, nomination, formInput, stale: true }, 409)
-        : showFreezePage(deps, { pageContext, nomination, formInput, errors: parsed.errors }, 422);
+        ? showFreezePage(deps, { ...propsOf(nomination), stale: parsed }, 409)
+        : showFreezePage(deps, { pageContext, nomination, form: parsed }, 422);
     }
     const result = await saveFreezeAction(deps)({
       nominationId: nomination.id,
       seat,
       shown: eventsShown,
-      action: parsed.action,
+      action: toFreezeAction(parsed.values),
       buildEmails: (updated, stage) =>
         buildFreezeEmails(deps)(act, updated, stage, String(eventsShown)),
     });
     if (result.outcome === "stale" || result.outcome === "not-under-way") {
-      return showFreezePage(
-        deps,
-        { pageContext, nomination: result.nomination, formInput, stale: true },
-        409,
-      );
+      return showFreezePage(deps, { ...propsOf(result.nomination), stale: parsed }, 409);
     }
     if (act === "lift" && result.stage?.kind === "review")
       await sendDigestToHolders(deps)(result.stage.holder);

@@ -26,17 +26,11 @@ export const freezeFormMessages = defineMessages({
     secret:
       "Loại việc, văn bản và ghi chú chỉ Ban Tổ chức cán bộ đọc được. Đơn vị đề nghị, người thẩm định và thành viên bỏ phiếu chỉ biết hồ sơ đang tạm dừng, từ ngày nào.",
     errors: {
-      kind: { missing: "Chọn việc cần làm rõ" },
-      paper: {
-        missing: "Ghi văn bản làm căn cứ, ví dụ: Công văn số 21/BC-LM ngày 05/8/2022",
-        long: "Văn bản làm căn cứ dài hơn 200 ký tự",
-        future: "Ngày của văn bản chưa tới; xin xem lại, ví dụ: 05/8/2022",
-      },
-      outcome: { missing: "Chọn kết quả" },
-      note: {
-        missing: "Ghi một câu để người đọc sau hiểu vì sao",
-        long: "Ghi chú dài hơn 2.000 ký tự",
-      },
+      kind: "Chọn việc cần làm rõ",
+      paper: "Ghi văn bản làm căn cứ, ví dụ: Công văn số 21/BC-LM ngày 05/8/2022",
+      future: "Ngày của văn bản chưa tới; xin xem lại, ví dụ: 05/8/2022",
+      outcome: "Chọn kết quả",
+      note: "Ghi một câu để người đọc sau hiểu vì sao",
     },
     stale: {
       frozen: {
@@ -56,7 +50,6 @@ export const freezeFormMessages = defineMessages({
         next: "Chỉ tạm dừng được hồ sơ đã nộp. Khi hồ sơ được nộp, xin đánh dấu ở trang của hồ sơ.",
       },
     },
-    formInput: "Điều ông/bà vừa ghi",
     back: "Về hồ sơ",
   },
   en: {
@@ -83,17 +76,11 @@ export const freezeFormMessages = defineMessages({
     secret:
       "Only the desk can see the kind, the document and the note. Nominators, reviewers and voters see only that the nomination is on hold, and since when.",
     errors: {
-      kind: { missing: "Choose what has to be cleared up" },
-      paper: {
-        missing: "Enter the document, for example: Công văn số 21/BC-LM ngày 05/8/2022",
-        long: "The document reference is longer than 200 characters",
-        future: "The document’s date is in the future. Please check it, for example: 05/8/2022",
-      },
-      outcome: { missing: "Choose the outcome" },
-      note: {
-        missing: "Enter a short note for later readers",
-        long: "The note is longer than 2,000 characters",
-      },
+      kind: "Choose what has to be cleared up",
+      paper: "Enter the document, for example: Công văn số 21/BC-LM ngày 05/8/2022",
+      future: "The document’s date is in the future. Please check it, for example: 05/8/2022",
+      outcome: "Choose the outcome",
+      note: "Enter a short note for later readers",
     },
     stale: {
       frozen: {
@@ -113,7 +100,6 @@ export const freezeFormMessages = defineMessages({
         next: "Only a submitted nomination can be put on hold. You can do so from its page once it is submitted.",
       },
     },
-    formInput: "What you had typed",
     back: "Back to the nomination",
   },
 });

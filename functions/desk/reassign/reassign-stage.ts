@@ -1,14 +1,16 @@
 import * as providers from "../../adapters/providers.ts";
+import { UnsavedInputPage } from "../../platform/components/unsaved-input.tsx";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { Forbidden, IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { nominationFormId, canReassignStage } from "../../nominations/follow/desk-actions.rules.ts";
-import { deskReturnUrl } from "../desk.rules.ts";
+import { deskReturnUrl, seatKey } from "../desk.rules.ts";
 import { reassignReview, loadReassignmentChoices } from "../reassign-review.ts";
 import { ReassignPage } from "./reassign.page.tsx";
-import { parseReassignForm } from "./reassign.rules.ts";
+import { reassignMessages } from "./reassign.messages.ts";
+import { reassignForm, toReassignment } from "./reassign.rules.ts";
 
 /**
  * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has
@@ -23,25 +25,29 @@ export const reassignStage =
     if (!nomination) throw new NotFound("The nomination named in the URL was not found");
     const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
     const isCurrent = method === "GET" || form.get("form") === nominationFormId(nomination);
-    // Duplicate submission, or answered in the meantime: the list shows the current state.
-    if (!isCurrent) return seeOther(deskReturnUrl("/desk", "changed"));
+    const { language } = pageContext;
+    if (!isCurrent) {
+      const href = deskReturnUrl("/desk", "changed");
+      const isRepeated = nomination.holder && seatKey(nomination.holder) === form.get("to");
+      if (isRepeated || !form.get("reason")) return seeOther(href);
+      const unsaved = reassignForm(language, []).parse(form);
+      const { back: label, changed: lead } = reassignMessages[language];
+      const back = { href: "/desk", label };
+      return htmlReply(UnsavedInputPage({ pageContext, form: unsaved, lead, back }), 409);
+    }
     if (!stage || stage.answer || !canReassignStage(nomination))
       throw new IllegalMove(`Nomination ${nomination.id} has no open review to reassign`);
 
     const choices = await loadReassignmentChoices(deps)(nomination, stage.stage);
     const holderOrganisation = await deps.registry.findOrganisation(stage.holder.organisationId);
-    const props = { pageContext, nomination, holder: holderOrganisation?.name ?? "", choices };
-    if (method === "GET") return htmlReply(ReassignPage(props));
-    const parsed = parseReassignForm(form, choices);
-    if (parsed.outcome === "incomplete") {
-      const formInput = { to: form.get("to") ?? "", reason: form.get("reason") ?? "" };
-      return htmlReply(
-        ReassignPage({ ...props, formInput, invalidFields: parsed.invalidFields }),
-        422,
-      );
-    }
+    const props = { pageContext, nomination, holder: holderOrganisation?.name ?? "" };
+    const definition = reassignForm(language, choices);
+    if (method === "GET") return htmlReply(ReassignPage({ ...props, form: definition.blank() }));
+    const parsed = definition.parse(form);
+    const reassignment = toReassignment(parsed, choices);
+    if (!reassignment) return htmlReply(ReassignPage({ ...props, form: parsed }), 422);
 
-    await reassignReview(deps)(nomination, stage, parsed, seat);
+    await reassignReview(deps)(nomination, stage, reassignment, seat);
     return seeOther(deskReturnUrl("/desk", "reassigned"));
   };
 

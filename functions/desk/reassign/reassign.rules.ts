@@ -1,10 +1,13 @@
 import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { Actor, NewEvent } from "../../../schemas/event.ts";
 import type { Nomination } from "../../../schemas/nomination.ts";
-import { Line, type Instant } from "../../../schemas/primitives.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry.ts";
 import type { StageRecord } from "../../../schemas/stage.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { reassignFieldMessages } from "../reassign-fields.messages.ts";
 
 /** A seat that can take over a review, as an option in the reassignment form. */
 export type SeatChoice = {
@@ -14,32 +17,39 @@ export type SeatChoice = {
   readonly people: readonly string[];
 };
 
-/** The validated choice and reason, or the invalid fields. */
-type ReassignFormResult =
-  | { readonly outcome: "complete"; readonly choice: SeatChoice; readonly reason: string }
-  | { readonly outcome: "incomplete"; readonly invalidFields: readonly ("to" | "reason")[] };
+/** The form that gives a review to one of the offered seats, with a reason. */
+export const reassignForm = (language: Language, choices: readonly SeatChoice[]) => {
+  const messages = reassignFieldMessages[language];
+  return defineForm(language, {
+    to: field.choice({
+      label: messages.to,
+      hint: messages.toHint,
+      error: messages.errors.to,
+      as: "select",
+      options: choices.map(({ value, organisation, people }) => ({
+        value,
+        label: messages.seat(organisation, people.join(", ")),
+      })),
+    }),
+    reason: field.note({
+      label: messages.reason,
+      hint: messages.reasonHint,
+      error: messages.errors.reason,
+      maxChars: 500,
+    }),
+  });
+};
 
-/** Maximum length of the reason for reassigning a review. */
-export const maxReassignReasonChars = 500;
+/** The chosen seat and the reason. */
+export type Reassignment = { readonly choice: SeatChoice; readonly reason: string };
 
-/** Validates the reassignment form: exactly one of the offered seats, and a reason. */
-export const parseReassignForm = (
-  form: URLSearchParams,
+/** Returns the reassignment that a posted form asks for, if it is valid. */
+export const toReassignment = (
+  { values }: { readonly values?: { readonly to: string; readonly reason: string } },
   choices: readonly SeatChoice[],
-): ReassignFormResult => {
-  const values = form.getAll("to");
-  const choice = choices.find(({ value }) => values.length === 1 && value === values[0]);
-  const reason = Line.parse(form.get("reason") ?? "");
-  const isReasonValid = reason !== "" && reason.length <= maxReassignReasonChars;
-  return choice && isReasonValid
-    ? { outcome: "complete", choice, reason }
-    : {
-        outcome: "incomplete",
-        invalidFields: [
-          ...(choice ? [] : ["to" as const]),
-          ...(isReasonValid ? [] : ["reason" as const]),
-        ],
-      };
+): Reassignment | undefined => {
+  const choice = choices.find(({ value }) => value === values?.to);
+  return values && choice && { choice, reason: values.reason };
 };
 
 /** Computes the nomination, stage and event that result from reassigning a review to `seat`. */

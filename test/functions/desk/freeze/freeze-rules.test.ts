@@ -1,13 +1,18 @@
 import { describe, expect, it } from "vitest";
-import {
-  validateFreezeForm,
-  readFreezeFormInput,
-} from "../../../../functions/desk/freeze/freeze.rules.ts";
+import { freezeForm, toFreezeAction } from "../../../../functions/desk/freeze/freeze-form.rules.ts";
 
 const today = "2022-10-10";
 const note = "Chờ kết luận của Thanh tra tỉnh.";
-const parseForm = (act: "freeze" | "lift", fields: Record<string, string> | [string, string][]) =>
-  validateFreezeForm(act, readFreezeFormInput(new URLSearchParams(fields)), today);
+const parseForm = (act: "freeze" | "lift", fields: Record<string, string> | [string, string][]) => {
+  const { values, errors } = freezeForm("vi", act, today).parse(new URLSearchParams(fields));
+  return values
+    ? { outcome: "complete", action: toFreezeAction(values) }
+    : { outcome: "incomplete", errors };
+};
+const anError = (field: string, text: string) => ({
+  field,
+  message: expect.stringContaining(text) as string,
+});
 
 describe("the freeze form", () => {
   it.each<[string, object]>([
@@ -25,22 +30,18 @@ describe("the freeze form", () => {
   });
 
   const validForm = { kind: "complaint", paper: "Đơn đề ngày 12/9/2022", note };
-  it.each<[string, object, { field: string; problem: string }]>([
-    ["no kind", { kind: "" }, { field: "kind", problem: "missing" }],
-    ["a kind that is not offered", { kind: "rumour" }, { field: "kind", problem: "missing" }],
-    ["no document reference", { paper: " \t" }, { field: "paper", problem: "missing" }],
-    [
-      "an overlong document reference",
-      { paper: "x".repeat(201) },
-      { field: "paper", problem: "long" },
-    ],
+  it.each<[string, object, ReturnType<typeof anError>]>([
+    ["no kind", { kind: "" }, anError("kind", "Chọn việc")],
+    ["a kind that is not offered", { kind: "rumour" }, anError("kind", "Chọn việc")],
+    ["no document reference", { paper: " \t" }, anError("paper", "Ghi văn bản")],
+    ["an overlong document reference", { paper: "x".repeat(201) }, anError("paper", "tối đa 200")],
     [
       "a document dated tomorrow",
       { paper: "1/BC-LM ngày 11/10/2022" },
-      { field: "paper", problem: "future" },
+      anError("paper", "chưa tới"),
     ],
-    ["no note", { note: "\n" }, { field: "note", problem: "missing" }],
-    ["a long note", { note: "x".repeat(2001) }, { field: "note", problem: "long" }],
+    ["no note", { note: "\n" }, anError("note", "Ghi một câu")],
+    ["a long note", { note: "x".repeat(2001) }, anError("note", "tối đa 2000")],
   ])("refuses %s", (_what, overrides, error) => {
     expect(parseForm("freeze", { ...validForm, ...overrides })).toEqual({
       outcome: "incomplete",
@@ -63,10 +64,7 @@ describe("the freeze form", () => {
     });
     expect(parseForm("lift", { outcome: "guilty", note: "" })).toEqual({
       outcome: "incomplete",
-      errors: [
-        { field: "outcome", problem: "missing" },
-        { field: "note", problem: "missing" },
-      ],
+      errors: [anError("outcome", "Chọn kết quả"), anError("note", "Ghi một câu")],
     });
   });
 });

@@ -193,6 +193,8 @@ describe("reassigning a review to another seat", () => {
     const form = await currentFormId();
     await reassign({ form, to, reason });
     expect(redirectTarget(await reassign({ form, to, reason }))).toBe("/desk?said=changed");
+    const other = await reassign({ form, to: "elsewhere", reason });
+    expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining(reason)]);
     expect(deps.tokens("binh", number)).toHaveLength(1);
   });
 
