@@ -1,7 +1,4 @@
-import { sessionRules } from "../../schemas/catalogue/session-rules.ts";
 import { defineMessages } from "../platform/messages/catalogue.ts";
-
-const { maxMeetingPlaceLength, maxSecretaryLength } = sessionRules;
 
 /** Messages for entering and showing the form, place, secretary and attendance of a meeting. */
 export const meetingMessages = defineMessages({
@@ -9,7 +6,6 @@ export const meetingMessages = defineMessages({
     title: "Cuộc họp, để ghi biên bản",
     lead: "Biên bản chỉ ghi những gì ông/bà điền ở đây; mục bỏ trống được chừa chỗ để viết tay. Ý kiến bằng văn bản được nhập ở trang phiên, sau khi mở.",
     form: "Hình thức họp",
-    formUnstated: "Chưa ghi",
     forms: {
       "in-person": "Họp trực tiếp",
       remote: "Họp trực tuyến",
@@ -37,8 +33,6 @@ export const meetingMessages = defineMessages({
       "form-unknown": () => "Chọn một hình thức họp trong danh sách",
       "form-missing": () => "Đã đánh dấu người dự họp thì cần chọn hình thức họp",
       "place-missing": () => "Họp trực tiếp cần địa điểm, ví dụ: Hội trường Liên minh HTX tỉnh",
-      "place-long": () => `Địa điểm dài hơn ${maxMeetingPlaceLength} ký tự`,
-      "secretary-long": () => `Họ và tên thư ký dài hơn ${maxSecretaryLength} ký tự`,
       "not-a-member": () => "Có người được đánh dấu không phải là thành viên vào ngày mở phiên",
       "attended-twice": (names: string) => `Chỉ chọn dự trực tiếp hoặc dự trực tuyến cho: ${names}`,
       "not-in-person": () =>
@@ -51,7 +45,6 @@ export const meetingMessages = defineMessages({
     title: "The meeting, for the minutes",
     lead: "The minutes state only what you enter here, and leave a blank to fill in by hand for the rest. Written opinions are entered on the session's page once it is open.",
     form: "Form of the meeting",
-    formUnstated: "Not stated",
     forms: {
       "in-person": "In person",
       remote: "Online",
@@ -80,9 +73,6 @@ export const meetingMessages = defineMessages({
       "form-unknown": () => "Choose a form of meeting from the list",
       "form-missing": () => "Choose the form of the meeting that the ticked members attend",
       "place-missing": () => "A meeting in person needs a place, such as the alliance's hall",
-      "place-long": () => `The place is longer than ${maxMeetingPlaceLength} characters`,
-      "secretary-long": () =>
-        `The secretary's name is longer than ${maxSecretaryLength} characters`,
       "not-a-member": () => "A ticked person is not a member on the day the session opens",
       "attended-twice": (names: string) => `Choose either in person or online for: ${names}`,
       "not-in-person": () =>

@@ -30,14 +30,15 @@ const listTexts = (content: unknown): string[] => {
   return Object.values(content).flatMap(listTexts);
 };
 
+/** Formats a character's code point: `U+1F600`. */
+export const formatCodePoint = (character: string): string =>
+  `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
+
 const maxNamedCharacters = 5;
 
 /** Names characters for a message, with code points in case the screen lacks them too: `😀 (U+1F600)`. */
 export const nameCharacters = (characters: readonly string[]): string =>
   characters
     .slice(0, maxNamedCharacters)
-    .map((character) => {
-      const code = (character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
-      return `${character} (U+${code})`;
-    })
+    .map((character) => `${character} (${formatCodePoint(character)})`)
     .join(", ") + (characters.length > maxNamedCharacters ? ", …" : "");

@@ -37,9 +37,7 @@ export const deputyMessages = defineMessages({
     notOfferedNext: "Những gì đã nhập còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     errors: {
       "name-missing": "Cần họ và tên người thay, ví dụ: Nguyễn Văn An",
-      "name-long": "Họ và tên dài hơn 120 ký tự",
       "position-missing": "Cần chức vụ và đơn vị, ví dụ: Phó Trưởng ban Kế hoạch",
-      "position-long": "Chức vụ, đơn vị dài hơn 200 ký tự",
       "email-unreadable": "Cần địa chỉ thư đầy đủ, ví dụ: ten@coquan.vn",
       "is-yourself": "Đây là địa chỉ của chính ông/bà; xin ghi địa chỉ của người thay",
       "is-member":
@@ -87,10 +85,8 @@ export const deputyMessages = defineMessages({
     notOfferedNext: "What you entered is shown below. Please check it and submit again.",
     errors: {
       "name-missing": "Enter the deputy’s name, for example Nguyễn Văn An",
-      "name-long": "The name is longer than 120 characters",
       "position-missing":
         "Enter the position and organisation, for example: Deputy head of planning",
-      "position-long": "The position and organisation are longer than 200 characters",
       "email-unreadable": "Enter a complete email address, for example name@office.vn",
       "is-yourself": "This is your own address. Enter the deputy’s address",
       "is-member":

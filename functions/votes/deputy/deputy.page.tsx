@@ -3,50 +3,32 @@ import type { AbsenceRule } from "../../../schemas/catalogue/absence-rules.ts";
 import type { Session, SessionSummary, Voter } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import { untickedError } from "../../platform/components/consent.tsx";
-import {
-  CheckboxField,
-  ErrorSummary,
-  CsrfField,
-  TextField,
-} from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { roundCandidates } from "../../../schemas/rules/rounds.rules.ts";
-import type { DeputyForm, DeputyFormError } from "./deputy.rules.ts";
+import { type DeputyForm, type deputyForm, takeBackForm } from "./deputy.rules.ts";
 import { deputyMessages } from "./deputy.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly rule: Pick<AbsenceRule, "deputyIs">;
-  readonly formInput?: DeputyForm;
-  readonly errors?: readonly DeputyFormError[];
+  readonly form: StateOf<typeof deputyForm>;
   /** The submission contained a value that the form does not offer. */
   readonly notOffered?: boolean;
 };
 
 /** Renders the form on which a member who cannot take part names a deputy. */
-export const DeputyPage = ({
-  pageContext,
-  session,
-  rule,
-  formInput,
-  errors = [],
-  notOffered,
-}: Props) => {
+export const DeputyPage = ({ pageContext, session, rule, form, notOffered }: Props) => {
   const { language } = pageContext;
   const messages = deputyMessages[language];
-  const fieldErrors = errors.map(({ field, problem }) => ({
-    field,
-    message: messages.errors[problem],
-  }));
-  const field = { language, errors: fieldErrors };
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={fieldErrors} />
+      <FormProblems form={form} />
       {notOffered === true && (
         <Notice kind="problem" title={messages.notOffered}>
           <p>{messages.notOfferedNext}</p>
@@ -58,40 +40,15 @@ export const DeputyPage = ({
         lead={messages.lead(rule.deputyIs[language])}
       />
       <p>{messages.replaces}</p>
-      <form method="post" action={pagePathname(pageContext)}>
-        <CsrfField pageContext={pageContext} />
-        <TextField
-          {...field}
-          name="name"
-          label={messages.name}
-          value={formInput?.name}
-          maxlength={120}
-        />
-        <TextField
-          {...field}
-          name="position"
-          label={messages.position}
-          hint={messages.positionHint}
-          value={formInput?.position}
-          maxlength={200}
-        />
-        <TextField
-          {...field}
-          name="email"
-          type="email"
-          inputmode="email"
-          label={messages.email}
-          hint={messages.emailHint}
-          value={formInput?.email}
-          maxlength={200}
-        />
+      <Form pageContext={pageContext} form={form}>
+        <FormFields form={form} />
         <div class="acts">
           <Button name="step" value="review">
             {messages.review}
           </Button>
           <a href={pagePathname(pageContext).replace(/\/deputy$/, "")}>{messages.back}</a>
         </div>
-      </form>
+      </Form>
     </Layout>
   );
 };
@@ -155,8 +112,8 @@ type NamedDeputyPageProps = {
   readonly pageContext: PageContext;
   readonly session: SessionSummary;
   readonly mandate: Mandate;
-  /** The form was submitted without the choice to withdraw the deputy. */
-  readonly unticked?: boolean;
+  /** The submitted form, if it lacked the choice to withdraw the deputy. */
+  readonly form?: StateOf<typeof takeBackForm>;
 };
 
 /** Renders a member's current deputy, with a form to withdraw them. */
@@ -164,13 +121,12 @@ export const NamedDeputyPage = ({
   pageContext,
   session,
   mandate,
-  unticked,
+  form = takeBackForm(pageContext.language).blank(),
 }: NamedDeputyPageProps) => {
   const messages = deputyMessages[pageContext.language];
-  const errors = unticked === true ? [untickedError("step", pageContext.language)] : [];
   return (
     <Layout pageContext={pageContext} title={messages.namedTitle}>
-      <ErrorSummary language={pageContext.language} errors={errors} />
+      <FormProblems form={form} />
       <PageHead title={session.title} caption={session.bodyName} />
       <Notice kind="done" title={messages.namedTitle}>
         <p>{messages.namedLead}</p>
@@ -184,20 +140,13 @@ export const NamedDeputyPage = ({
       />
       <p>{messages.secondRound}</p>
       <p>{messages.takeBackLead}</p>
-      <form method="post" action={pagePathname(pageContext)}>
-        <CsrfField pageContext={pageContext} />
+      <Form pageContext={pageContext} form={form}>
         <input type="hidden" name="mandate" value={mandate.id} />
-        <CheckboxField
-          language={pageContext.language}
-          name="step"
-          value="take-back"
-          label={messages.takeBackChoice}
-          errors={errors}
-        />
+        <FormFields form={form} />
         <div class="acts">
           <Button kind="secondary">{messages.takeBack}</Button>
         </div>
-      </form>
+      </Form>
     </Layout>
   );
 };

@@ -1,6 +1,7 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Session, Voter } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
@@ -12,7 +13,8 @@ import { BallotStatePage, type BallotStatus } from "../ballot-state.page.tsx";
 import { absenceRuleFor } from "../seats.rules.ts";
 import { loadMandates } from "../seats.ts";
 import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx";
-import { parseDeputyForm, type DeputyForm } from "./deputy.rules.ts";
+import { deputyMessages } from "./deputy.messages.ts";
+import { deputyForm, type DeputyFormError, takeBackForm } from "./deputy.rules.ts";
 import { withdrawDeputy, prepareMandate, nameDeputy } from "./give-mandate.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
@@ -78,7 +80,14 @@ const showDeputyPage = ({
 }: DeputyContext): Promise<Reply> =>
   mandate
     ? htmlReply(NamedDeputyPage({ pageContext, session, mandate }))
-    : htmlReply(DeputyPage({ pageContext, session, rule: absenceRuleFor(session) }));
+    : htmlReply(
+        DeputyPage({
+          pageContext,
+          session,
+          rule: absenceRuleFor(session),
+          form: deputyForm(pageContext.language).blank(),
+        }),
+      );
 
 const handleDeputyPost = async (
   deps: Parameters<typeof nameDeputy>[0],
@@ -89,7 +98,8 @@ const handleDeputyPost = async (
   const rule = absenceRuleFor(session);
   const step = form.getAll("step").join();
   if (step === "" && mandate) {
-    return htmlReply(NamedDeputyPage({ pageContext, session, mandate, unticked: true }), 422);
+    const unticked = takeBackForm(pageContext.language).parse(form);
+    return htmlReply(NamedDeputyPage({ pageContext, session, mandate, form: unticked }), 422);
   }
   if (step === "take-back") {
     if (!mandate) return seeOther(ballotPath(context));
@@ -101,51 +111,42 @@ const handleDeputyPost = async (
     if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
     return seeOther(ballotPath(context));
   }
-  const formInput = readFormInput(form);
+  const parsed = deputyForm(pageContext.language).parse(form);
+  const { values } = parsed;
   // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
   // the current one first.
-  if (mandate && (step !== "name" || formInput.email.trim().toLowerCase() !== mandate.email)) {
+  if (mandate && (step !== "name" || values?.email !== mandate.email)) {
     return htmlReply(NamedDeputyPage({ pageContext, session, mandate }), 409);
   }
-  if (step === "edit") return htmlReply(DeputyPage({ pageContext, session, rule, formInput }));
-  if (step !== "review" && step !== "name") {
-    return htmlReply(DeputyPage({ pageContext, session, rule, formInput, notOffered: true }), 400);
-  }
-  const parsed = parseDeputyForm(formInput);
-  if (parsed.outcome === "incomplete") {
-    return htmlReply(
-      DeputyPage({ pageContext, session, rule, formInput, errors: parsed.errors }),
-      422,
-    );
-  }
+  const props = { pageContext, session, rule, form: { ...parsed, errors: [] } };
+  if (step === "edit") return htmlReply(DeputyPage(props));
+  if (step !== "review" && step !== "name")
+    return htmlReply(DeputyPage({ ...props, notOffered: true }), 400);
+  if (!values) return htmlReply(DeputyPage({ ...props, form: parsed }), 422);
+  const refuse = ({ field, problem }: DeputyFormError) => {
+    const message = deputyMessages[pageContext.language].errors[problem];
+    return htmlReply(DeputyPage({ ...props, form: withErrors(parsed, { [field]: message }) }), 422);
+  };
   if (step === "review") {
     const mandates = await loadMandates(deps)(session, session.round);
-    const prepared = await prepareMandate(deps)({ session, mandates }, voter, parsed.form);
-    if (prepared.error) {
-      return htmlReply(
-        DeputyPage({ pageContext, session, rule, formInput, errors: [prepared.error] }),
-        422,
-      );
-    }
+    const prepared = await prepareMandate(deps)({ session, mandates }, voter, values);
+    if (prepared.error) return refuse(prepared.error);
     return htmlReply(
       DeputyReviewPage({
         pageContext,
         session,
         member: voter,
         mandate: prepared.mandate,
-        form: parsed.form,
+        form: values,
       }),
     );
   }
-  const result = await nameDeputy(deps)(session, voter, parsed.form);
+  const result = await nameDeputy(deps)(session, voter, values);
   switch (result.outcome) {
     case "refused":
-      return htmlReply(
-        DeputyPage({ pageContext, session, rule, formInput, errors: [result.error] }),
-        422,
-      );
+      return refuse(result.error);
     case "named":
-      return result.mandate.email === parsed.form.email
+      return result.mandate.email === values.email
         ? seeOther(pagePathname(pageContext))
         : htmlReply(NamedDeputyPage({ pageContext, session, mandate: result.mandate }), 409);
     case "seat-passed":
@@ -155,12 +156,6 @@ const handleDeputyPost = async (
       return showBallotStatus(deps, context, result.outcome, 409);
   }
 };
-
-const readFormInput = (form: URLSearchParams): DeputyForm => ({
-  name: form.get("name") ?? "",
-  position: form.get("position") ?? "",
-  email: form.get("email") ?? "",
-});
 
 export const handler = page({
   name: "name-deputy",

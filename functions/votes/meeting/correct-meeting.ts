@@ -1,18 +1,12 @@
 import type { Session } from "../../../schemas/session.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import * as providers from "../../adapters/providers.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { canCorrectMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
-import {
-  readMeetingInput,
-  toMeeting,
-  toMeetingInput,
-  validateAttendees,
-  validateMeeting,
-} from "../open/meeting-form.rules.ts";
+import { meetingForm, toMeeting, toMeetingInput } from "../open/meeting-form.rules.ts";
 import { updateSession } from "../update-session.ts";
 import { CorrectMeetingPage } from "./correct-meeting.page.tsx";
 
@@ -26,29 +20,33 @@ export const correctMeeting =
   (deps: DepsFrom<typeof dependencies>) =>
   async ({ method, params, pageContext, viewer, form }: SignedInRequest): Promise<Reply> => {
     const session = await loadManagedSession(deps)(viewer, params["id"]);
-    const input =
-      method === "GET"
-        ? toMeetingInput(withCorrectedMeeting(session).meeting)
-        : readMeetingInput(form);
-    const props = { pageContext, session, form: input, errors: [], isClosed: false };
-    const refuse = () => htmlReply(CorrectMeetingPage({ ...props, isClosed: true }), 409);
-    if (!canCorrectMeeting(session)) return refuse();
-    if (method === "GET") return htmlReply(CorrectMeetingPage(props));
+    const definition = meetingForm(pageContext.language, session.electorate);
+    const storedInput = (latest: Session) => toMeetingInput(withCorrectedMeeting(latest).meeting);
+    const show = (latest: Session, state: FormState, status: number) => {
+      const isClosed = !canCorrectMeeting(latest);
+      const props = { pageContext, session: latest, form: state, isClosed };
+      return htmlReply(CorrectMeetingPage(props), isClosed ? 409 : status);
+    };
+    if (method === "GET") return show(session, definition.edit(storedInput(session)), 200);
 
-    const errors = [...validateMeeting(input), ...validateAttendees(input, session.electorate)];
-    if (errors.length > 0) return htmlReply(CorrectMeetingPage({ ...props, errors }), 422);
-    const meeting = toMeeting(input) ?? {};
-    const correction = { meeting, by: viewer.person.id, at: deps.clock.now() };
-    const isApplied = (latest: Session): boolean =>
-      canonicalJson(withCorrectedMeeting(latest).meeting ?? {}) === canonicalJson(meeting);
+    const by = { by: viewer.person.id, at: deps.clock.now() };
     let current = session;
     const saved = await updateSession(deps)(session, (latest) => {
       current = latest;
-      return isApplied(latest) || !canCorrectMeeting(latest)
+      const { values, version } = definition.parse(form, storedInput(latest));
+      if (!values || !canCorrectMeeting(latest)) return undefined;
+      const meeting = toMeeting(values) ?? {};
+      return definition.edit(toMeetingInput(meeting)).version === version
         ? undefined
-        : { ...latest, meetingCorrections: [...(latest.meetingCorrections ?? []), correction] };
+        : {
+            ...latest,
+            meetingCorrections: [...(latest.meetingCorrections ?? []), { ...by, meeting }],
+          };
     });
-    return isApplied(saved ?? current) ? seeOther(`/sessions/${session.id}`) : refuse();
+    const parsed = definition.parse(form, storedInput(current));
+    return saved || (parsed.values && canCorrectMeeting(current))
+      ? seeOther(`/sessions/${session.id}`)
+      : show(current, parsed, parsed.status);
   };
 
 export const handler = page({

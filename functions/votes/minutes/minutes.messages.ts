@@ -150,6 +150,8 @@ export const minutesMessages = {
   repeatedReason: (reason: string, times: number) => `${reason} (${times} phiếu)`,
   ended: (at: string) => `Phiên kết thúc lúc ${at}.`,
   closing: "Biên bản được lập tự động từ kết quả kiểm phiếu; thư ký và chủ tọa ký xác nhận.",
+  unprintable: (codes: string) =>
+    `Lưu ý trước khi ký: biên bản có ký tự không in được (${codes}), hiện thành ô vuông. Thư ký đối chiếu với trang phiên và ghi lại bằng tay.`,
   closingWithMembers:
     "Biên bản được lập tự động từ kết quả kiểm phiếu; thư ký, chủ tọa và các thành viên ký xác nhận.",
 

@@ -7,6 +7,7 @@ import {
   isInForce,
   formatOfficialDateTime,
 } from "../../../schemas/values/dates.ts";
+import { findUnprintableTexts, formatCodePoint } from "../../../schemas/values/printable.ts";
 import { manualLegalBases, standardLegalBases } from "../../nominations/letter/bases.rules.ts";
 import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results.rules.ts";
@@ -26,8 +27,19 @@ import { withCorrectedMeeting } from "../meeting.rules.ts";
 
 /**
  * Builds the minutes of an announced session from its stored data, ready to be rendered and signed.
+ * That data can no longer be changed, so the minutes tell the signers what did not print.
  */
 export const buildMinutes = (stored: MinutesFacts): MinutesDocument => {
+  const minutes = composeMinutes(stored);
+  const characters = new Set(findUnprintableTexts(minutes).flatMap((found) => found.characters));
+  if (characters.size === 0) return minutes;
+  const codes = [...characters].slice(0, maxNamedCharacters).map(formatCodePoint);
+  return { ...minutes, closing: [...minutes.closing, messages.unprintable(codes.join(", "))] };
+};
+
+const maxNamedCharacters = 10;
+
+const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
   const facts = { ...stored, session: withCorrectedMeeting(stored.session) };
   const { session, mode, publicUrl } = facts;
   const { body, results } = session;

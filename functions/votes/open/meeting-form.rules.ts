@@ -1,27 +1,93 @@
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { type Meeting, MeetingForm } from "../../../schemas/meeting.ts";
-import { Line } from "../../../schemas/primitives.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import type { Voter } from "../../../schemas/session.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
+import type {
+  FieldDefinition,
+  FieldTexts,
+  Option,
+} from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type FieldInput, type Values } from "../../platform/forms/form.rules.ts";
+import { meetingMessages } from "../meeting.messages.ts";
 
-/** The meeting fields of the form for opening a session. All may be empty. */
-export type MeetingFormInput = {
-  readonly meetingForm: string;
-  readonly meetingPlace: string;
-  readonly secretary: string;
-  readonly attendedInPerson: readonly string[];
-  readonly attendedRemotely: readonly string[];
+type Member = Pick<Voter, "personId" | "name">;
+
+/**
+ * Checkboxes that accept any posted value, in a list that may change while the form is open. The
+ * handler checks the values against the current list, and can then say what changed.
+ */
+export const changingList = (
+  texts: FieldTexts & { readonly options: readonly Option[] },
+): FieldDefinition<readonly string[]> => ({
+  control: field.checkboxes(texts).control,
+  read: (input, name) => ({ value: [...new Set(input.getAll(name))].toSorted() }),
+});
+
+/** The fields of a meeting. All may be empty, and clients of earlier releases send none. */
+export const meetingFields = (language: Language, electorate: readonly Member[]) => {
+  const messages = meetingMessages[language];
+  const options = electorate.map(({ personId, name }) => ({ value: personId, label: name }));
+  return {
+    meetingForm: field.optional(
+      field.choice({
+        label: messages.form,
+        error: messages.errors["form-unknown"](),
+        as: "select",
+        options: MeetingForm.options.map((value) => ({ value, label: messages.forms[value] })),
+      }),
+    ),
+    meetingPlace: field.optional(
+      field.line({
+        label: messages.place,
+        hint: messages.placeHint,
+        maxChars: sessionRules.maxMeetingPlaceLength,
+      }),
+    ),
+    secretary: field.optional(
+      field.line({
+        label: messages.secretary,
+        hint: messages.secretaryHint,
+        maxChars: sessionRules.maxSecretaryLength,
+      }),
+    ),
+    attendedInPerson: field.optional(
+      changingList({ label: messages.inPerson, hint: messages.attendanceHint, options }),
+    ),
+    attendedRemotely: field.optional(changingList({ label: messages.remote, options })),
+  };
 };
+
+/** The values of the meeting fields. */
+export type MeetingFormInput = Partial<Values<ReturnType<typeof meetingFields>>>;
+
+/** The form that corrects a session's meeting. */
+export const meetingForm = (language: Language, electorate: readonly Member[]) =>
+  defineForm(language, meetingFields(language, electorate), (values) =>
+    describeMeetingErrors(language, [
+      ...validateMeeting(values),
+      ...validateAttendees(values, electorate),
+    ]),
+  );
+
+/** Returns the message of each field that has an error. */
+export const describeMeetingErrors = (
+  language: Language,
+  errors: readonly MeetingError[],
+): Record<string, string> =>
+  Object.fromEntries(
+    errors.map(({ field: name, problem, names = [] }) => [
+      name,
+      meetingMessages[language].errors[problem](names.join("; ")),
+    ]),
+  );
 
 /** A validation error on one meeting field. */
 export type MeetingError = {
   readonly field: keyof MeetingFormInput;
   readonly problem:
-    | "form-unknown"
     | "form-missing"
     | "place-missing"
-    | "place-long"
-    | "secretary-long"
     | "not-a-member"
     | "attended-twice"
     | "not-in-person"
@@ -30,17 +96,8 @@ export type MeetingError = {
   readonly names?: readonly string[];
 };
 
-/** Reads the meeting fields. Clients of earlier releases send none of them. */
-export const readMeetingInput = (form: URLSearchParams): MeetingFormInput => ({
-  meetingForm: form.get("meetingForm") ?? "",
-  meetingPlace: form.get("meetingPlace") ?? "",
-  secretary: form.get("secretary") ?? "",
-  attendedInPerson: form.getAll("attendedInPerson"),
-  attendedRemotely: form.getAll("attendedRemotely"),
-});
-
 /** Converts a stored record to the values that prefill the form. */
-export const toMeetingInput = (meeting: Meeting = {}): MeetingFormInput => ({
+export const toMeetingInput = (meeting: Meeting = {}): FieldInput => ({
   meetingForm: meeting.form ?? "",
   meetingPlace: meeting.place ?? "",
   secretary: meeting.secretary ?? "",
@@ -50,15 +107,13 @@ export const toMeetingInput = (meeting: Meeting = {}): MeetingFormInput => ({
 
 /** Converts the input to the stored record. Returns undefined if nothing was entered. */
 export const toMeeting = (input: MeetingFormInput): Meeting | undefined => {
-  const form = MeetingForm.safeParse(input.meetingForm).data;
-  const place = Line.parse(input.meetingPlace);
-  const secretary = Line.parse(input.secretary);
-  const inPerson = [...new Set(input.attendedInPerson)];
-  const remote = [...new Set(input.attendedRemotely)];
+  const { meetingForm: form, meetingPlace: place, secretary } = input;
+  const inPerson = [...(input.attendedInPerson ?? [])];
+  const remote = [...(input.attendedRemotely ?? [])];
   const meeting = {
     ...(form !== undefined && { form }),
-    ...(place !== "" && { place }),
-    ...(secretary !== "" && { secretary }),
+    ...(place !== undefined && { place }),
+    ...(secretary !== undefined && { secretary }),
     ...(inPerson.length > 0 && { inPerson }),
     ...(remote.length > 0 && { remote }),
   };
@@ -67,22 +122,7 @@ export const toMeeting = (input: MeetingFormInput): Meeting | undefined => {
 
 /** Checks that the form, place and attendance of a meeting agree with each other. */
 export const validateMeeting = (input: MeetingFormInput): MeetingError[] => {
-  const meeting = toMeeting(input) ?? {};
-  const { place = "", secretary = "" } = meeting;
-  return [
-    ...(input.meetingForm !== "" && meeting.form === undefined
-      ? [{ field: "meetingForm", problem: "form-unknown" } as const]
-      : validateAgainstForm(meeting)),
-    ...(place.length > sessionRules.maxMeetingPlaceLength || !isPrintable(place)
-      ? [{ field: "meetingPlace", problem: "place-long" } as const]
-      : []),
-    ...(secretary.length > sessionRules.maxSecretaryLength || !isPrintable(secretary)
-      ? [{ field: "secretary", problem: "secretary-long" } as const]
-      : []),
-  ];
-};
-
-const validateAgainstForm = ({ form, place, inPerson, remote }: Meeting): MeetingError[] => {
+  const { form, place, inPerson, remote } = toMeeting(input) ?? {};
   if (form === undefined)
     return (inPerson ?? remote) ? [{ field: "meetingForm", problem: "form-missing" }] : [];
   const hasRoom = form === "in-person" || form === "mixed";
@@ -101,17 +141,17 @@ const validateAgainstForm = ({ form, place, inPerson, remote }: Meeting): Meetin
 /** Checks that each attendee is a member on the day of the session and is listed only once. */
 export const validateAttendees = (
   input: MeetingFormInput,
-  electorate: readonly Pick<Voter, "personId" | "name">[],
+  electorate: readonly Member[],
 ): MeetingError[] => {
   const memberIds = new Set(electorate.map(({ personId }) => personId));
   const fields = ["attendedInPerson", "attendedRemotely"] as const;
   const names = electorate
-    .filter(({ personId }) => fields.every((field) => input[field].includes(personId)))
+    .filter(({ personId }) => fields.every((name) => input[name]?.includes(personId)))
     .map(({ name }) => name);
   return [
     ...fields
-      .filter((field) => input[field].some((id) => !memberIds.has(id)))
-      .map((field) => ({ field, problem: "not-a-member" }) as const),
+      .filter((name) => input[name]?.some((id) => !memberIds.has(id)))
+      .map((name) => ({ field: name, problem: "not-a-member" }) as const),
     ...(names.length > 0
       ? [{ field: "attendedRemotely", problem: "attended-twice", names } as const]
       : []),

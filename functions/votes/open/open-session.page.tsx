@@ -3,20 +3,19 @@ import type { ListedNomination } from "../../../schemas/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Candidate, Voter } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
-import { CheckboxGroup } from "../../platform/components/choices.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { ErrorSummary, CsrfField, TextArea, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { UnsavedInput } from "../../platform/components/unsaved-input.tsx";
+import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { awardTitle } from "../../nominations/past-awards.rules.ts";
-import { meetingMessages } from "../meeting.messages.ts";
 import { MeetingFields } from "../meeting-fields.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
-import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
+import type { openSessionForm } from "./open-form.rules.ts";
 import type { IneligibilityReason } from "./eligibility.rules.ts";
-import { explainUnprintable } from "../../platform/messages/unprintable.messages.ts";
 
 type Props = {
   readonly pageContext: PageContext;
@@ -35,8 +34,7 @@ type Props = {
   }[];
   readonly electorate: readonly Voter[];
   readonly quorum: number;
-  readonly form: SessionForm;
-  readonly errors?: readonly SessionFormError[];
+  readonly form: StateOf<typeof openSessionForm>;
 };
 
 /** Renders the form for opening a session: its nominations, electorate and voting period. */
@@ -44,122 +42,33 @@ export const OpenSessionPage = (props: Props) => {
   const { pageContext, formId, bodyName, seasonName, eligible, ineligible, form } = props;
   const { language } = pageContext;
   const messages = openingMessages[language].form;
-  const errorMessages = { ...messages.errors, ...meetingMessages[language].errors };
-  const errors = explainUnprintable(
-    (props.errors ?? []).map(({ field, problem, names = [] }) => ({
-      field,
-      message: errorMessages[problem](names.join("; ")),
-    })),
-    form,
-    pageContext.language,
-  );
-  const fields = { language, errors };
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead(bodyName)} />
       {eligible.length === 0 ? (
         <p class="empty" id="nominations">
           {messages.empty}
         </p>
       ) : (
-        <form method="post" action={pageContext.path}>
-          <CsrfField pageContext={pageContext} />
+        <Form pageContext={pageContext} form={form} action={pageContext.path}>
           <input type="hidden" name="id" value={formId} />
-          <TextField
-            {...fields}
-            name="title"
-            label={messages.name}
-            hint={messages.nameHint}
-            value={form.title}
-            maxlength={200}
-          />
-          <CheckboxGroup
-            {...fields}
-            name="nominations"
-            label={messages.nominations}
-            hint={messages.nominationsHint}
-            values={form.nominations}
-            options={eligible.map(({ nominationId, name, award, province }) => ({
-              value: nominationId,
-              label: name,
-              hint: `${awardTitle(award, language)} · ${province}`,
-            }))}
-          />
-          <TextArea
-            {...fields}
-            name="keptReason"
-            label={messages.keptReason}
-            hint={messages.keptReasonHint}
-            value={form.keptReason}
-            rows={2}
-            optional
-          />
+          <FormFields form={form} names={["title", "nominations", "keptReason"]} />
           <IneligibleNominationList language={language} ineligible={ineligible} />
-          <TextField
-            {...fields}
-            name="opensDate"
-            type="date"
-            label={messages.opensDate}
-            hint={messages.opensDateHint}
-            value={form.opensDate}
-            width="medium"
-            optional
+          <FormFields
+            form={form}
+            names={["opensDate", "opensTime", "date", "time", "note", "agenda"]}
           />
-          <TextField
-            {...fields}
-            name="opensTime"
-            label={messages.opensTime}
-            hint={messages.opensTimeHint}
-            value={form.opensTime}
-            width="short"
-            maxlength={5}
-            optional
-          />
-          <TextField
-            {...fields}
-            name="date"
-            type="date"
-            label={messages.date}
-            hint={messages.dateHint}
-            value={form.date}
-            width="medium"
-          />
-          <TextField
-            {...fields}
-            name="time"
-            label={messages.time}
-            hint={messages.timeHint}
-            value={form.time}
-            width="short"
-            maxlength={5}
-          />
-          <TextArea
-            {...fields}
-            name="note"
-            label={messages.note}
-            hint={messages.noteHint}
-            value={form.note}
-            optional
-          />
-          <TextArea
-            {...fields}
-            name="agenda"
-            label={messages.agenda}
-            hint={messages.agendaHint}
-            value={form.agenda}
-            rows={4}
-            optional
-          />
-          <MeetingFields {...fields} form={form} electorate={props.electorate} />
+          <MeetingFields form={form} />
           <ElectorateTable {...props} />
           <div class="acts">
             <Button name="step" value="preview">
               {messages.button}
             </Button>
           </div>
-        </form>
+        </Form>
       )}
+      {eligible.length === 0 && pageContext.postedForm && <UnsavedInput form={form} />}
       {eligible.length === 0 && (
         <IneligibleNominationList language={language} ineligible={ineligible} />
       )}

@@ -1,11 +1,11 @@
 import { Id } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import * as providers from "../../adapters/providers.ts";
+import { type FormState, toFormInput } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listOpenableBodies, type SessionBody } from "../session-body.rules.ts";
@@ -18,7 +18,9 @@ import {
 import { quorumForList } from "../thresholds.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { checkSessionEligibility } from "./check-session-eligibility.ts";
-import { readMeetingInput } from "./meeting-form.rules.ts";
+import { meetingMessages } from "../meeting.messages.ts";
+import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
+import { openingMessages } from "./opening.messages.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import {
@@ -86,7 +88,27 @@ export const openSessionRoute =
     const id = Id.safeParse(form.get("id"));
     if (!id.success || !id.data.startsWith("s-"))
       throw new InvalidInput("The form field id is not a valid session id");
-    const formInput = readFormInput(form);
+    const { language } = request.pageContext;
+    const step = form.getAll("step").join();
+    if (step === "edit") return showForm(deps, context, id.data, form, []);
+    const parsed = openSessionForm(language).parse(form);
+    if (!parsed.values) return showForm(deps, context, id.data, form, parsed.errors);
+    const formInput = toSessionForm(parsed.values);
+    const messages = {
+      ...openingMessages[language].form.errors,
+      ...meetingMessages[language].errors,
+    };
+    const refuse = (errors: readonly SessionFormError[]) =>
+      showForm(
+        deps,
+        context,
+        id.data,
+        form,
+        errors.map(({ field, problem, names = [] }) => ({
+          field,
+          message: messages[problem](names.join("; ")),
+        })),
+      );
     const opening = {
       id: id.data,
       season,
@@ -95,24 +117,16 @@ export const openSessionRoute =
       openedBy: viewer.person.id,
       form: formInput,
     };
-    switch (form.getAll("step").join()) {
-      case "edit":
-        return showForm(deps, context, id.data, formInput, []);
-      case "open": {
-        const result = await openSession(deps)(opening);
-        if (result.outcome === "refused") {
-          return showForm(deps, context, id.data, formInput, result.errors);
-        }
-        const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
-        return seeOther(`/sessions/${result.session.id}${noticeQuery}`);
-      }
-      default: {
-        const prepared = await prepareSession(deps)(opening);
-        return prepared.outcome === "prepared"
-          ? showPreview(context, formInput, prepared)
-          : showForm(deps, context, id.data, formInput, prepared.errors);
-      }
+    if (step === "open") {
+      const result = await openSession(deps)(opening);
+      if (result.outcome === "refused") return refuse(result.errors);
+      const noticeQuery = result.outcome === "elsewhere" ? "?said=elsewhere" : "";
+      return seeOther(`/sessions/${result.session.id}${noticeQuery}`);
     }
+    const prepared = await prepareSession(deps)(opening);
+    return prepared.outcome === "prepared"
+      ? showPreview(context, formInput, prepared)
+      : refuse(prepared.errors);
   };
 
 const showPreview = (
@@ -133,47 +147,26 @@ const showPreview = (
     }),
   );
 
-const readFormInput = (form: URLSearchParams): SessionForm => {
-  const text = (name: string) => form.get(name) ?? "";
-  return {
-    title: text("title"),
-    note: text("note"),
-    agenda: text("agenda"),
-    opensDate: text("opensDate"),
-    opensTime: text("opensTime"),
-    date: text("date"),
-    time: text("time"),
-    nominations: form.getAll("nominations"),
-    keptReason: form.get("keptReason") ?? legacyFormReason,
-    ...readMeetingInput(form),
-  };
-};
-
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
 
-const defaultForm = ({ clock }: Pick<Deps, "clock">, context: FormContext): SessionForm => ({
-  title: suggestSessionTitle(
-    { season: context.season, body: context.body.kind },
-    context.request.pageContext.language,
-  ),
-  note: "",
-  agenda: "",
-  opensDate: "",
-  opensTime: "",
-  date: suggestClosingDay(clock.now()),
-  time: "17:00",
-  nominations: context.waiting.nominations.map(({ id }) => id),
-  keptReason: "",
-  ...readMeetingInput(new URLSearchParams()),
-});
+const defaultForm = ({ clock }: Pick<Deps, "clock">, context: FormContext): URLSearchParams =>
+  toFormInput({
+    title: suggestSessionTitle(
+      { season: context.season, body: context.body.kind },
+      context.request.pageContext.language,
+    ),
+    date: suggestClosingDay(clock.now()),
+    time: "17:00",
+    nominations: context.waiting.nominations.map(({ id }) => id),
+  });
 
 const showForm = async (
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   context: FormContext,
   formId: string,
-  form: SessionForm,
-  errors: readonly SessionFormError[],
+  input: URLSearchParams,
+  errors: FormState["errors"],
 ): Promise<Reply> => {
   const { request, season, body, waiting } = context;
   const day = toLocalDate(deps.clock.now());
@@ -183,7 +176,7 @@ const showForm = async (
     waiting,
     {
       day,
-      selectedIds: errors.length > 0 ? form.nominations : [],
+      selectedIds: errors.length > 0 ? input.getAll("nominations") : [],
     },
   );
   const markup = OpenSessionPage({
@@ -195,8 +188,11 @@ const showForm = async (
     ineligible,
     electorate,
     quorum: quorumForList(eligible, electorate, day, { rules }),
-    form,
-    errors,
+    form: {
+      ...openSessionForm(request.pageContext.language, eligible, electorate).blank(),
+      input,
+      errors,
+    },
   });
   return htmlReply(markup, errors.length > 0 ? 422 : 200);
 };

@@ -43,8 +43,6 @@ export const openingMessages = defineMessages({
       button: "Xem lại trước khi mở",
       errors: {
         "title-missing": () => "Cần tên phiên, ví dụ: Bình xét Cờ thi đua năm 2022",
-        "title-long": () => "Tên phiên dài hơn 200 ký tự",
-        "note-long": () => "Ghi chú dài hơn 2.000 ký tự",
         "agenda-lines": () => "Chương trình dài hơn 20 dòng",
         "agenda-line-long": () => "Có dòng trong chương trình dài hơn 200 ký tự",
         "opens-unreadable": () =>
@@ -61,7 +59,6 @@ export const openingMessages = defineMessages({
         "left-out": (names: string) =>
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
-        "kept-long": () => "Lý do để lại phiên sau dài hơn 1.000 ký tự",
         "no-places-of-kind": (names: string) =>
           `Cụm không còn Cờ thi đua cho loại đối tượng này trong đợt; xin bỏ chọn: ${names}`,
         "no-places": () =>
@@ -189,8 +186,6 @@ export const openingMessages = defineMessages({
       button: "Review before opening",
       errors: {
         "title-missing": () => "Enter a session name, for example: Emulation flags of 2022",
-        "title-long": () => "The name is longer than 200 characters",
-        "note-long": () => "The note is longer than 2,000 characters",
         "agenda-lines": () => "The agenda is longer than 20 lines",
         "agenda-line-long": () => "A line of the agenda is longer than 200 characters",
         "opens-unreadable": () =>
@@ -208,8 +203,6 @@ export const openingMessages = defineMessages({
         "left-out": (names: string) =>
           `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
-        "kept-long": () =>
-          "The reason for leaving nominees for a later session is longer than 1,000 characters",
         "no-places-of-kind": (names: string) =>
           `The cluster has no flags left this season for this kind of nominee. Untick: ${names}`,
         "no-places": () => "The cluster has used all its flags. Untick the flag nominations",

@@ -127,7 +127,10 @@ const ConfirmOpening = ({ pageContext, session, form }: Props) => {
       action={pageContext.path}
       submitLabel={messages.open}
       preview={{ step: "open", edit: messages.edit }}
-      values={{ ...form, id: session.id }}
+      values={{
+        ...Object.fromEntries(Object.entries(form).map(([name, value]) => [name, value ?? ""])),
+        id: session.id,
+      }}
     >
       <p>{messages.then}</p>
     </ConfirmStep>

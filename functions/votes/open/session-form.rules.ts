@@ -1,22 +1,16 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { AwardCodeSchema } from "../../../schemas/catalogue-codes.ts";
-import {
-  type Instant,
-  type Language,
-  Line,
-  LocalDate,
-  Prose,
-} from "../../../schemas/primitives.ts";
+import { type Instant, type Language, Line, LocalDate } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { nextWorkingTime } from "../../../schemas/values/working-days.ts";
-import { type MeetingError, type MeetingFormInput, validateMeeting } from "./meeting-form.rules.ts";
+import { readTime } from "../schedule-fields.rules.ts";
+import type { MeetingError, MeetingFormInput } from "./meeting-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
 
-/** The fields of the form for opening a session. */
+/** The values of the form for opening a session. */
 export type SessionForm = MeetingFormInput & {
   readonly title: string;
   readonly note: string;
@@ -36,11 +30,8 @@ export type SessionForm = MeetingFormInput & {
 export type SessionFormError = ListOrScheduleError | MeetingError;
 
 type ListOrScheduleError = {
-  readonly field: "title" | "note" | "agenda" | "opensDate" | "date" | "nominations" | "keptReason";
+  readonly field: "agenda" | "opensDate" | "date" | "nominations" | "keptReason";
   readonly problem:
-    | "title-missing"
-    | "title-long"
-    | "note-long"
     | "agenda-lines"
     | "agenda-line-long"
     | "opens-unreadable"
@@ -55,8 +46,7 @@ type ListOrScheduleError = {
     | "left-out"
     | "no-places"
     | "no-places-of-kind"
-    | "kept-missing"
-    | "kept-long";
+    | "kept-missing";
   /** Names of the nominees that the error concerns. */
   readonly names?: readonly string[];
 };
@@ -72,38 +62,23 @@ type ParseSessionFormResult =
     }
   | { readonly outcome: "incomplete"; readonly errors: readonly SessionFormError[] };
 
-/**
- * Normalises and validates the session form. The opening and closing times are checked against
- * `now`.
- */
+/** Checks the list, the agenda and, against `now`, the opening and closing times. */
 export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSessionFormResult => {
-  const title = Line.parse(formInput.title);
-  const note = Prose.parse(formInput.note);
-  const keptReason = Prose.parse(formInput.keptReason);
   const agenda = parseAgendaLines(formInput.agenda);
   const opensAt = parseOpeningTime(formInput, now);
   const closesAt = parseVietnamDateTime(formInput.date, formInput.time);
   const errors: SessionFormError[] = [
-    ...(title === "" ? [{ field: "title", problem: "title-missing" } as const] : []),
-    ...(title.length > 200 || !isPrintable(title)
-      ? [{ field: "title", problem: "title-long" } as const]
-      : []),
     ...(formInput.nominations.length === 0
       ? [{ field: "nominations", problem: "nobody-listed" } as const]
       : []),
-    ...(keptReason.length > sessionRules.maxExplanationLength
-      ? [{ field: "keptReason", problem: "kept-long" } as const]
-      : []),
     ...validateOpeningTime(opensAt, now),
     ...validateClosingTime(closesAt, opensAt ?? now),
-    ...(note.length > 2000 ? [{ field: "note", problem: "note-long" } as const] : []),
     ...validateAgenda(agenda),
-    ...validateMeeting(formInput),
   ];
   if (opensAt === undefined || closesAt === undefined || errors.length > 0) {
     return { outcome: "incomplete", errors };
   }
-  const form = { ...formInput, title, note, keptReason, agenda: agenda.join("\n") };
+  const form = { ...formInput, agenda: agenda.join("\n") };
   return { outcome: "complete", opensAt: opensAt > now ? opensAt : now, closesAt, agenda, form };
 };
 
@@ -189,16 +164,11 @@ const englishTitle = ({ season: { year, awards }, body }: TitleInput): string =>
 const lowerFirst = (text: string): string =>
   text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);
 
-const timePattern = /^([01]?\d|2[0-3])(?:[:hg.]|\s)?([0-5]\d)$/u;
-
-/**
- * Parses a date and a time of day in Vietnam time (UTC+7). Accepts `17:00`, `17h00` and `1700`.
- * Returns undefined if either is invalid.
- */
-export const parseVietnamDateTime = (day: string, time: string): Instant | undefined => {
-  const [, hour, minute] = timePattern.exec(time.trim().toLowerCase()) ?? [];
-  if (!LocalDate.safeParse(day).success || hour === undefined || minute === undefined) return;
-  return new Date(`${day}T${hour.padStart(2, "0")}:${minute}:00.000+07:00`).toISOString();
+/** Parses a date and a time of day in Vietnam time (UTC+7). Returns undefined if either is invalid. */
+export const parseVietnamDateTime = (day: string, text: string): Instant | undefined => {
+  const time = readTime(text);
+  if (!LocalDate.safeParse(day).success || time === undefined) return;
+  return new Date(`${day}T${time}:00.000+07:00`).toISOString();
 };
 
 const defaultSessionDays = 5;

@@ -7,13 +7,12 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { ReceiptFormPage, ReceiptStatusPage } from "./receipts.page.tsx";
 import {
-  parseReceipt,
   parseSessionId,
   getReceiptStatus,
   type ReceiptStatus,
   receiptRounds,
 } from "./receipts.rules.ts";
-import { receiptMessages } from "./receipts.messages.ts";
+import { receiptForm } from "./receipt-form.rules.ts";
 
 type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "form">;
 
@@ -26,26 +25,20 @@ const dependencies = [providers.ballotBoxes, providers.ballotEncryptor, provider
 export const checkReceipt =
   (deps: DepsFrom<typeof dependencies>) =>
   async ({ method, pageContext, query, form }: ReceiptRequest): Promise<Reply> => {
-    const fields = method === "POST" ? form : query;
-    const formInput = {
-      session: fields.get("session") ?? "",
-      receipt: method === "POST" ? (form.get("receipt") ?? "") : "",
-    };
-    const id = parseSessionId(formInput.session);
-    const receipt = parseReceipt(formInput.receipt);
+    const named = (method === "POST" ? form : query).get("session") ?? "";
+    const id = parseSessionId(named);
     const session = id === undefined ? undefined : await deps.sessions.find(id);
-    if (method === "GET") return htmlReply(ReceiptFormPage({ pageContext, session, formInput }));
-    if (id === undefined || receipt === undefined) {
-      const messages = receiptMessages[pageContext.language];
-      const errors = [
-        ...(id === undefined ? [{ field: "session", message: messages.sessionWrong }] : []),
-        ...(receipt === undefined ? [{ field: "receipt", message: messages.receiptWrong }] : []),
-      ];
-      return htmlReply(ReceiptFormPage({ pageContext, session, formInput, errors }), 422);
-    }
-    const result = await lookUpReceipt(deps, id, session, receipt);
+    const definition = receiptForm(pageContext.language);
+    if (method === "GET")
+      return htmlReply(
+        ReceiptFormPage({ pageContext, session, form: definition.blank({ session: named }) }),
+      );
+    const parsed = definition.parse(form);
+    if (!parsed.values)
+      return htmlReply(ReceiptFormPage({ pageContext, session, form: parsed }), 422);
+    const result = await lookUpReceipt(deps, parsed.values.session, session, parsed.values.receipt);
     if (!session || result.status === "unknown") {
-      return htmlReply(ReceiptFormPage({ pageContext, session, formInput, unknown: true }), 404);
+      return htmlReply(ReceiptFormPage({ pageContext, session, form: parsed, unknown: true }), 404);
     }
     return htmlReply(ReceiptStatusPage({ pageContext, session, result }));
   };

@@ -1,14 +1,16 @@
 import type { Session, SessionSummary } from "../../../schemas/session.ts";
 import { Button } from "../../platform/components/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { ErrorSummary, type FieldError, TextField } from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { PublishedVoteLists } from "../entry-lists.page.tsx";
 import { voteMessages } from "../votes.messages.ts";
+import type { receiptForm } from "./receipt-form.rules.ts";
 import type { ReceiptStatus } from "./receipts.rules.ts";
 import { receiptMessages } from "./receipts.messages.ts";
 
@@ -16,8 +18,7 @@ type Props = {
   readonly pageContext: PageContext;
   /** The session named by the URL or the form, if it exists. */
   readonly session: SessionSummary | undefined;
-  readonly formInput: { readonly session: string; readonly receipt: string };
-  readonly errors?: readonly FieldError[];
+  readonly form: StateOf<typeof receiptForm>;
   /** The input was well-formed, but no ballot has this receipt. */
   readonly unknown?: boolean;
 };
@@ -25,18 +26,12 @@ type Props = {
 /**
  * Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs.
  */
-export const ReceiptFormPage = ({
-  pageContext,
-  session,
-  formInput,
-  errors = [],
-  unknown,
-}: Props) => {
+export const ReceiptFormPage = ({ pageContext, session, form, unknown }: Props) => {
   const { language } = pageContext;
   const messages = receiptMessages[language];
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       {unknown === true && (
         <Notice kind="problem" title={messages.unknownTitle}>
           <p>{messages.unknown}</p>
@@ -53,25 +48,9 @@ export const ReceiptFormPage = ({
             />
           </>
         ) : (
-          <TextField
-            language={language}
-            errors={errors}
-            name="session"
-            label={messages.sessionCode}
-            hint={messages.sessionHint}
-            value={formInput.session}
-          />
+          <FormField form={form} name="session" />
         )}
-        <TextField
-          language={language}
-          errors={errors}
-          name="receipt"
-          label={messages.receipt}
-          hint={messages.receiptHint}
-          value={formInput.receipt}
-          width="medium"
-          autocomplete="off"
-        />
+        <FormField form={form} name="receipt" />
         <p class="hint">{messages.privacyNote}</p>
         <Button>{messages.act}</Button>
       </form>

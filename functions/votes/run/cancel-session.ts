@@ -1,5 +1,3 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { Prose } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import type { SessionCancellation } from "../../../schemas/session-actions.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -14,6 +12,7 @@ import { loadManagedSession } from "../find-session.ts";
 import { roundVoters } from "../../../schemas/rules/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/current-voters.rules.ts";
 import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { cancelSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
@@ -32,10 +31,13 @@ export const cancelSessionRoute =
   async ({ method, params, form, pageContext, viewer }: ActionRequest): Promise<Reply> => {
     const session = await loadManagedSession(deps)(viewer, params["id"]);
     const { closed, cancel } = sessionActionMessages[pageContext.language];
+    const definition = cancelSessionForm(pageContext.language);
+    const parsed = definition.parse(form);
+    const props = { pageContext, session, form: method === "GET" ? definition.blank() : parsed };
     const successUrl = `/sessions/${session.id}?said=cancel`;
     if (session.state === "cancelled" && method === "GET") return seeOther(successUrl);
     if (session.state !== "open" && session.state !== "cancelled") {
-      return htmlReply(SessionActionRefusedPage({ pageContext, session, ...closed }), 409);
+      return htmlReply(SessionActionRefusedPage({ ...props, ...closed }), 409);
     }
     const isVoter = roundVoters(withCurrentHolders(session), 1).some(
       ({ personId }) => personId === viewer.person.id,
@@ -45,51 +47,32 @@ export const cancelSessionRoute =
     // its voters or a second time.
     const restriction = isVoter ? "voted" : session.cancelledBefore ? "again" : undefined;
     const showRefusal = (why: "voted" | "again") =>
-      htmlReply(SessionActionRefusedPage({ pageContext, session, ...cancel.refused[why] }), 409);
+      htmlReply(SessionActionRefusedPage({ ...props, ...cancel.refused[why] }), 409);
     if (restriction && session.state === "open" && session.round === 1 && box && box.cast > 0)
       return showRefusal(restriction);
-    if (method === "GET" && session.round === 1)
-      return htmlReply(CancelSessionPage({ pageContext, session }));
+    if (method === "GET" && session.round === 1) return htmlReply(CancelSessionPage(props));
     const countedNotice = { title: cancel.counted, next: cancel.countedNext };
     if (method === "GET")
-      return htmlReply(SessionActionRefusedPage({ pageContext, session, ...countedNotice }), 409);
+      return htmlReply(SessionActionRefusedPage({ ...props, ...countedNotice }), 409);
 
-    const reason = Prose.parse(form.get("reason") ?? "");
-    const problem =
-      reason === ""
-        ? "missing"
-        : reason.length > sessionRules.maxExplanationLength
-          ? "long"
-          : undefined;
-    if (problem !== undefined && session.state === "open") {
-      return htmlReply(
-        CancelSessionPage({ pageContext, session, formInput: reason, problem }),
-        422,
-      );
-    }
+    if (!parsed.values && session.state === "open") return htmlReply(CancelSessionPage(props), 422);
     const outcome = await cancelSession(deps)(
       session,
       { by: viewer.person.id, restriction },
-      reason,
+      parsed.values?.reason ?? "",
     );
     switch (outcome) {
       case "cancelled":
         return seeOther(successUrl);
       case "counted":
-        return htmlReply(SessionActionRefusedPage({ pageContext, session, ...countedNotice }), 409);
+        return htmlReply(SessionActionRefusedPage({ ...props, ...countedNotice }), 409);
       case "voted":
       case "again":
         return showRefusal(outcome);
       case "not-begun":
-        return htmlReply(
-          CancelSessionPage({ pageContext, session, formInput: reason, failure: "notBegun" }),
-          409,
-        );
+        return htmlReply(CancelSessionPage({ ...props, failure: "notBegun" }), 409);
       case "changed":
-        return htmlReply(
-          CancelSessionPage({ pageContext, session, formInput: reason, failure: "changed" }),
-          409,
-        );
+        return htmlReply(CancelSessionPage({ ...props, failure: "changed" }), 409);
     }
   };
 

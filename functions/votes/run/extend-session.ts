@@ -1,6 +1,5 @@
-import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
 import { Instant } from "../../../schemas/primitives.ts";
-import type { Session, SessionSummary } from "../../../schemas/session.ts";
+import type { Session } from "../../../schemas/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -12,6 +11,7 @@ import { changeClosingTime } from "../update-session.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { parseVietnamDateTime } from "../open/session-form.rules.ts";
 import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { extendSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
 type ActionRequest = Pick<SignedInRequest, "method" | "params" | "form" | "pageContext" | "viewer">;
@@ -44,53 +44,27 @@ export const extendSessionRoute =
         409,
       );
     if (session.state !== "open") return showRefusal();
-    if (method === "GET") {
-      const formInput = {
-        date: toLocalDate(addSeconds(from, defaultExtensionDays * 86_400)),
-        time: "17:00",
-      };
-      return htmlReply(ExtendSessionPage({ pageContext, session, formInput, from }));
-    }
-    const formInput = { date: form.get("date") ?? "", time: form.get("time") ?? "" };
     const shownClosesAt = Instant.safeParse(form.get("from")).data ?? from;
-    const parsed = parseExtension(formInput, shownClosesAt, session);
-    if (parsed.outcome === "incomplete") {
-      const { problem } = parsed;
-      return htmlReply(ExtendSessionPage({ pageContext, session, formInput, from, problem }), 422);
+    const definition = extendSessionForm(pageContext.language, shownClosesAt, session.opensAt);
+    const props = { pageContext, session, from };
+    if (method === "GET") {
+      const date = toLocalDate(addSeconds(from, defaultExtensionDays * 86_400));
+      return htmlReply(
+        ExtendSessionPage({ ...props, form: definition.blank({ date, time: "17:00" }) }),
+      );
     }
-    switch (await extendSession(deps)(session, viewer.person.id, shownClosesAt, parsed.to)) {
+    const parsed = definition.parse(form);
+    const to = parsed.values && parseVietnamDateTime(parsed.values.date, parsed.values.time);
+    if (to === undefined) return htmlReply(ExtendSessionPage({ ...props, form: parsed }), 422);
+    switch (await extendSession(deps)(session, viewer.person.id, shownClosesAt, to)) {
       case "extended":
         return seeOther(`/sessions/${session.id}?said=extend`);
       case "changed":
-        return htmlReply(
-          ExtendSessionPage({ pageContext, session, formInput, from, changed: true }),
-          409,
-        );
+        return htmlReply(ExtendSessionPage({ ...props, form: parsed, changed: true }), 409);
       case "counted":
         return showRefusal();
     }
   };
-
-type ParseExtensionResult =
-  | { readonly outcome: "complete"; readonly to: Instant }
-  | {
-      readonly outcome: "incomplete";
-      readonly problem: "date-unreadable" | "not-later" | "too-late";
-    };
-
-/** Parses and validates the new closing time. `from` is the closing time that the form showed. */
-const parseExtension = (
-  { date, time }: { readonly date: string; readonly time: string },
-  from: Instant,
-  { opensAt }: Pick<SessionSummary, "opensAt">,
-): ParseExtensionResult => {
-  const to = parseVietnamDateTime(date, time);
-  if (to === undefined) return { outcome: "incomplete", problem: "date-unreadable" };
-  if (to <= from) return { outcome: "incomplete", problem: "not-later" };
-  return to > addSeconds(opensAt, sessionRules.maxOpenSeconds)
-    ? { outcome: "incomplete", problem: "too-late" }
-    : { outcome: "complete", to };
-};
 
 /**
  * `extended`: now or by an earlier submission of the same form. `changed`: another user changed the

@@ -86,7 +86,6 @@ export const sessionActionMessages = defineMessages({
       notBegunNext: "Thư mời đang được gửi. Xin chờ một phút rồi gửi lại; lý do vẫn ở dưới đây.",
       errors: {
         missing: "Cần lý do hủy, ví dụ: Danh sách thiếu một đề nghị",
-        long: "Lý do dài hơn 1.000 ký tự",
       },
       record: (name: string, at: string) => `${name} hủy phiên lúc ${at}.`,
       recordReason: "Lý do",
@@ -195,7 +194,6 @@ export const sessionActionMessages = defineMessages({
         "The invitations are still being sent. Please wait a minute and submit again. Your reason is shown below.",
       errors: {
         missing: "Enter a reason, for example: A nomination is missing from the list",
-        long: "The reason is longer than 1,000 characters",
       },
       record: (name: string, at: string) => `Cancelled by ${name} at ${at}.`,
       recordReason: "Reason",

@@ -3,14 +3,11 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
 import { ButtonLink } from "../../platform/components/button.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
-import {
-  ErrorSummary,
-  type FieldError,
-  TextArea,
-  TextField,
-} from "../../platform/components/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { UnsavedInput } from "../../platform/components/unsaved-input.tsx";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
@@ -18,24 +15,15 @@ import { sessionActionMessages } from "./session-actions.messages.ts";
 type Props = {
   readonly pageContext: PageContext;
   readonly session: Session;
-  readonly formInput?: string;
-  readonly problem?: "missing" | "long";
+  readonly form: FormState;
   /** Why the cancellation failed although the reason was valid. */
   readonly failure?: "changed" | "notBegun";
 };
 
 /** Renders the form for cancelling a session, with a required reason. */
-export const CancelSessionPage = ({
-  pageContext,
-  session,
-  formInput = "",
-  problem,
-  failure,
-}: Props) => {
+export const CancelSessionPage = ({ pageContext, session, form, failure }: Props) => {
   const messages = sessionActionMessages[pageContext.language];
   const { cancel } = messages;
-  const errors =
-    problem === undefined ? [] : [{ field: "reason", message: cancel.errors[problem] }];
   const notice = {
     changed: messages.changed,
     notBegun: { title: cancel.notBegun, next: cancel.notBegunNext },
@@ -46,7 +34,7 @@ export const CancelSessionPage = ({
       session={session}
       title={cancel.title}
       lead={cancel.lead}
-      errors={errors}
+      form={form}
     >
       {failure !== undefined && (
         <Notice kind="warning" title={notice[failure].title}>
@@ -60,15 +48,7 @@ export const CancelSessionPage = ({
         kind="danger"
         back={{ href: `/sessions/${session.id}`, label: messages.back }}
       >
-        <TextArea
-          language={pageContext.language}
-          name="reason"
-          label={cancel.reason}
-          hint={cancel.reasonHint}
-          errors={errors}
-          value={formInput}
-          rows={4}
-        />
+        <FormFields form={form} />
       </ConfirmStep>
     </SessionActionPage>
   );
@@ -106,28 +86,25 @@ export const CloseSessionPage = ({ pageContext, session, missing }: CloseSession
 type ExtendSessionPageProps = {
   readonly pageContext: PageContext;
   readonly session: Session;
-  readonly formInput: { readonly date: string; readonly time: string };
+  readonly form: FormState;
   /** The current closing time, submitted with the form to detect concurrent changes. */
   readonly from: Instant;
-  readonly problem?: "date-unreadable" | "not-later" | "too-late";
   readonly changed?: boolean;
 };
 
 /** Renders the form for extending a session. */
 export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
-  const { pageContext, session, formInput, from, problem, changed = false } = props;
+  const { pageContext, session, form, from, changed = false } = props;
   const { language } = pageContext;
   const messages = sessionActionMessages[language];
   const { extend } = messages;
-  const errors = problem === undefined ? [] : [{ field: "date", message: extend.errors[problem] }];
-  const fields = { language, errors };
   return (
     <SessionActionPage
       pageContext={pageContext}
       session={session}
       title={extend.title}
       lead={extend.lead(formatDateTime(from, language))}
-      errors={errors}
+      form={form}
     >
       {changed && (
         <Notice kind="warning" title={messages.changed.title}>
@@ -141,23 +118,7 @@ export const ExtendSessionPage = (props: ExtendSessionPageProps) => {
         values={{ from }}
         back={{ href: `/sessions/${session.id}`, label: messages.back }}
       >
-        <TextField
-          {...fields}
-          name="date"
-          type="date"
-          label={extend.date}
-          value={formInput.date}
-          width="medium"
-        />
-        <TextField
-          {...fields}
-          name="time"
-          label={extend.time}
-          hint={extend.timeHint}
-          value={formInput.time}
-          width="short"
-          maxlength={5}
-        />
+        <FormFields form={form} />
         <p>{extend.consequence}</p>
       </ConfirmStep>
     </SessionActionPage>
@@ -203,7 +164,7 @@ type SessionActionPageProps = {
   readonly session: Pick<Session, "id" | "title">;
   readonly title: string;
   readonly lead?: string;
-  readonly errors?: readonly FieldError[];
+  readonly form?: FormState;
   readonly children?: Child;
 };
 
@@ -213,11 +174,11 @@ const SessionActionPage = ({
   session,
   title,
   lead,
-  errors,
+  form,
   children,
 }: SessionActionPageProps) => (
   <Layout pageContext={pageContext} title={title}>
-    <ErrorSummary language={pageContext.language} errors={errors} />
+    {form && <FormProblems form={form} />}
     <PageHead title={title} caption={session.title} lead={lead} />
     {children}
   </Layout>
@@ -226,6 +187,8 @@ const SessionActionPage = ({
 type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "pageContext" | "session"> & {
   readonly title: string;
   readonly next: string;
+  /** The submission that was refused. */
+  readonly form?: FormState;
 };
 
 /** Renders the page that explains why an action on a session was refused, with a link back. */
@@ -234,12 +197,14 @@ export const SessionActionRefusedPage = ({
   session,
   title,
   next,
+  form,
 }: SessionActionRefusedPageProps) => (
   <Layout pageContext={pageContext} title={title}>
     <PageHead title={session.title} />
     <Notice kind="warning" title={title}>
       <p>{next}</p>
     </Notice>
+    {form && <UnsavedInput form={form} />}
     <ButtonLink href={`/sessions/${session.id}`} kind="secondary">
       {sessionActionMessages[pageContext.language].back}
     </ButtonLink>

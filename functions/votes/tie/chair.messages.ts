@@ -40,7 +40,6 @@ export const chairMessages = defineMessages({
         places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`,
       kinds: () => "Số cờ chia theo loại: xin chọn đúng số đối tượng trong từng nhóm",
       "reason-missing": () => "Cần lý do, ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
-      "reason-long": () => "Lý do dài hơn 1.000 ký tự",
     },
   },
   en: {
@@ -82,7 +81,6 @@ export const chairMessages = defineMessages({
         places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
       kinds: () => "Places are divided by kind: choose the stated number from each group",
       "reason-missing": () => "Enter a reason, for example: A longer record, more members",
-      "reason-long": () => "The reason is longer than 1,000 characters",
     },
   },
 });

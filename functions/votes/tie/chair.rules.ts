@@ -1,9 +1,14 @@
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
-import { Prose, type Id, type Instant } from "../../../schemas/primitives.ts";
+import type { Id, Instant, Language } from "../../../schemas/primitives.ts";
 import type { ChairWait } from "../../../schemas/session-actions.ts";
+import type { Candidate } from "../../../schemas/session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
+import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm } from "../../platform/forms/form.rules.ts";
+import { chairMessages } from "./chair.messages.ts";
 
 /**
  * The chair's options in a tie: the tied nominees who are still eligible, and the number of places
@@ -18,41 +23,56 @@ export type TieBreakOptions = {
   readonly pools?: readonly PlacePool[];
 };
 
-/**
- * A validation error on the tie-break form: wrong number chosen in total (`count`) or per kind
- * (`kinds`), or an invalid reason.
- */
-export type TieBreakError = "count" | "kinds" | "reason-missing" | "reason-long";
-
-type ParseTieBreakResult =
-  | { readonly outcome: "complete"; readonly chosen: Id[]; readonly reason: string }
-  | {
-      readonly outcome: "incomplete";
-      readonly errors: readonly TieBreakError[];
-    };
-
-/**
- * Validates the tie-break form: exactly as many offered nominees as there are places, and a reason.
- */
-export const parseTieBreakForm = (
+/** The chair's form: exactly as many offered nominees as there are places, and a reason. */
+export const tieBreakForm = (
+  language: Language,
+  candidates: readonly Candidate[],
   { offered, places, pools = [] }: TieBreakOptions,
-  formInput: { readonly chosen: readonly string[]; readonly reason: string },
-): ParseTieBreakResult => {
-  const reason = Prose.parse(formInput.reason);
-  const chosen = offered.filter((id) => formInput.chosen.includes(id));
-  const hasRightCount = chosen.length === places && formInput.chosen.length === places;
-  const hasRightKinds = pools.every(
-    (pool) => chosen.filter((id) => pool.nominationIds.includes(id)).length === pool.places,
-  );
-  const errors = [
-    ...(hasRightCount ? [] : (["count"] as const)),
-    ...(hasRightCount && !hasRightKinds ? (["kinds"] as const) : []),
-    ...(reason === "" ? (["reason-missing"] as const) : []),
-    ...(reason.length > sessionRules.maxExplanationLength ? (["reason-long"] as const) : []),
-  ];
-  return errors.length > 0
-    ? { outcome: "incomplete", errors }
-    : { outcome: "complete", chosen, reason };
+) => {
+  const messages = chairMessages[language];
+  const among = (ids: readonly Id[]) =>
+    candidates.filter(({ nominationId }) => ids.includes(nominationId));
+  const poolHints = pools
+    .filter((pool) => pool.places > 0)
+    .map((pool) =>
+      messages.chooseAmong(
+        pool.places,
+        among(pool.nominationIds)
+          .map(({ name }) => name)
+          .join("; "),
+      ),
+    );
+  const list = {
+    label: messages.choose(places),
+    hint: [...(poolHints.length > 1 ? poolHints : []), messages.chooseHint].join(" "),
+    error: messages.errors.count(places),
+    options: among(offered).map(({ nominationId, name, organisationName, province }) => ({
+      value: nominationId,
+      label: name,
+      hint: [organisationName, province].filter((fact) => fact !== name).join(" · "),
+    })),
+  };
+  const chosen: FieldDefinition<readonly Id[] | undefined> = {
+    control: (places === 1 ? field.choice(list) : field.checkboxes(list)).control,
+    // No place is left if every tied nominee has left the vote.
+    read: field.optional(field.checkboxes(list)).read,
+  };
+  const reason = field.prose({
+    label: messages.reason,
+    hint: messages.reasonHint,
+    error: messages.errors["reason-missing"](),
+    maxChars: sessionRules.maxExplanationLength,
+    printed: true,
+    rows: 4,
+  });
+  return defineForm(language, { chosen, reason }, ({ chosen: ids = [] }) => ({
+    chosen:
+      ids.length === places
+        ? pools.some(
+            (pool) => ids.filter((id) => pool.nominationIds.includes(id)).length !== pool.places,
+          ) && messages.errors.kinds()
+        : list.error,
+  }));
 };
 
 /** Returns the deadline of a chair who is asked now. */

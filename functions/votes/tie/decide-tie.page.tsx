@@ -1,15 +1,16 @@
+import { Prose } from "../../../schemas/primitives.ts";
 import type { Session } from "../../../schemas/session.ts";
-import { CheckboxGroup, RadioGroup } from "../../platform/components/choices.tsx";
 import { ConfirmStep } from "../../platform/components/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
-import { ErrorSummary, TextArea } from "../../platform/components/field.tsx";
+import { TypedTexts } from "../../platform/components/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import type { TieBreakError, TieBreakOptions } from "./chair.rules.ts";
-import type { PlacePool } from "../../../schemas/rules/rounds.rules.ts";
+import type { tieBreakForm, TieBreakOptions } from "./chair.rules.ts";
 import { publishedResults } from "../secrecy.rules.ts";
 import { chairMessages } from "./chair.messages.ts";
 
@@ -17,54 +18,20 @@ type Props = {
   readonly pageContext: PageContext;
   readonly session: Session;
   readonly options: TieBreakOptions;
-  readonly formInput: { readonly chosen: readonly string[]; readonly reason: string };
-  readonly errors: readonly TieBreakError[];
+  readonly form: StateOf<typeof tieBreakForm>;
 };
 
 /**
  * Renders the form on which the chair chooses which tied nominees get the remaining places, and
  * gives a reason.
  */
-export const DecideTiePage = ({
-  pageContext,
-  session,
-  options,
-  formInput,
-  errors: problems,
-}: Props) => {
+export const DecideTiePage = ({ pageContext, session, options, form }: Props) => {
   const { language } = pageContext;
   const messages = chairMessages[language];
-  const errors = problems.map((problem) => ({
-    field: problem === "count" || problem === "kinds" ? "chosen" : "reason",
-    message: messages.errors[problem](options.places),
-  }));
   const due = session.chairWait?.due;
-  const fields = { language, errors };
-  const pools = (options.pools ?? []).filter(({ places }) => places > 0);
-  const describePool = ({ nominationIds, places }: PlacePool): string =>
-    messages.chooseAmong(
-      places,
-      session.candidates
-        .filter(({ nominationId }) => nominationIds.includes(nominationId))
-        .map(({ name }) => name)
-        .join("; "),
-    );
-  const choice = {
-    ...fields,
-    name: "chosen",
-    label: messages.choose(options.places),
-    hint: [...(pools.length > 1 ? pools.map(describePool) : []), messages.chooseHint].join(" "),
-    options: session.candidates
-      .filter(({ nominationId }) => options.offered.includes(nominationId))
-      .map(({ nominationId, name, organisationName, province }) => ({
-        value: nominationId,
-        label: name,
-        hint: [organisationName, province].filter((fact) => fact !== name).join(" · "),
-      })),
-  };
   return (
     <Layout pageContext={pageContext} title={messages.title}>
-      <ErrorSummary language={language} errors={errors} />
+      <FormProblems form={form} />
       <PageHead
         title={messages.title}
         caption={session.title}
@@ -77,19 +44,7 @@ export const DecideTiePage = ({
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
       >
-        {options.places === 1 ? (
-          <RadioGroup {...choice} value={formInput.chosen[0]} />
-        ) : (
-          <CheckboxGroup {...choice} values={formInput.chosen} />
-        )}
-        <TextArea
-          {...fields}
-          name="reason"
-          label={messages.reason}
-          hint={messages.reasonHint}
-          value={formInput.reason}
-          rows={4}
-        />
+        <FormFields form={form} />
         <p>{messages.consequence}</p>
       </ConfirmStep>
     </Layout>
@@ -176,6 +131,7 @@ export const TieDecidedPage = ({
         <Notice kind="warning" title={messages.overTitle}>
           <p>{messages.over}</p>
         </Notice>
+        <TypedTexts language={language} form={pageContext.postedForm} />
       </Layout>
     );
   }
@@ -196,6 +152,9 @@ export const TieDecidedPage = ({
         ]}
       />
       <p>{messages.next}</p>
+      {Prose.parse(pageContext.postedForm?.get("reason") ?? "") !== decision.reason && (
+        <TypedTexts language={language} form={pageContext.postedForm} />
+      )}
     </Layout>
   );
 };

@@ -15,7 +15,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { findFinalTie } from "../results.rules.ts";
 import { roundPlacePools } from "../../../schemas/rules/rounds.rules.ts";
 import { loadExcludedNominees } from "../session-nominations.ts";
-import { parseTieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
+import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
@@ -51,17 +51,13 @@ export const decideTie =
       );
     }
     const options = await loadTieBreakOptions(deps, session);
-    const formInput = { chosen: form.getAll("chosen"), reason: form.get("reason") ?? "" };
-    if (!isPost)
-      return htmlReply(DecideTiePage({ pageContext, session, options, formInput, errors: [] }));
-    const parsed = parseTieBreakForm(options, formInput);
-    if (parsed.outcome === "incomplete") {
-      return htmlReply(
-        DecideTiePage({ pageContext, session, options, formInput, errors: parsed.errors }),
-        422,
-      );
-    }
-    const { chosen, reason } = parsed;
+    const definition = tieBreakForm(pageContext.language, session.candidates, options);
+    const props = { pageContext, session, options };
+    if (!isPost) return htmlReply(DecideTiePage({ ...props, form: definition.blank() }));
+    const parsed = definition.parse(form);
+    if (!parsed.values) return htmlReply(DecideTiePage({ ...props, form: parsed }), 422);
+    const { reason } = parsed.values;
+    const chosen = options.offered.filter((id) => parsed.values?.chosen?.includes(id));
     const name = (await deps.registry.findPerson(personId))?.name ?? personId;
     const result = await settleTie(deps)(session.id, { by: personId, name, reason, chosen });
     return result.outcome === "settled"

@@ -3,7 +3,6 @@ import { announceResult } from "../../../functions/votes/announce/announce-resul
 import { castBallot } from "../../../functions/votes/ballot/cast-ballot.ts";
 import { tallySession } from "../../../functions/votes/count/tally-session.ts";
 import { inviteVoters } from "../../../functions/votes/open/invite-voters.ts";
-import { readMeetingInput } from "../../../functions/votes/open/meeting-form.rules.ts";
 import type { SessionForm } from "../../../functions/votes/open/session-form.rules.ts";
 import { openSession } from "../../../functions/votes/open/start-session.ts";
 import type { SessionBody } from "../../../functions/votes/session-body.rules.ts";
@@ -72,7 +71,6 @@ export const voteFixture = async (season: Partial<Season> = {}, through?: Databa
           time: "17:00",
           nominations: waiting.nominations.map(({ id }) => id),
           keptReason: "",
-          ...readMeetingInput(new URLSearchParams()),
           ...form,
         },
       });

@@ -3,7 +3,9 @@ import { resolveVoteRule } from "../../../../functions/votes/applicable-rule.rul
 import { remainingFlagPlaces } from "../../../../functions/votes/open/places.rules.ts";
 import { finalResults, findFinalTie } from "../../../../functions/votes/results.rules.ts";
 import { freePlacesInRound, roundPlacePools } from "../../../../schemas/rules/rounds.rules.ts";
-import { parseTieBreakForm } from "../../../../functions/votes/tie/chair.rules.ts";
+import { toFormInput } from "../../../../functions/platform/forms/form.rules.ts";
+import { chairMessages } from "../../../../functions/votes/tie/chair.messages.ts";
+import { tieBreakForm } from "../../../../functions/votes/tie/chair.rules.ts";
 import type { Session } from "../../../../schemas/session.ts";
 import type { VoteRule } from "../../../../schemas/vote-rule.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
@@ -74,12 +76,17 @@ describe("one place for an alliance and two for cooperatives", () => {
     expect(findFinalTie(session)?.places).toBe(3);
     const offered = divided.candidates.map(({ nominationId }) => nominationId);
     const choose = (...numbers: number[]) =>
-      parseTieBreakForm(
-        { offered, places: 3, pools: roundPlacePools(session, 2) },
-        { chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" },
+      tieBreakForm("vi", divided.candidates, {
+        offered,
+        places: 3,
+        pools: roundPlacePools(session, 2),
+      }).parse(
+        toFormInput({ chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" }),
       );
-    expect(choose(1, 2, 3)).toEqual({ outcome: "incomplete", errors: ["kinds"] });
-    expect(choose(2, 3, 5).outcome).toBe("complete");
+    expect(choose(1, 2, 3).errors).toEqual([
+      { field: "chosen", message: chairMessages.vi.errors.kinds() },
+    ]);
+    expect(choose(2, 3, 5).values?.chosen).toHaveLength(3);
   });
 
   it("subtracts places awarded by earlier sessions and never exceeds the season's quota", () => {

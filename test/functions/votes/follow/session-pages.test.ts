@@ -88,7 +88,7 @@ describe("the form that opens a session", () => {
     expect(page).toMatch(/An kon-tum<\/th><td[^>]*>HTX kon-tum/);
     expect(page).toContain("5 thành viên; cần ít nhất 4 người bỏ phiếu");
     // Five days later is a Saturday.
-    expect(page).toContain('value="2022-10-17"');
+    expect(page).toContain('value="17/10/2022"');
   });
 
   it.each([

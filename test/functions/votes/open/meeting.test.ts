@@ -46,8 +46,13 @@ it.each([
   ["meetingForm", { meetingForm: "picnic" }, "Chọn một hình thức họp"],
   ["meetingForm", { meetingForm: "", attendedInPerson: "council-1" }, "cần chọn hình thức họp"],
   ["meetingPlace", { meetingPlace: " " }, "cần địa điểm"],
-  ["meetingPlace", { meetingPlace: "x".repeat(201) }, "dài hơn 200"],
-  ["secretary", { secretary: "Đỗ Thị Mai".repeat(11) }, "dài hơn 100"],
+  ["meetingPlace", { meetingPlace: "x".repeat(201) }, "tối đa 200"],
+  ["secretary", { secretary: "Đỗ Thị Mai".repeat(11) }, "tối đa 100"],
+  ["meetingPlace", { meetingPlace: "Hội trường 🌾" }, "U+1F33E"],
+  ["note", { note: "Đọc kỹ 🌾" }, "U+1F33E"],
+  ["agenda", { agenda: "Khai mạc\nBỏ phiếu 🌾" }, "U+1F33E"],
+  ["keptReason", { keptReason: "Chờ 🌾" }, "U+1F33E"],
+  ["date", { date: "16/10/22" }, "Có phải “16/10/2022”"],
   ["attendedInPerson", { attendedInPerson: "hoa" }, "không phải là thành viên"],
   ["attendedInPerson", { meetingForm: "written", attendedInPerson: "council-1" }, "dự trực tiếp;"],
   [
@@ -69,7 +74,12 @@ it.each([
 });
 
 it("previews the meeting, stores it and names its place in the invitation", async () => {
-  const fields = { ...mixed, attendedInPerson: "council-1" };
+  const fields = {
+    ...mixed,
+    attendedInPerson: "council-1",
+    date: "16/10/2022",
+    time: "5 giờ chiều",
+  };
   const preview = await post("preview", fields);
   expect(preview.text).toContain("Họp trực tiếp kết hợp trực tuyến");
   expect(preview.html).toContain('name="attendedInPerson" value="council-1"');
@@ -80,6 +90,7 @@ it("previews the meeting, stores it and names its place in the invitation", asyn
     secretary: "Đỗ Thị Mai",
     inPerson: ["council-1"],
   });
+  expect((await deps.loadSession(1)).closesAt).toBe("2022-10-16T10:00:00.000Z");
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
   expect(deps.mails.at(-1)?.text).toContain("Hội trường tầng 3");
 });

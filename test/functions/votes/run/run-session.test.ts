@@ -96,7 +96,7 @@ describe("while a session is open", () => {
       const { status, body } = await extend({ from: oldClosing, ...formInput });
       expect(status).toBe(422);
       expect(body).toContain(reason);
-      expect(body).toContain(`value="${formInput.date}"`);
+      expect(body).toContain(`value="${formInput.date.split("-").toReversed().join("/")}"`);
     },
   );
 

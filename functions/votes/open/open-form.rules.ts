@@ -1,0 +1,89 @@
+import { sessionRules } from "../../../schemas/catalogue/session-rules.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import type { Candidate, Voter } from "../../../schemas/session.ts";
+import { awardTitle } from "../../nominations/past-awards.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { legacyFormReason } from "../../platform/pure/legacy-form-reason.ts";
+import { dayField, timeField } from "../schedule-fields.rules.ts";
+import {
+  changingList,
+  describeMeetingErrors,
+  meetingFields,
+  validateMeeting,
+} from "./meeting-form.rules.ts";
+import { openingMessages } from "./opening.messages.ts";
+import type { SessionForm } from "./session-form.rules.ts";
+
+const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRules;
+
+/**
+ * The form that opens a session. The lists are needed only to render it: `prepareSession` checks the
+ * nominations and members against those of the opening day. The minutes print every text.
+ */
+export const openSessionForm = (
+  language: Language,
+  eligible: readonly Candidate[] = [],
+  electorate: readonly Voter[] = [],
+) => {
+  const messages = openingMessages[language].form;
+  const opensError = messages.errors["opens-unreadable"]();
+  const closesError = messages.errors["date-unreadable"]();
+  const prose = (name: "agenda" | "keptReason" | "note", maxChars: number, rows: number) =>
+    field.optional(
+      field.prose({
+        label: messages[name],
+        hint: messages[`${name}Hint`],
+        maxChars,
+        rows,
+        printed: true,
+      }),
+    );
+  return defineForm(
+    language,
+    {
+      title: field.line({
+        label: messages.name,
+        hint: messages.nameHint,
+        error: messages.errors["title-missing"](),
+        maxChars: 200,
+      }),
+      nominations: changingList({
+        label: messages.nominations,
+        hint: messages.nominationsHint,
+        options: eligible.map(({ nominationId, name, award, province }) => ({
+          value: nominationId,
+          label: name,
+          hint: `${awardTitle(award, language)} · ${province}`,
+        })),
+      }),
+      keptReason: field.ifAbsent(legacyFormReason, prose("keptReason", maxExplanationLength, 2)),
+      opensDate: field.optional(
+        dayField(language, {
+          label: messages.opensDate,
+          hint: messages.opensDateHint,
+          error: opensError,
+        }),
+      ),
+      opensTime: field.optional(
+        timeField({ label: messages.opensTime, hint: messages.opensTimeHint, error: opensError }),
+      ),
+      date: dayField(language, {
+        label: messages.date,
+        hint: messages.dateHint,
+        error: closesError,
+      }),
+      time: timeField({ label: messages.time, hint: messages.timeHint, error: closesError }),
+      note: prose("note", 2000, 6),
+      agenda: prose("agenda", 2 * maxAgendaLines * maxAgendaLineLength, 4),
+      ...meetingFields(language, electorate),
+    },
+    (values) => describeMeetingErrors(language, validateMeeting(values)),
+  );
+};
+
+/** Converts the values of a valid form to the input of `prepareSession`. */
+export const toSessionForm = (values: ValuesOf<typeof openSessionForm>): SessionForm => {
+  const { keptReason = "", opensDate = "", opensTime = "", note = "", agenda = "" } = values;
+  return { ...values, keptReason, opensDate, opensTime, note, agenda };
+};
