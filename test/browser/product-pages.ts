@@ -209,6 +209,12 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "desk-several", path: `/desk/several?n=${nominations.inStage}`, as: desk },
     { name: "show-to-desk", path: nominationPath("inStage"), as: desk },
     { name: "reassign", path: `/desk/nominations/${nominations.inStage}/reassign`, as: desk },
+    {
+      name: "reassign-too-late",
+      path: `/desk/nominations/${nominations.inStage}/reassign`,
+      as: desk,
+      act: sendOutdatedReassignment,
+    },
     { name: "freeze", path: freezePath(nominations.inStage), as: desk },
     {
       name: "freeze-mistaken",
@@ -527,6 +533,15 @@ const checkReceipt = async (page: Page, receipt: string) => {
   await page.locator("input[name=receipt]").fill(receipt);
   await page.locator("main button").first().click();
   await page.waitForLoadState();
+};
+
+const sendOutdatedReassignment = async (page: Page) => {
+  await page.locator("input[name=form]").evaluate((input: { value: string }) => {
+    input.value = "0-0";
+  });
+  await page.locator("input[name=reason]").fill("Người phụ trách đi công tác đến hết tháng.");
+  await page.locator("form.confirm button").click();
+  await page.locator("#typed").waitFor();
 };
 
 const submitConfirmForm = async (page: Page) => {
