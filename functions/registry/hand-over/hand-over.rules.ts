@@ -34,7 +34,12 @@ export const handOverForm = (
         maxChars: 120,
         autocomplete: "off",
       }),
-      email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
+      email: field.email({
+        label: messages.email,
+        hint: messages.emailHint,
+        error: messages.errors.email,
+        autocomplete: "off",
+      }),
       signsAs: field.when(
         isSigningRole(role),
         field.choice({
